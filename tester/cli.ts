@@ -19,7 +19,7 @@ import { BUDGET } from "./laws/linearizability/budget";
 import type { SubmissionOptions } from "./cli/submission";
 import type { SearchOptions } from "./cli/student/search";
 import type { TestOptions } from "./cli/student/test";
-import { end, explain, isHelpOrVersion, watchOutput } from "./cli/ending";
+import { exitWhenFlushed, reportError, isHelpOrVersion, watchOutput } from "./cli/ending";
 import { collect, exitsWith, jobsFlag, MEMORY, SANDBOX, type Flag } from "./cli/shared-options";
 import { buildJestCall, runJest } from "./cli/jest/hand-over";
 import { addRenamedOption } from "./cli/renamed-option";
@@ -674,7 +674,7 @@ function withVariables(argv: readonly string[]): string[] {
   return words.flatMap((word) => (word === VARIABLES ? optionsFromEnvironment(process.env) : [word]));
 }
 
-async function run(raftlab: Command): Promise<void> {
+async function parseAndRun(raftlab: Command): Promise<void> {
   const [name, ...words] = process.argv.slice(2);
   const test = raftlab.commands.find((each) => each.name() === "test")!;
   const call = name === "test" ? buildJestCall(test, words) : undefined;
@@ -692,11 +692,11 @@ export function main(): void {
   process.umask(umask & 0o077);
 
   // Report uncaught errors like any other. Node would print their text unescaped.
-  process.on("uncaughtException", (error) => process.exit(explain(error)));
+  process.on("uncaughtException", (error) => process.exit(reportError(error)));
 
-  run(program())
-    .catch((error: unknown) => (process.exitCode = explain(error)))
-    .finally(end);
+  parseAndRun(program())
+    .catch((error: unknown) => (process.exitCode = reportError(error)))
+    .finally(exitWhenFlushed);
 }
 
 /**
@@ -704,12 +704,12 @@ export function main(): void {
  */
 export function start(): void {
   const [first = "help", ...rest] = process.argv.slice(2);
-  const isPlain = ["help", "init"].includes(first) || isHelpOrVersion([first, ...rest]);
+  const needsNoCourse = ["help", "init"].includes(first) || isHelpOrVersion([first, ...rest]);
   try {
-    const cli = isPlain ? undefined : (loadFromCourseKit("cli.js") as { main(): void } | undefined);
+    const cli = needsNoCourse ? undefined : (loadFromCourseKit("cli.js") as { main(): void } | undefined);
     (cli ?? { main }).main();
   } catch (error) {
-    process.exitCode = explain(error);
+    process.exitCode = reportError(error);
   }
 }
 

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { Argument, Command, InvalidArgumentError, Option } from "commander";
 import { kitRoot } from "../../tester/base/kit-root";
 import { builtPath } from "../../tester/base/outputs";
-import { explain, watchOutput } from "../../tester/cli/ending";
+import { reportError, watchOutput } from "../../tester/cli/ending";
 import { findErrors } from "./bank/errors";
 import { allProtocols } from "../programs/bank";
 import { checkGoals } from "./bank/plan/goals";
@@ -331,5 +331,5 @@ for (const [name, method] of Object.entries(METHODS))
 const words = process.argv.slice(2);
 watchOutput(() => words[0] === "trust");
 tools.parseAsync(words.length > 0 ? expandTildes(words) : ["--help"], { from: "user" }).catch((error: unknown) => {
-  process.exitCode = explain(error);
+  process.exitCode = reportError(error);
 });

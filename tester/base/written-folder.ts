@@ -64,25 +64,25 @@ export interface UserChangedFile {
  * One update of a folder. It compares the current files with the previous run's checksums and with the new contents.
  */
 class Update {
-  private readonly before: Sums;
+  private readonly previousSums: Sums;
 
   constructor(
     private readonly folder: string,
     private readonly contents: FolderContents,
     private readonly isGivenOnce: (path: string) => boolean = () => false,
   ) {
-    this.before = readPreviousChecksums(folder, contents);
+    this.previousSums = readPreviousChecksums(folder, contents);
   }
 
   /** Returns the sorted paths of the files that the user has changed. */
   listChanged(): string[] {
-    const paths = new Set([...this.before.keys(), ...this.contents.keys()]);
+    const paths = new Set([...this.previousSums.keys(), ...this.contents.keys()]);
     return [...paths].filter((path) => !this.isReplaceable(path, path)).sort();
   }
 
   /** Writes all files except the changed ones. The checksums come last, so that an interrupted run can be repeated. */
   write(): UserChangedFile[] {
-    const obsolete = [...this.before.keys()].filter((path) => !this.contents.has(path));
+    const obsolete = [...this.previousSums.keys()].filter((path) => !this.contents.has(path));
     for (const path of obsolete) if (this.isReplaceable(path, path)) this.remove(path);
     const changed = this.listChanged();
     for (const [path, bytes] of this.contents) if (!changed.includes(path)) this.writeFile(path, bytes);
@@ -107,7 +107,7 @@ class Update {
    */
   private preserveUserFile(path: string): UserChangedFile {
     const bytes = this.contents.get(path);
-    if (bytes === undefined || sha256([bytes]) === this.before.get(path)) return { path };
+    if (bytes === undefined || sha256([bytes]) === this.previousSums.get(path)) return { path };
     let beside = `${path}.new`;
     while (!this.isReplaceable(beside, path)) beside += ".new";
     this.writeFile(beside, bytes);
@@ -125,7 +125,7 @@ class Update {
     const bytes = readFileSync(file);
     if (this.contents.get(path)?.equals(bytes)) return true;
     // The file is as the previous run wrote it. It may be replaced, unless it is one that the user gets only once.
-    return sha256([bytes]) === this.before.get(path) && !(place === path && this.isGivenOnce(path));
+    return sha256([bytes]) === this.previousSums.get(path) && !(place === path && this.isGivenOnce(path));
   }
 
   private writeFile(path: string, bytes: Buffer): void {

@@ -170,7 +170,7 @@ class KitHasher {
  * Lists the seed counts of the public tests. The hidden tests' counts needn't be hashed, since a grading's plan records
  * them.
  */
-function seedsOf(kit: string, parts: readonly LabFiles[], tests: VerdictSettings["tests"] = {}): string[] {
+function listSeedCounts(kit: string, parts: readonly LabFiles[], tests: VerdictSettings["tests"] = {}): string[] {
   const hidden = findLabs(kit).flatMap(({ lab, hidden }) => hidden.map((name) => `${lab}/${name}`));
   // A count is "QUICK,GRADE", so "," means that the settings give the test neither number.
   const counts = Object.entries(tests).map(([test, set]) => [test, [set?.quick, set?.grade].join()] as const);
@@ -220,5 +220,5 @@ export async function hashKit(kit: string, parts: readonly LabFiles[] = findLabs
   );
   const ungraded = await hasher.hashUngraded();
   const explanations = await hasher.explanations();
-  return { kit: hashOf(engine, labs, seedsOf(kit, parts, tests)), labs, ungraded, explanations };
+  return { kit: hashOf(engine, labs, listSeedCounts(kit, parts, tests)), labs, ungraded, explanations };
 }

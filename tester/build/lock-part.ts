@@ -27,7 +27,7 @@ interface LockedPackage {
 }
 
 /** Returns the members of a record whose key passes the test. */
-export function only<T>(
+export function filterByKey<T>(
   record: Readonly<Record<string, T>>,
   shouldInclude: (name: string) => boolean,
 ): Record<string, T> {
@@ -57,7 +57,7 @@ export function deriveLock(top: LockedPackage, { lockfileVersion, packages }: Lo
   const needed = new Map([["", top]]);
   // The map grows during the loop.
   for (const [from, own] of needed) {
-    const peers = only(own.peerDependencies ?? {}, (name) => !own.peerDependenciesMeta?.[name]?.optional);
+    const peers = filterByKey(own.peerDependencies ?? {}, (name) => !own.peerDependenciesMeta?.[name]?.optional);
     for (const name of Object.keys({ ...own.dependencies, ...own.optionalDependencies, ...peers })) {
       const path = resolvePackage(name, from, packages);
       if (!needed.has(path)) needed.set(path, forRuntime(packages[path]));

@@ -53,14 +53,16 @@ function starterFolderOf(root: string, lab: string): string {
 
 /** Returns the source files that these lab parts need from one starter, in the order of the editor's tabs. */
 function listStarterSources(release: Release, folder: string, labs: readonly string[]): string[] {
-  const others = labNames().map((lab) => posix.join("starter", starterFolderOf(release.root, lab), "/"));
+  const allStarterFolders = labNames().map((lab) => posix.join("starter", starterFolderOf(release.root, lab), "/"));
   const own = posix.join("starter", folder, "/");
   // Raft's starter contains the other protocols' folders, so leave out a file that belongs to a deeper starter.
   const isOwn = (path: string): boolean =>
-    path.startsWith(own) && others.every((other) => other.length <= own.length || !path.startsWith(other));
-  const gaps = labs.flatMap((lab) => labPart(lab).gaps);
+    path.startsWith(own) && allStarterFolders.every((other) => other.length <= own.length || !path.startsWith(other));
+  const filesToComplete = labs.flatMap((lab) => labPart(lab).gaps);
   const paths = selectStarterFiles({ ...release, labs }).filter((path) => path.endsWith(".ts") && isOwn(path));
-  return [...new Set([...gaps.filter((path) => paths.includes(path)), ...paths])].map((path) => path.slice(own.length));
+  return [...new Set([...filesToComplete.filter((path) => paths.includes(path)), ...paths])].map((path) =>
+    path.slice(own.length),
+  );
 }
 
 /** Returns all data that the site needs besides its scripts. @throws UsageError if the starter contains a solution */

@@ -25,13 +25,15 @@ function collectForProtocol(impl: string, protocol: string): Submission {
  */
 export function resolveProtocol(labs: readonly string[], { impl, protocol }: ProtocolOptions): string {
   // A lab part that tests a service, such as key/value, can run on any protocol's replica, so it names no protocol.
-  const named = [...new Set(labs.filter((lab) => !runsOnAnyReplica(lab)).map(protocolOfLab))];
-  if (protocol === undefined && named.length > 1)
-    throw new UsageError(`These lab parts use different protocols: ${named.join(", ")}. Run one protocol at a time.`);
+  const protocolsOfLabs = [...new Set(labs.filter((lab) => !runsOnAnyReplica(lab)).map(protocolOfLab))];
+  if (protocol === undefined && protocolsOfLabs.length > 1)
+    throw new UsageError(
+      `These lab parts use different protocols: ${protocolsOfLabs.join(", ")}. Run one protocol at a time.`,
+    );
   if (protocol !== undefined || !labs.some(runsOnAnyReplica))
-    return chooseProtocol(protocol) ?? named.at(0) ?? defaultProtocol();
-  const found = chooseForLabs(labs, (each) => collectForProtocol(impl, each));
+    return chooseProtocol(protocol) ?? protocolsOfLabs.at(0) ?? defaultProtocol();
+  const submission = chooseForLabs(labs, (each) => collectForProtocol(impl, each));
   // The code for these lab parts is spread over several folders. `fault` is the message that says so.
-  if (found.isSplit) throw new UsageError(found.fault!);
-  return named.at(0) ?? found.protocol ?? defaultProtocol();
+  if (submission.isSplit) throw new UsageError(submission.fault!);
+  return protocolsOfLabs.at(0) ?? submission.protocol ?? defaultProtocol();
 }

@@ -32,9 +32,9 @@ export function detectEdition(impl: string | undefined): CourseEdition | undefin
   return languageOfFiles(files)?.editionOf(files);
 }
 
-/** Returns the lab parts that `word` selects: one part, or all parts of a lab. `nameOf` gives each part's name. */
-function findPartsNamed(word: string, nameOf: (lab: string) => string | undefined): string[] {
-  return labNames().filter((lab) => [nameOf(lab), nameOf(lab)?.replace(/(?<=\d)[a-z]$/, "")].includes(word));
+/** Returns the lab parts that `typedLab` selects: one part, or all parts of a lab. `nameOf` gives each part's name. */
+function findPartsNamed(typedLab: string, nameOf: (lab: string) => string | undefined): string[] {
+  return labNames().filter((lab) => [nameOf(lab), nameOf(lab)?.replace(/(?<=\d)[a-z]$/, "")].includes(typedLab));
 }
 
 /**
@@ -49,20 +49,20 @@ export function checkLabsSupported(
   edition: CourseEdition,
   target: "test" | "rehearse" = "test",
 ): void {
-  for (const word of selectors
+  for (const typedLab of selectors
     .flatMap((text) => text.toLowerCase().split(","))
     .map((name) => name.split("/")[0].trim())) {
-    const gaps = findPartsNamed(word, (lab) => lab).map((lab) => whyNotInEdition(edition, lab));
+    const reasonsUnsupported = findPartsNamed(typedLab, (lab) => lab).map((lab) => whyNotInEdition(edition, lab));
     // The edition supports at least one of the selected parts, so the name is fine.
-    if (gaps.includes(undefined)) continue;
+    if (reasonsUnsupported.includes(undefined)) continue;
     // Perhaps the student typed their own course's number. Look for our parts that have this number in that edition.
-    const equivalentParts = findPartsNamed(word, (lab) => editionLabNumbers(edition)?.[lab]?.toLowerCase());
+    const equivalentParts = findPartsNamed(typedLab, (lab) => editionLabNumbers(edition)?.[lab]?.toLowerCase());
     // Several parts mean a whole lab, so drop the part's letter: "2a" becomes "2".
     const ourName = equivalentParts.length > 1 ? equivalentParts[0].slice(0, -1) : equivalentParts.at(0);
     if (ourName !== undefined)
       throw new UsageError(
-        `Your course's Lab ${word.toUpperCase()} is Lab ${ourName.toUpperCase()} here. Run: make ${target}-${ourName} IMPL=${quoteArgument(impl)}`,
+        `Your course's Lab ${typedLab.toUpperCase()} is Lab ${ourName.toUpperCase()} here. Run: make ${target}-${ourName} IMPL=${quoteArgument(impl)}`,
       );
-    if (gaps[0] !== undefined) throw new KitGap(gaps[0]);
+    if (reasonsUnsupported[0] !== undefined) throw new KitGap(reasonsUnsupported[0]);
   }
 }

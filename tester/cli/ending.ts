@@ -11,7 +11,7 @@ import { EXIT } from "../run/outcome";
 import { sayToStderr, whenPrinted } from "./say";
 
 /** Prints an error as a short message, and returns the exit code for it. */
-export function explain(error: unknown): number {
+export function reportError(error: unknown): number {
   // Commander has already printed its message. For --help and --version, the exit code is 0.
   if (error instanceof CommanderError) return error.exitCode;
   if (isUsageError(error)) {
@@ -52,7 +52,7 @@ export function watchOutput(shouldContinue: () => boolean): void {
   // If standard error is closed, there is nowhere to report that.
   process.stderr.on("error", () => undefined);
   process.stdout.on("error", (error) => {
-    if (!CLOSED_OUTPUT.has(systemCode(error) ?? "")) process.exit(explain(error));
+    if (!CLOSED_OUTPUT.has(systemCode(error) ?? "")) process.exit(reportError(error));
     if (isInformational(process.argv.slice(2))) process.exit();
     if (shouldContinue()) return warnOnce(line`The output was closed. The command will continue and write its files.`);
     warnOnce(
@@ -76,7 +76,7 @@ const IN_PROCESS = /^--(in-process|break)(=|$)/;
  * Exits once all output is flushed, even if handles are still open. Under a debugger the process is left to exit
  * naturally, because `process.exit` would wait for the debugger to disconnect.
  */
-export function end(): void {
+export function exitWhenFlushed(): void {
   if (process.argv.some((argument) => IN_PROCESS.test(argument))) return;
   // Write errors arrive a few ticks later, and may change the exit code.
   setImmediate(() => whenPrinted(() => process.exit()));

@@ -58,7 +58,7 @@ const FORMAT = "raftlab/latest/1";
 
 export const LATEST_FILE = `${BUILT}/latest.json`;
 
-function read(file: string): ResultsBySubmission {
+function readResults(file: string): ResultsBySubmission {
   // A truncated file counts as empty. Later runs will rebuild it.
   const saved = tryParseJson(readTextOrEmpty(file)) as { format: string; results: ResultsBySubmission } | undefined;
   return saved?.format === FORMAT ? saved.results : {};
@@ -71,7 +71,7 @@ export function hashSources(impl: string): string {
 
 /** Returns a submission's latest results by test name (`2a/initial-election`). */
 export function latestResults(impl: string, project = projectRoot()): Readonly<Record<string, LatestResult>> {
-  return read(join(project, LATEST_FILE))[resolve(impl)] ?? {};
+  return readResults(join(project, LATEST_FILE))[resolve(impl)] ?? {};
 }
 
 /**
@@ -87,7 +87,7 @@ function whatIsMissing({ lab, lacks, verdict }: ScenarioResult, suite: readonly 
 function toLatestResult(
   result: ScenarioResult,
   suite: readonly ScenarioResult[],
-  code: string,
+  sourcesHash: string,
   compiled?: string,
 ): LatestResult {
   const { points, earned, penalizedBy: cappedBy, failedFamilies, lacks } = result;
@@ -101,7 +101,7 @@ function toLatestResult(
     failedFamilies,
   };
   const failedSeed = verdict === "fail" ? result.shown?.seed : undefined;
-  return { verdict, code, compiled, failedSeed, ...(keepsPoints && { keepsPoints }), ...score };
+  return { verdict, code: sourcesHash, compiled, failedSeed, ...(keepsPoints && { keepsPoints }), ...score };
 }
 
 /**
@@ -135,14 +135,14 @@ export function saveLatestResults(
 ): void {
   const language = detectLanguage(impl);
   const conclusive = scenarios.filter(({ lab, scenario, verdict, runs }) => {
-    const usual = language?.quickSeeds ?? seedCountOf(findScenario(lab, scenario) ?? {}, "quick");
-    return verdict !== "pass" || runs.length >= usual;
+    const usualSeedCount = language?.quickSeeds ?? seedCountOf(findScenario(lab, scenario) ?? {}, "quick");
+    return verdict !== "pass" || runs.length >= usualSeedCount;
   });
   if (conclusive.length === 0) return;
   const file = join(project, LATEST_FILE);
   ignoreMachineErrors(() => {
     const code = hashSources(impl);
-    const results = read(file);
+    const results = readResults(file);
     const submissionResults = (results[resolve(impl)] ??= {});
     for (const result of conclusive) {
       const name = `${result.lab}/${result.scenario}`;

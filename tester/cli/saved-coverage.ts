@@ -35,8 +35,8 @@ export function saveCoverage(suite: SuiteResult, width: number, project = projec
   const { impl, coverage = [], scenarios } = suite;
   if (coverage.length === 0) return undefined;
   // The saved coverage is discarded when this key changes: with the kit, the sources or the folder.
-  const owner = `${kitIdentity().hash} ${hashSources(impl)} ${resolve(impl)}`;
-  const checkpoint = new Checkpoint<{ programs: Coverage[] }>(join(project, BUILT, "coverage.json"), owner);
+  const validityKey = `${kitIdentity().hash} ${hashSources(impl)} ${resolve(impl)}`;
+  const checkpoint = new Checkpoint<{ programs: Coverage[] }>(join(project, BUILT, "coverage.json"), validityKey);
   const lcov = join(project, LCOV_FILE);
   const programs = ignoreMachineErrors(() => {
     const all = coverage.reduce(mergeCoverage, checkpoint.read()?.programs ?? []);
@@ -74,16 +74,16 @@ function buildCoverageNote(
   const { files } = new Sources(where.impl, undefined, serviceFiles());
   const lines = new Map(files.map(({ name, text }) => [name, text.split(/\r\n?|\n/)]));
   const textAt = (file: string, line: number): string => lines.get(file)?.[line - 1] ?? "";
-  const tests = new Set(programs.flatMap((program) => program.tests));
+  const testsRun = new Set(programs.flatMap((program) => program.tests));
   const parts = labsAbout(suiteCoverage.at(-1)!.protocol).filter((lab) => labPart(lab).role === labPart(lastPart).role);
-  const hasGap = (lab: string): boolean =>
+  const hasTodo = (lab: string): boolean =>
     files.some(({ text }) => new RegExp(`todo\\(\\s*["'\`]${lab}\\W`).test(text));
   // A branch may belong to a later lab part that the student has written (it has no `todo` left) but not tested. The
   // note names the last such part.
-  const later = parts.includes(lastPart) ? parts.slice(parts.indexOf(lastPart) + 1) : [];
-  const firstGap = later.findIndex(hasGap);
-  const written = firstGap < 0 ? later : later.slice(0, firstGap);
-  const untestedPart = written.filter((lab) => !isFullyCovered(lab, tests)).at(-1);
+  const laterParts = parts.includes(lastPart) ? parts.slice(parts.indexOf(lastPart) + 1) : [];
+  const firstUnwritten = laterParts.findIndex(hasTodo);
+  const writtenLaterParts = firstUnwritten < 0 ? laterParts : laterParts.slice(0, firstUnwritten);
+  const untestedPart = writtenLaterParts.filter((lab) => !isFullyCovered(lab, testsRun)).at(-1);
   // Leave out the Raft file for a service's lab parts, since they don't test the underlying Raft.
   const isUnderTest = (file: string): boolean =>
     suiteCoverage.some(({ role, replicaFile, branches }) => {
@@ -96,7 +96,7 @@ function buildCoverageNote(
   // `parts` leaves out the elective lab parts. If the code handles changes of voters, which only electives test, some
   // of its tests haven't run.
   const hasRunAllParts =
-    parts.every((lab) => isFullyCovered(lab, tests)) && !files.some(({ text }) => text.includes("isVoterChange"));
+    parts.every((lab) => isFullyCovered(lab, testsRun)) && !files.some(({ text }) => text.includes("isVoterChange"));
   return branches.length === 0
     ? undefined
     : describeUnrunBranches(branches, { ...where, textAt, untestedPart, hasRunAllParts });

@@ -34,11 +34,11 @@ export function submissionFolder({ impl, grades }: SubmissionOptions, protocol?:
 
 /** Returns the default starter folder. If a course's starter/ is missing or incomplete, the kit's is used. */
 function defaultStarter(): string {
-  const whole = join(kitRoot(), DEFAULT_IMPL);
-  if (projectRoot() === kitRoot() || !existsSync(whole)) return DEFAULT_IMPL;
-  const files = readdirSync(whole).filter((name) => name.endsWith(".ts"));
+  const kitStarter = join(kitRoot(), DEFAULT_IMPL);
+  if (projectRoot() === kitRoot() || !existsSync(kitStarter)) return DEFAULT_IMPL;
+  const files = readdirSync(kitStarter).filter((name) => name.endsWith(".ts"));
   const isWhole = (folder: string) => files.every((name) => existsSync(join(folder, name)));
-  const found = [DEFAULT_IMPL, join(projectRoot(), DEFAULT_IMPL)].find(isWhole) ?? whole;
+  const found = [DEFAULT_IMPL, join(projectRoot(), DEFAULT_IMPL)].find(isWhole) ?? kitStarter;
   return relative(process.cwd(), found).replaceAll("\\", "/") || ".";
 }
 
@@ -65,10 +65,10 @@ export function resolveSubmission(impl: string, protocol = defaultProtocol()): s
   // Follow a symlink that the user typed, as submit-check does.
   const real = realpathSync(impl);
   // In another language, the path may name just one package. Use the folder of the whole submission then.
-  const whole = loadLanguages()
+  const enclosingFolder = loadLanguages()
     .flatMap((language) => language.folderAround(real) ?? [])
     .at(0);
-  if (whole !== undefined) return relative(process.cwd(), whole) || ".";
+  if (enclosingFolder !== undefined) return relative(process.cwd(), enclosingFolder) || ".";
   const { files, notes, routineNote, folder, problem } = collectSubmission(real, protocol);
   const language = languageOfFiles(files);
   if (language !== undefined) warnOnce(notes.filter((note) => note !== routineNote));

@@ -38,7 +38,7 @@ export class SuiteOutput extends TerminalReport {
       // While a saved run still fails, don't suggest the next lab part or a rehearsal.
       after: (lab) => (this.savedRunFailure === undefined ? settings.after?.(lab) : undefined),
       rehearsal: (labs) => (this.savedRunFailure === undefined ? (settings.rehearsal?.(labs) ?? []) : []),
-      writeTimeline: (failure) => this.draw(failure),
+      writeTimeline: (failure) => this.writeFailurePage(failure),
       timelineOf: (failure) => timelinePath(failure, settings.impl, settings.failures.folder),
     });
   }
@@ -78,14 +78,14 @@ export class SuiteOutput extends TerminalReport {
     if (this.savedRunFailure !== undefined || this.firstToFix !== undefined) return;
     this.savedRunFailure = failure;
     this.hasFailed = true;
-    if (!this.isLong) this.early(failure);
+    if (!this.isLongReport) this.early(failure);
   }
 
-  private draw(failure: ExplainedResult): string | undefined {
+  private writeFailurePage(failure: ExplainedResult): string | undefined {
     return writeTimeline({ ...failure, warnings: this.heldWarnings }, this.settings.impl, this.settings.failures);
   }
 
-  private get isLong(): boolean {
+  private get isLongReport(): boolean {
     return this.settings.verbose || this.settings.printsAll === true;
   }
 
@@ -121,7 +121,7 @@ export class SuiteOutput extends TerminalReport {
   }
 
   private reportSavedRunFailure(failure: ScenarioResult, { scenarios }: SuiteResult): void {
-    if (this.isLong) {
+    if (this.isLongReport) {
       if (this.hasPrinted(failure)) return;
       this.settings.write(line`\n`);
       // A second report prints the saved run in full. It must not become the last failure shown, because `fixed` and

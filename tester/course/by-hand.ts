@@ -55,10 +55,10 @@ export function handRulesOf(part: LabPart): HandRules {
  * Messages take 8 to 12 ms, so most moves can fall on whole milliseconds, and two messages rarely arrive together.
  */
 export function handSetupOf(part: LabPart, servers: number): ClusterSetting {
-  const first = (field: "snapshotEvery" | "maxRaftState"): number | undefined =>
+  const firstSettingOf = (field: "snapshotEvery" | "maxRaftState"): number | undefined =>
     publicTests(part).find((test) => test[field] !== undefined)?.[field];
-  const snapshotEvery = first("snapshotEvery");
-  const maxRaftState = first("maxRaftState");
+  const snapshotEvery = firstSettingOf("snapshotEvery");
+  const maxRaftState = firstSettingOf("maxRaftState");
   const groups = publicTests(part).find((test) => test.servers === servers && test.groups !== undefined)?.groups;
   return { servers, groups, network: slow, bootWithinMs: 0, snapshotEvery, maxRaftState };
 }

@@ -276,7 +276,7 @@ function walkIn({ scenarios, service }: LabPart, name: string): Abilities["walk"
 /** Returns what a test's extra runs (audits and walks) may do. */
 function abilitiesIn(
   part: LabPart,
-  { name = "", scope = {}, continuations, ...demands }: ScenarioPlacement,
+  { name = "", scope = {}, continuations, ...courseFlags }: ScenarioPlacement,
 ): Abilities {
   const { service, search, walks = {} } = part;
   return {
@@ -284,7 +284,7 @@ function abilitiesIn(
     mayStart: service === undefined && search?.mayStart === true,
     mayCrash: search?.mayCrash === true,
     continuationRounds: continuations ? (renamedField(part, "continuationRounds") ?? 1) : 0,
-    ...demands,
+    ...courseFlags,
     requires: part.requires,
     race: raceIn(part, name),
     walkEvents: Object.hasOwn(walks, name) ? walks[name] : 0,

@@ -42,7 +42,7 @@ function withAddition(part: LabPart, addition: Addition): LabPart {
   const { since, service = part.service, walks, scenarios, laws, requires } = addition;
   // `laterRows` names the changes of releases that are newer than the course's `defaults` (defaults.ts).
   if (currentCourse().laterRows.includes(since)) return part;
-  const own = Object.fromEntries(Object.entries(part.scenarios).filter(([, { isAdded }]) => isAdded));
+  const addedByCourse = Object.fromEntries(Object.entries(part.scenarios).filter(([, { isAdded }]) => isAdded));
   const listed = Object.fromEntries(Object.entries(part.scenarios).filter(([, { isAdded }]) => !isAdded));
   return {
     ...part,
@@ -50,7 +50,7 @@ function withAddition(part: LabPart, addition: Addition): LabPart {
     ...(walks && { walks }),
     ...(laws && { laws: [...new Map([...(part.laws ?? []), ...laws].map((law) => [law.name, law])).values()] }),
     ...(requires && { requires: [...(part.requires ?? []), ...requires] }),
-    scenarios: { ...listed, ...scenarios, ...own },
+    scenarios: { ...listed, ...scenarios, ...addedByCourse },
   };
 }
 
@@ -62,8 +62,8 @@ export function labPart(name: string): LabPart {
   if (!isLab(name)) throw new Error(`there is no lab part "${name}"`);
   const course = currentCourse();
   const { parts } = course;
-  const own = getOrInsert(partsWithAdditions, course, () => ({}));
-  const part = (own[name] ??= (parts[name].additions ?? []).reduce(withAddition, parts[name]));
+  const cache = getOrInsert(partsWithAdditions, course, () => ({}));
+  const part = (cache[name] ??= (parts[name].additions ?? []).reduce(withAddition, parts[name]));
   if (part.role === "raft" || part.service !== undefined) return part;
   // A version 0.2 lab part has a role but no `service`. Borrow the service named after that role from another lab part.
   const service = Object.values(parts).find((each) => each.service?.interface.name === part.role)?.service;
@@ -80,8 +80,8 @@ export function protocolOfLab(name: string): string {
 
 /** Returns the protocol that students implement in these lab parts, or undefined unless there is exactly one. */
 export function protocolImplementedIn(names: readonly string[]): string | undefined {
-  const built = new Set(names.filter((name) => labPart(name).role === "raft").map(protocolOfLab));
-  return built.size === 1 ? [...built][0] : undefined;
+  const protocols = new Set(names.filter((name) => labPart(name).role === "raft").map(protocolOfLab));
+  return protocols.size === 1 ? [...protocols][0] : undefined;
 }
 
 /** Whether a lab part tests a service, and names no protocol for the replica under it. */
@@ -91,15 +91,15 @@ export function runsOnAnyReplica(lab: string): boolean {
 
 /** Returns the protocol that students begin with: the course's, unless these lab parts build only others. */
 export function mainProtocol(labs = labNames()): string {
-  const built = labs.filter((lab) => labPart(lab).role === "raft" && !labPart(lab).isElective).map(protocolOfLab);
-  return built.length === 0 || built.includes(defaultProtocol()) ? defaultProtocol() : built[0];
+  const protocols = labs.filter((lab) => labPart(lab).role === "raft" && !labPart(lab).isElective).map(protocolOfLab);
+  return protocols.length === 0 || protocols.includes(defaultProtocol()) ? defaultProtocol() : protocols[0];
 }
 
 /** Returns the lab parts that implement a protocol, and then those that build a service on it. */
 export function allLabsAbout(protocol: string): readonly Lab[] {
   const isRequiredService = ({ role, isElective }: LabPart): boolean => role !== "raft" && isElective === undefined;
-  const own = labNames().filter((lab) => labPart(lab).protocol === baseProtocolOf(protocol));
-  return [...new Set([...own, ...labNames().filter((lab) => isRequiredService(labPart(lab)))])];
+  const protocolParts = labNames().filter((lab) => labPart(lab).protocol === baseProtocolOf(protocol));
+  return [...new Set([...protocolParts, ...labNames().filter((lab) => isRequiredService(labPart(lab)))])];
 }
 
 /**
@@ -127,9 +127,9 @@ export function electiveLabs(): readonly Lab[] {
  * Returns the lab parts that a command runs by default. Falls back to another protocol's parts, and then to electives.
  */
 export function defaultLabs(): readonly Lab[] {
-  const own = labsAbout(mainProtocol());
+  const mainParts = labsAbout(mainProtocol());
   const [first = labNames()[0]] = labNames().filter((lab) => labPart(lab).isElective === undefined);
-  if (own.length > 0) return own;
+  if (mainParts.length > 0) return mainParts;
   return (labPart(first).isElective ? allLabsAbout : labsAbout)(protocolOfLab(first));
 }
 
@@ -286,8 +286,8 @@ export function courseRules(): PartRules {
 
 /** Returns the points of a lab part's hidden tests, which a handout doesn't include. */
 export function hiddenTestPoints(lab: string): number {
-  const own = scenariosOf(lab).reduce((sum, { points }) => sum + points, 0);
-  return isLab(lab) ? Math.max(0, LAB_POINTS - own) : 0;
+  const visiblePoints = scenariosOf(lab).reduce((sum, { points }) => sum + points, 0);
+  return isLab(lab) ? Math.max(0, LAB_POINTS - visiblePoints) : 0;
 }
 
 /** Finds a scenario by name, including unlisted ones: generated scenarios, and a student's loaded tests. */

@@ -80,12 +80,12 @@ export function withWalk(test: Scenario, edit: EditOf<"walk"> | undefined): Scen
     const cluster = engineOf(context.cluster);
     const past = { events: cluster.events!, requests: () => [], label: "set id" };
     cluster.rng.restart(0, edit.draw);
-    let schedule: WalkState | undefined;
+    let walkState: WalkState | undefined;
     await aroundWalk(context, async (group) => {
-      schedule = await playWalk(new StoryContext(cluster, group, traits, past), edit);
-      if (test.restsAfterWalk) await restThenDemandShortLog(schedule.context);
+      walkState = await playWalk(new StoryContext(cluster, group, traits, past), edit);
+      if (test.restsAfterWalk) await restThenDemandShortLog(walkState.context);
     });
-    if (schedule !== undefined) await endWalk(schedule);
+    if (walkState !== undefined) await endWalk(walkState);
   };
   // `asksOnce` stops the network from duplicating clients' requests. A service whose writes are never duplicated has
   // nothing to fear from other duplicates.

@@ -59,20 +59,26 @@ export function withRunReports(suite: SuiteResult): ExplainedSuite {
 function buildReport({ shown: run, trace, traceExceeds, beginning, states }: TracedRun): RunReport {
   const { violation, verdict } = run;
   if (violation === undefined || verdict !== "fail") return runReportOf(run);
-  const isLong = traceExceeds !== undefined;
-  const jsonl = isLong ? beginning : trace;
-  if (jsonl === undefined) return isLong ? reportWithoutTrace(run) : runReportOf(run);
-  const { events } = isLong ? Trace.parse(jsonl) : traceOf(run, jsonl);
+  const isTraceTooLong = traceExceeds !== undefined;
+  const jsonl = isTraceTooLong ? beginning : trace;
+  if (jsonl === undefined) return isTraceTooLong ? reportWithoutTrace(run) : runReportOf(run);
+  const { events } = isTraceTooLong ? Trace.parse(jsonl) : traceOf(run, jsonl);
   const [first] = events;
   // A hunt is an exercise in which the student must find the bug, so it gets no diagnosis.
   if (first.kind === "run" && first.facts.isHunt) return runReportOf(run);
   const { n, atUs } = events.at(-1)!;
   // The beginning of a long trace doesn't reach the violation, so diagnose it as if the run had failed at its last
   // event.
-  const lastViolation = isLong ? { ...violation, n, atUs } : violation;
-  const report = withAbsentServers(buildDiagnosedReport(run, events, lastViolation, states), events, lastViolation);
+  const violationInTrace = isTraceTooLong ? { ...violation, n, atUs } : violation;
+  const report = withAbsentServers(
+    buildDiagnosedReport(run, events, violationInTrace, states),
+    events,
+    violationInTrace,
+  );
   const failure = report.failure!;
-  const scope = isLong ? [line`This run is long, so these facts are from its first ${formatSeconds(atUs)}.`] : [];
+  const scope = isTraceTooLong
+    ? [line`This run is long, so these facts are from its first ${formatSeconds(atUs)}.`]
+    : [];
   const facts = failure.facts.length === 0 ? [] : failure.facts.toSpliced(1, 0, ...scope);
   return { ...report, failure: { ...failure, facts, causeAt: findStartOfWait(events)?.n ?? violation.writeAt } };
 }

@@ -80,7 +80,7 @@ function isGoodEnough(best: ExplainedResult, later: readonly ExplainedResult[]):
   if (best.verdict === "not-started" || [best, ...later].some((each) => endsStep(each, stepOf(best)))) return true;
   // An error is already the easiest kind of failure. After a runaway program or a long run, more runs would be slow.
   if (isOwnError(best.shown!) || isStuck(best) || isLong(best)) return true;
-  if (isInDoubt(best) && later.length < LOOK_AHEAD_RESULTS) return false;
+  if (lacksEvidence(best) && later.length < LOOK_AHEAD_RESULTS) return false;
   return sumBy(later, ({ shown: run }) => run?.stats.events ?? 0) >= LOOK_AHEAD_EVENTS;
 }
 
@@ -134,7 +134,7 @@ function explainIfBetter(result: ScenarioResult, best: ExplainedResult): Explain
 }
 
 /** Whether a failure has neither a proof nor a fact, so that a later failure may say more. */
-function isInDoubt({ runReport }: ExplainedResult): boolean {
+function lacksEvidence({ runReport }: ExplainedResult): boolean {
   if (runReport?.failure === undefined) return false;
   const { violation, origin, facts, storm } = runReport.failure;
   return violation.frames.length === 0 && origin?.isCertain !== true && facts.length === 0 && storm === undefined;

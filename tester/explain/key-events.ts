@@ -32,8 +32,8 @@ export function selectKeyEvents(
   if (firstFinding?.earlier !== undefined) selector.mark(firstFinding.earlier, 1);
   selector.mark(end, 1);
   if (firstFinding !== undefined) selector.addRestart(firstFinding.servers[0], firstFinding.n, end);
-  if (firstFinding !== undefined) selector.walk(firstFinding.n, 2);
-  selector.walk(end, 3);
+  if (firstFinding !== undefined) selector.markCauses(firstFinding.n, 2);
+  selector.markCauses(end, 3);
   selector.addLeaders(firstFinding?.term, firstFinding?.n ?? end);
   selector.addEntry(firstFinding?.index, firstFinding?.n ?? end);
   selector.addFaults([...new Set([...(firstFinding?.servers ?? []), ...violation.servers])], end);
@@ -68,7 +68,7 @@ class KeyEventSelector {
   }
 
   /** Marks the chain of messages that caused an event, going back at most `HOPS_MAX` messages. */
-  walk(from: number, priority: number): void {
+  markCauses(from: number, priority: number): void {
     let n: number | undefined = from;
     for (let hop = 0; n !== undefined && hop < HOPS_MAX; hop++) {
       n = this.causeOf(n);

@@ -24,7 +24,7 @@ interface FirstBrokenRule {
   at: Shown;
   what: Shown;
   /** Whether `what` adds anything to the violation's own message. */
-  isNews: boolean;
+  addsInformation: boolean;
 }
 
 /** The text of a failure report. A field is empty if there is nothing to say. */
@@ -119,7 +119,10 @@ function buildFailure(
     before: diagnosis?.isStoryWhole ? [] : before,
     logs,
     ...readDiagnosis(rawViolation, origin, diagnosis, run.stats.servers),
-    often: rawViolation.often === "" || origin?.isNews === true ? line`` : line`Often: ${shown(rawViolation.often)}`,
+    often:
+      rawViolation.often === "" || origin?.addsInformation === true
+        ? line``
+        : line`Often: ${shown(rawViolation.often)}`,
     // If the run fails only because the tester delayed single threads, the descriptions of those delays replace the
     // facts.
     ...(run.stalls && { facts: run.stalls.map(shown), often: line`` }),
@@ -136,8 +139,8 @@ function originOf({ law, what }: Violation, diagnosis: Diagnosis | undefined): F
   if (first === undefined) return undefined;
   const isCertain = first.isHint !== true;
   if (!isCertain && SELF_EXPLAINING_LAWS.has(law)) return undefined;
-  const isNews = first.what !== what.replace(/\.$/, "");
-  return { isCertain, n: first.n, at: formatSeconds(first.atUs), what: shown(first.what), isNews };
+  const addsInformation = first.what !== what.replace(/\.$/, "");
+  return { isCertain, n: first.n, at: formatSeconds(first.atUs), what: shown(first.what), addsInformation };
 }
 
 function describeStorm({ storm, stats, violation }: RunOutcome): Failure["storm"] {
@@ -169,7 +172,7 @@ function readDiagnosis(
     return { rule: line``, facts: [], story: [], waiting: [], hidden: [], readAgain: line`` };
   const { story, hidden, readAgain } = escapeDeep(diagnosis);
   const { facts = [], voters, waiting } = diagnosis;
-  const isOwnError = SELF_EXPLAINING_LAWS.has(law);
+  const isSelfExplaining = SELF_EXPLAINING_LAWS.has(law);
   const isCertain = origin?.isCertain === true;
   const hasKeyEvents = story.length > 1 || diagnosis.isStoryWhole === true;
   const showsKeyEvents = hasKeyEvents && (origin !== undefined || diagnosis.broken.length === 0);
@@ -182,7 +185,7 @@ function readDiagnosis(
     waiting: (isCertain ? [] : waiting).map((wait) => {
       return line`${nameOf(wait.server, servers)}  since ${formatSeconds(wait.sinceUs)}  ${shown(formatWait(wait))}`;
     }),
-    hidden: isCertain || isOwnError ? [] : hidden,
+    hidden: isCertain || isSelfExplaining ? [] : hidden,
     readAgain: !isCertain || readAgain.length === 0 ? line`` : line`Read: ${readAgain}`,
   };
 }
@@ -201,9 +204,12 @@ function formatLayerAndRule(origin: FirstBrokenRule | undefined, { layer, broken
 }
 
 /** Formats the line that names the rule. A guessed rule is never named, because only its event is a fact. */
-function formatRule({ isCertain, isNews }: FirstBrokenRule, { words, source }: Diagnosis["broken"][number]): Shown {
+function formatRule(
+  { isCertain, addsInformation }: FirstBrokenRule,
+  { words, source }: Diagnosis["broken"][number],
+): Shown {
   if (isCertain) return line`Broken first: ${withSource(shown(words), shown(source))}`;
-  return line`${isNews ? "Observed:" : ""}`;
+  return line`${addsInformation ? "Observed:" : ""}`;
 }
 
 export function withSource(words: Shown, source: Shown): Shown {
@@ -211,11 +217,11 @@ export function withSource(words: Shown, source: Shown): Shown {
 }
 
 /** Formats when a law was broken and by which servers. `serverCount` is the number of servers in the run. */
-function formatTimeAndServers({ atUs, servers }: Violation, all: number): Shown {
+function formatTimeAndServers({ atUs, servers }: Violation, serverCount: number): Shown {
   // A run that the watchdog killed reports zero servers. Its time is known only if the violation names a server.
-  if (all === 0 && atUs === 0 && servers.length === 0) return line`at an unknown time`;
+  if (serverCount === 0 && atUs === 0 && servers.length === 0) return line`at an unknown time`;
   // Without a server count, we can't tell clerks from servers. A killed run names no clerks, so treat every ID as a
   // server.
-  const names = [...new Set(servers)].map((id) => nameOf(id, all === 0 ? id + 1 : all));
+  const names = [...new Set(servers)].map((id) => nameOf(id, serverCount === 0 ? id + 1 : serverCount));
   return names.length === 0 ? line`at ${formatSeconds(atUs)}` : line`at ${formatSeconds(atUs)}, ${listed(names)}`;
 }

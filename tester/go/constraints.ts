@@ -68,8 +68,8 @@ function evaluateConstraint(constraint: string, minor: number): boolean {
     else if (word === "(") {
       outer.push(clause);
       clause = newClause();
-    } else if (word === ")") clause = and(outer.pop() ?? newClause(), valueOf(clause));
-    else if (word !== "&&") clause = and(clause, isTagSet(word, minor));
+    } else if (word === ")") clause = addOperand(outer.pop() ?? newClause(), valueOf(clause));
+    else if (word !== "&&") clause = addOperand(clause, isTagSet(word, minor));
   }
   return valueOf(clause);
 }
@@ -89,7 +89,7 @@ function newClause(): Clause {
 }
 
 /** Returns the state after one more operand of `&&`. The operand is negated first if a `!` preceded it. */
-function and({ any, all, negates }: Clause, value: boolean): Clause {
+function addOperand({ any, all, negates }: Clause, value: boolean): Clause {
   return { any, all: all && value !== negates, negates: false };
 }
 

@@ -14,12 +14,12 @@ export const KIT_FILE_SUFFIX = "raftlab.go";
 /** A file that goes into the build. */
 export interface PlannedFile extends SubmittedFile {
   /**
-   * Where the file comes from. Only the submission's files are instrumented. Of a `fallback` file, the build uses the
-   * declarations that the submission lacks. Of an `on-demand` file, it uses those that the submission lacks and refers
-   * to.
+   * Where the file comes from. Only the submission's files are instrumented. Of a `createFallback` file, the build uses
+   * the declarations that the submission lacks. Of an `on-demand` file, it uses those that the submission lacks and
+   * refers to.
    */
   origin: "submission" | "kit" | "fallback" | "on-demand";
-  /** If set, a `fallback` supplies only these methods, in place of the submission's own with the same signature. */
+  /** If set, a `createFallback` supplies only these methods, in place of the submission's own with the same signature. */
   replaces?: string[];
   /** The path that replaces each of these imports. */
   imports?: Record<string, string>;
@@ -38,7 +38,7 @@ export class CourseFiles {
   /** Returns the kit's persister. Unless it `copies`, it shares its slices with the caller. */
   persister(into: CoursePackage, copies: boolean): PlannedFile {
     const source = this.kitFile("tester1/persister.go").replace("raftlabShares = false", `raftlabShares = ${!copies}`);
-    return fallback(into, "persister", source);
+    return createFallback(into, "persister", source);
   }
 
   /** Returns the kit's copy of a course package, rewritten to import the other packages with `prefix`. */
@@ -49,20 +49,22 @@ export class CourseFiles {
 
   /** Returns the files of package tester1, except for the persister. */
   tester(into: CoursePackage): PlannedFile[] {
-    return ["annotations", "names", "clients"].map((file) => fallback(into, file, this.kitFile(`tester1/${file}.go`)));
+    return ["annotations", "names", "clients"].map((file) =>
+      createFallback(into, file, this.kitFile(`tester1/${file}.go`)),
+    );
   }
 
   /** Returns the names that the course's tester declares in a student's package. */
   names(into: CoursePackage, kitFolder: string): PlannedFile {
-    return { ...fallback(into, "names", this.kitFile(`${kitFolder}/names.go`)), origin: "on-demand" };
+    return { ...createFallback(into, "names", this.kitFile(`${kitFolder}/names.go`)), origin: "on-demand" };
   }
 }
 
 /**
- * Turns a file of the kit into a `fallback` file of the package `into`. The build constraint on its first line lets it
- * use generics, regardless of the version in the student's go.mod.
+ * Turns a file of the kit into a `createFallback` file of the package `into`. The build constraint on its first line
+ * lets it use generics, regardless of the version in the student's go.mod.
  */
-function fallback(into: CoursePackage, file: string, source: string): PlannedFile {
+function createFallback(into: CoursePackage, file: string, source: string): PlannedFile {
   const text = `//go:build go1.21\n\n${source.replace(/^package \w+/m, `package ${into.name}`)}`;
   return { name: `${into.folder}/${file}-${KIT_FILE_SUFFIX}`, text, origin: "fallback" };
 }

@@ -44,21 +44,23 @@ export function findRaftFolder(files: readonly SubmittedFile[]): string {
   const service = folders.find((folder) => SERVICE_FOLDERS.includes(posix.basename(folder)));
   // Without a raft.go, the other packages show the edition. RAFT_FOLDERS[0] is raft1, as in the editions with
   // SERVICE_FOLDERS, and RAFT_FOLDERS[1] is raft, as in the older ones with KV_FOLDER.
-  const older = service === undefined ? folders.find((folder) => posix.basename(folder) === KV_FOLDER) : undefined;
-  const usual = rafts.find((folder) => RAFT_FOLDERS.includes(posix.basename(folder)));
-  return usual ?? rafts[0] ?? posix.join(posix.dirname(service ?? older ?? ""), RAFT_FOLDERS[older ? 1 : 0]);
+  const olderStore = service === undefined ? folders.find((folder) => posix.basename(folder) === KV_FOLDER) : undefined;
+  const usuallyNamed = rafts.find((folder) => RAFT_FOLDERS.includes(posix.basename(folder)));
+  return (
+    usuallyNamed ?? rafts[0] ?? posix.join(posix.dirname(service ?? olderStore ?? ""), RAFT_FOLDERS[olderStore ? 1 : 0])
+  );
 }
 
 /** Gathers the source text in which each skeleton looks for its characteristic names. */
 export function collectClues(files: readonly SubmittedFile[]): SkeletonClues {
   const folder = findRaftFolder(files);
-  const own = files.filter((file) => file.name.endsWith(".go") && !isCourseFile(file));
-  const raft = own.filter(({ name }) => posix.dirname(name) === folder);
+  const studentFiles = files.filter((file) => file.name.endsWith(".go") && !isCourseFile(file));
+  const raft = studentFiles.filter(({ name }) => posix.dirname(name) === folder);
   const code = (among: readonly SubmittedFile[]): string => among.map(({ text }) => stripComments(text)).join("\n");
   return {
     folder: posix.basename(folder),
     raft: code(raft),
-    all: code(own),
+    all: code(studentFiles),
     commented: raft.map(({ text }) => text).join("\n"),
     tester: code(files.filter(isCourseFile)),
   };
@@ -82,8 +84,8 @@ function closestSkeleton(clues: SkeletonClues): Skeleton {
   // `installsAtOnce` means that the course's tester never calls CondInstallSnapshot. Some students add that call to
   // their copy of the tester, and then the kit makes it too.
   const skeleton = asksToInstall(clues) ? { ...closest, installsAtOnce: false } : closest;
-  const hasMore = takesSnapshots(clues) && skeleton.persister !== undefined;
-  return hasMore ? { ...skeleton, parts: [...skeleton.parts, "snapshots", "store-snapshots"] } : skeleton;
+  const supportsSnapshots = takesSnapshots(clues) && skeleton.persister !== undefined;
+  return supportsSnapshots ? { ...skeleton, parts: [...skeleton.parts, "snapshots", "store-snapshots"] } : skeleton;
 }
 
 /** Returns the name that a skeleton shares with the other editions of its course, or else its own title. */
@@ -132,16 +134,16 @@ function chooseTargetForEdition(
   const name = role === "raft" ? role : role.name;
   // Set if the role is a service whose lab lists its Go packages. If the skeleton has services, those packages are the
   // target.
-  const table = role === "raft" ? undefined : (role.languages?.go as GoService | undefined);
-  if (table !== undefined && skeleton.parts.includes("services")) {
-    const gap = gapOfExtension(files, table);
-    return gap === undefined ? { target: table } : { gap };
+  const goService = role === "raft" ? undefined : (role.languages?.go as GoService | undefined);
+  if (goService !== undefined && skeleton.parts.includes("services")) {
+    const gap = gapOfExtension(files, goService);
+    return gap === undefined ? { target: goService } : { gap };
   }
   // Code that lacks names which the closest skeleton requires was written for a skeleton that the kit doesn't know.
   const missing = findMissingNames(skeleton, clues);
   if (missing.length > 0)
     return { gap: describeUnknownSkeleton(skeleton, clues, `this code lacks ${missing.join(", ")}`) };
-  if (table === undefined && name !== "raft" && name !== "kv")
+  if (goService === undefined && name !== "raft" && name !== "kv")
     return { gap: "raftlab doesn't support this lab in Go, so there is no grade." };
   const gap = gapInParts(skeleton, name, tests);
   // `untaken` is a message about the course's labs that raftlab doesn't test.

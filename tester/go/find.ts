@@ -106,17 +106,17 @@ function scoreCandidate(folders: FolderListings, top: Path, raft: Path): number[
   const others = sources.filter(({ name }) => name !== RAFT_FILE).slice(0, COMPARED_MAX);
   const texts = [main, ...others.map(({ name }) => readTextOrEmpty(folders.tree, [...raft, name]))];
   // Since 2025 the folder is called raft1. In earlier editions, a folder with this name is a student's copy.
-  const isNewer = segments.at(-1) === "raft1" && texts.some((text) => /\/(tester1|raftapi)"/.test(text));
+  const isNewerEdition = segments.at(-1) === "raft1" && texts.some((text) => /\/(tester1|raftapi)"/.test(text));
   return [
     // In order: a library that Go would build; not in a draft's folder; has the course's folder name; directly in the
     // module; directly in src; shallow; of the newer edition; long.
     mayBeIncluded(main) && parseHeader(main).package !== "main",
     !segments.some(isDraft),
-    isNewer || segments.at(-1) === "raft",
+    isNewerEdition || segments.at(-1) === "raft",
     raft.length === root.length + 1,
     segments.at(-2) === "src",
     -segments.length,
-    isNewer,
+    isNewerEdition,
     texts.join("").length,
   ].map(Number);
 }
@@ -124,23 +124,28 @@ function scoreCandidate(folders: FolderListings, top: Path, raft: Path): number[
 /** Returns the location of the raft.go that is most likely the real one, if any. */
 export function findGo(tree: Tree, top: Path): GoPlace | undefined {
   const folders = new FolderListings(tree);
-  const all = listFoldersBelow(folders, top);
-  const found = all.filter((folder) => folders.has(folder, RAFT_FILE));
-  if (found.length === 0) return findServicesWithoutRaft(folders, top, all);
+  const allFolders = listFoldersBelow(folders, top);
+  const found = allFolders.filter((folder) => folders.has(folder, RAFT_FILE));
+  if (found.length === 0) return findServicesWithoutRaft(folders, top, allFolders);
   const raft = found.length === 1 ? found[0] : chooseBestCandidate(folders, top, found.slice(0, COMPARED_MAX));
   const others = found.filter((folder) => folder !== raft);
-  return { root: rootOf(folders, top, raft), raft, others, store: findStoreElsewhere(folders, top, raft, all) };
+  return { root: rootOf(folders, top, raft), raft, others, store: findStoreElsewhere(folders, top, raft, allFolders) };
 }
 
 /**
  * Finds the key/value store's package in a repository that has one source tree for each assignment, such as
  * hw2/src/raft and hw3/src/kvraft. Of several, the last is the newest.
  */
-function findStoreElsewhere(folders: FolderListings, top: Path, raft: Path, all: readonly Path[]): Path | undefined {
+function findStoreElsewhere(
+  folders: FolderListings,
+  top: Path,
+  raft: Path,
+  allFolders: readonly Path[],
+): Path | undefined {
   // Only the older editions, whose folder is called raft, need this search, and only if the store isn't next to Raft.
   if (raft.at(-1) !== RAFT_FOLDERS[1] || folders.has(raft.slice(0, -1), KV_FOLDER, "folder")) return undefined;
   const isStore = (folder: Path): boolean => folder.at(-1) === KV_FOLDER && folders.has(folder, "server.go");
-  return all
+  return allFolders
     .filter((folder) => folder.length === raft.length && isStore(folder) && !folder.slice(top.length).some(isDraft))
     .at(-1);
 }
@@ -149,8 +154,8 @@ function findStoreElsewhere(folders: FolderListings, top: Path, raft: Path, all:
  * Locates a submission that has services but no Raft. The course's first lab needs none, and an instructor may supply
  * one.
  */
-function findServicesWithoutRaft(folders: FolderListings, top: Path, all: readonly Path[]): GoPlace | undefined {
-  const packages = all.slice(1).filter((folder) => folders.items(folder).some(({ name }) => isSourceName(name)));
+function findServicesWithoutRaft(folders: FolderListings, top: Path, allFolders: readonly Path[]): GoPlace | undefined {
+  const packages = allFolders.slice(1).filter((folder) => folders.items(folder).some(({ name }) => isSourceName(name)));
   const newer = packages.find((folder) => SERVICE_FOLDERS.includes(folder.at(-1)!));
   const service = newer ?? packages.find((folder) => folder.at(-1) === KV_FOLDER);
   if (service === undefined) return undefined;
@@ -162,7 +167,7 @@ function findServicesWithoutRaft(folders: FolderListings, top: Path, all: readon
 
 function chooseBestCandidate(folders: FolderListings, top: Path, found: readonly Path[]): Path {
   const ranked = found.map((folder) => ({ folder, merits: scoreCandidate(folders, top, folder) }));
-  ranked.sort((a, b) => b.merits.map((score, i) => score - a.merits[i]).find((lead) => lead !== 0) ?? 0);
+  ranked.sort((a, b) => b.merits.map((score, i) => score - a.merits[i]).find((difference) => difference !== 0) ?? 0);
   return ranked[0].folder;
 }
 

@@ -33,7 +33,9 @@ function generateServerMain(
   server: string,
   statement: string,
 ): SubmittedFile {
-  const own = Object.entries(folders).flatMap(([alias, folder]) => (folder ? `${alias} "submission/${folder}"` : []));
+  const submissionImports = Object.entries(folders).flatMap(([alias, folder]) =>
+    folder ? `${alias} "submission/${folder}"` : [],
+  );
   const { make, start, message, index } = skeleton.names;
   // The first statement only uses each import, because Go rejects an unused one.
   const init = `_, _, _ = raft.${make}, labrpc.Ends, codec.Encode
@@ -42,7 +44,11 @@ guest.Skeleton.AllowsNegativeTerms = ${skeleton.allows.includes("negative-terms"
 guest.Skeleton.InstallsAtOnce = ${skeleton.installsAtOnce === true}
 guest.NewServer = func(boot guest.Boot) any { return ${server} }
 ${statement}`;
-  return generateMainFile(['"raftlab/codec"', '"raftlab/labrpc"', '"raftlab/guest"', ...own], init, skeleton.adapter);
+  return generateMainFile(
+    ['"raftlab/codec"', '"raftlab/labrpc"', '"raftlab/guest"', ...submissionImports],
+    init,
+    skeleton.adapter,
+  );
 }
 
 /** Returns the main file of Lab 2, given the files of the Raft package. */
@@ -53,14 +59,14 @@ export function generateRaftMain(
 ): SubmittedFile {
   const { make } = skeleton.names;
   const isVariadic = raft.some(({ functions }) => functions.some((each) => each.name === make && each.isVariadic));
-  const own = isVariadic ? `guest.Variadic(raft.${make})` : `raft.${make}`;
+  const makeFunction = isVariadic ? `guest.Variadic(raft.${make})` : `raft.${make}`;
   // `disk` is the package that declares the persister. A skeleton without persistence has none.
   const persister = folders.disk === undefined ? "struct{}{}" : "disk.RaftlabPersister()";
   const needsInts =
     skeleton.allows.includes("int-commands") && raft.some(({ text }) => stripComments(text).includes(".(int)"));
   // A skeleton (a course's starter code) with another interface has an `adapter`: Go source that declares the
   // constructor `adapted`.
-  const server = `guest.Raft(${skeleton.adapter === undefined ? own : "adapted"}, ${persister}, boot)`;
+  const server = `guest.Raft(${skeleton.adapter === undefined ? makeFunction : "adapted"}, ${persister}, boot)`;
   const calls = raftCalls(`${skeleton.adapter === undefined ? `raft.${make}` : "adapted"}(nil, 0, ${persister}, nil)`);
   return generateServerMain(skeleton, folders, server, `codec.NumbersCommands = ${needsInts}\n${calls}`);
 }

@@ -107,7 +107,7 @@ function isReplaced(file: GoFileSummary): boolean {
 class Planner {
   readonly plan: GoPlan;
   private readonly goMod: string | undefined;
-  private readonly raft: string;
+  private readonly raftFolder: string;
   private readonly visited = new Set<string>();
   private readonly course: CourseFiles;
 
@@ -119,7 +119,7 @@ class Planner {
   ) {
     const goMod = files.find(({ name }) => name === GO_MOD);
     this.course = new CourseFiles((path) => world.kitFile(path));
-    this.raft = findRaftFolder(files);
+    this.raftFolder = findRaftFolder(files);
     this.goMod = goMod?.text;
     const language = parseLanguageVersion(this.goMod);
     this.plan = {
@@ -139,29 +139,29 @@ class Planner {
 
   /** Returns the folder of one of the course's other packages. */
   private besideRaft(name: string): string {
-    return posix.join(posix.dirname(this.raft), name);
+    return posix.join(posix.dirname(this.raftFolder), name);
   }
 
   /** The inverse of {@link besideRaft}. */
   private fromRaft(folder: string): string {
-    return posix.relative(`/${posix.dirname(this.raft)}`, `/${folder}`);
+    return posix.relative(`/${posix.dirname(this.raftFolder)}`, `/${folder}`);
   }
 
   /** Up to 2025, all servers share one process, so a Raft has a Kill method. */
-  private get hasKill(): boolean {
-    return this.filesIn(this.raft).some(({ declared }) => declared.some((name) => name.endsWith(".Kill")));
+  private get raftHasKill(): boolean {
+    return this.filesIn(this.raftFolder).some(({ declared }) => declared.some((name) => name.endsWith(".Kill")));
   }
 
   /**
    * The stand-in for package raftapi. In 2025, a service returns its Raft through an interface that has a Kill method.
    */
   private get apiStandIn(): string {
-    return this.plan.isService && this.hasKill ? `${API_FOLDER}/killable` : API_FOLDER;
+    return this.plan.isService && this.raftHasKill ? `${API_FOLDER}/killable` : API_FOLDER;
   }
 
   private get persisterFolder(): string | undefined {
     const { persister } = this.plan.skeleton;
-    return persister && (persister.folder === undefined ? this.raft : this.besideRaft(persister.folder));
+    return persister && (persister.folder === undefined ? this.raftFolder : this.besideRaft(persister.folder));
   }
 
   private filesIn(folder: string): GoFileSummary[] {
@@ -169,14 +169,14 @@ class Planner {
   }
 
   addRaft(): void {
-    if (!this.addRequired(this.raft)) return;
-    const folders = { raft: this.raft, disk: this.persisterFolder };
-    this.addMain([generateRaftMain(this.plan.skeleton, folders, this.filesIn(this.raft))]);
+    if (!this.addRequired(this.raftFolder)) return;
+    const folders = { raft: this.raftFolder, disk: this.persisterFolder };
+    this.addMain([generateRaftMain(this.plan.skeleton, folders, this.filesIn(this.raftFolder))]);
   }
 
   addKeyValue(): void {
-    const folders = { raft: this.raft, disk: this.persisterFolder, kvraft: this.besideRaft(KV_FOLDER) };
-    if (this.addRequired(this.raft) && this.addRequired(folders.kvraft))
+    const folders = { raft: this.raftFolder, disk: this.persisterFolder, kvraft: this.besideRaft(KV_FOLDER) };
+    if (this.addRequired(this.raftFolder) && this.addRequired(folders.kvraft))
       this.addMain([generateStoreMain(this.plan.skeleton, folders)]);
   }
 
@@ -191,7 +191,7 @@ class Planner {
     }
     const submitted = {
       declares: (folder: string, name: string) => declares(filesIn(folder), name),
-      serversShareGlobals: this.hasKill,
+      serversShareGlobals: this.raftHasKill,
     };
     this.addMain(generateServiceFiles(named, submitted));
   }
@@ -239,7 +239,7 @@ class Planner {
     }
     // The only package that can be without files here is the persister's, which the kit then supplies.
     const name = own.length === 0 ? "tester" : own[0].package || "raft";
-    const isRaft = folder === this.raft;
+    const isRaft = folder === this.raftFolder;
     const hasPersister = folder === this.persisterFolder;
     const files: PlannedFile[] = [
       ...own.map((file) => this.planSubmittedFile(file)),
@@ -292,7 +292,7 @@ class Planner {
    */
   private courseFiles(into: CoursePackage): PlannedFile[] {
     const { course } = this;
-    const names = into.folder === this.raft ? "raft" : NAMES_FOLDERS.get(this.fromRaft(into.folder));
+    const names = into.folder === this.raftFolder ? "raft" : NAMES_FOLDERS.get(this.fromRaft(into.folder));
     return [
       ...(into.folder === this.persisterFolder ? this.persister(into) : []),
       ...(into.folder === this.besideRaft(TESTER_FOLDER) ? course.tester(into) : []),

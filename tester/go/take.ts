@@ -69,7 +69,7 @@ class GoFileSelector {
     private readonly place: GoPlace,
   ) {}
 
-  all(): FileSelection {
+  select(): FileSelection {
     const { root, raft } = this.place;
     this.goMod = this.folders.has(root, GO_MOD) ? this.read([GO_MOD], "file") : undefined;
     if (this.goMod === undefined) this.notes.push(NO_MODULE_NOTE);
@@ -137,16 +137,16 @@ class GoFileSelector {
     const segments = folder === "" ? [] : folder.split("/");
     if (this.seen.has(folder) || !this.isFolder(segments)) return;
     this.seen.add(folder);
-    const own: string[] = [];
+    const studentSources: string[] = [];
     for (const { name, kind } of this.items(segments)) {
       const text = kind !== "folder" && isSourceName(name) ? this.read([...segments, name], kind) : undefined;
       if (text === undefined) continue;
       const shown = showName(posix.join(folder, name));
       if (!mayBeIncluded(text)) this.ignored.push(`${shown} (excluded by its build constraint)`);
       else this.takeFile(segments, name, text);
-      if (mayBeIncluded(text) && !isCourseFile({ name, text })) own.push(text);
+      if (mayBeIncluded(text) && !isCourseFile({ name, text })) studentSources.push(text);
     }
-    this.takeTests(segments, own);
+    this.takeTests(segments, studentSources);
   }
 
   /** Adds a package's test files if its `own` files may use one of their names, as `go test` allows. */
@@ -239,5 +239,5 @@ class GoFileSelector {
 
 /** Returns the submission's files, named relative to the root. @throws Refusal if nothing can be graded */
 export function selectGoFiles(tree: Tree, place: GoPlace): FileSelection {
-  return new GoFileSelector(new FolderListings(tree), place).all();
+  return new GoFileSelector(new FolderListings(tree), place).select();
 }

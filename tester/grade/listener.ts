@@ -98,6 +98,6 @@ export function listUnder(heading: string, list: string): string[] {
 }
 
 /** Reports a list under its heading, unless it is empty. */
-export function reportList(emitNotice: Listener["note"], heading: string, list: string): void {
-  for (const sentence of listUnder(heading, list)) emitNotice(sentence);
+export function reportList(report: Listener["note"], heading: string, list: string): void {
+  for (const sentence of listUnder(heading, list)) report(sentence);
 }

@@ -226,12 +226,12 @@ export function planInEachScope(plan: () => LabPlan[]): LabPlan[] {
  * Raft. Other protocols have no dialects.
  */
 export function planForSubmission(
-  { language, dialect, ...files }: Pick<Candidate, "language" | "dialect" | "protocol">,
+  { language, dialect, ...submission }: Pick<Candidate, "language" | "dialect" | "protocol">,
   { testsIn, ...shared }: LabPlan,
 ): LabPlan {
   const lab = { ...shared, tests: (language && testsIn?.[language]) ?? shared.tests };
   const protocol =
-    protocolOverrideFor(lab.lab, files) ?? (protocolOfLab(lab.lab) === defaultProtocol() ? dialect : undefined);
+    protocolOverrideFor(lab.lab, submission) ?? (protocolOfLab(lab.lab) === defaultProtocol() ? dialect : undefined);
   return protocol === undefined ? lab : { ...lab, protocol };
 }
 

@@ -43,7 +43,7 @@ export function playLab(
       for (let next = tally.take(); next !== undefined; next = tally.take()) {
         const ending = endingOf(i, next.position, next.seed);
         const reply = ending === "missing" ? undefined : { outcome: outcomeOf(plan.tests[i], next.seed, ending) };
-        tally.put(next.position, reply);
+        tally.recordReply(next.position, reply);
       }
   } while (addSpareSeeds(tallies));
   const results = tallies.map((tally) => tally.result());

@@ -73,7 +73,7 @@ export function buildProvenance(
     kit: { ...kit, labs: hashes },
     salt,
     runsAll,
-    labs: labs.map(labOf),
+    labs: labs.map(summarizeLabPlan),
     // Drop the time zone, which grades don't record.
     late: late && lateRuleSchema.strip().parse(late),
     settings,
@@ -83,7 +83,7 @@ export function buildProvenance(
   };
 }
 
-function labOf(plan: LabPlan): Provenance["labs"][number] {
+function summarizeLabPlan(plan: LabPlan): Provenance["labs"][number] {
   return {
     lab: plan.lab,
     points: sumBy(plan.tests, ({ points }) => points),
@@ -111,12 +111,12 @@ export function differenceBetween(one: Provenance, other: Provenance): string | 
 
 /** Returns a phrase for each difference in how two gradings were made. It ignores their submissions. */
 export function describeDifferences(one: Provenance, other: Provenance): string[] {
-  return differences(one, other).map(([what, first, second]) => `${what} (${first} vs. ${second})`);
+  return findDifferences(one, other).map(([what, first, second]) => `${what} (${first} vs. ${second})`);
 }
 
 /** Like {@link describeDifferences}, but worded as changes from an earlier grading to a later one. */
 export function describeChanges(before: Provenance, now: Provenance): string[] {
-  return differences(before, now).map(([what, was, is]) => `${what}: ${is} instead of ${was}`);
+  return findDifferences(before, now).map(([what, was, is]) => `${what}: ${is} instead of ${was}`);
 }
 
 /**
@@ -138,7 +138,7 @@ function kitAspect(one: GraderKit, other: GraderKit): Aspect {
   return ["different test code or bounds", hashesOf];
 }
 
-function differences(one: Provenance, other: Provenance): [what: string, first: unknown, second: unknown][] {
+function findDifferences(one: Provenance, other: Provenance): [what: string, first: unknown, second: unknown][] {
   const aspects: Aspect[] = [
     // The `defaults` setting names the release whose defaults the course uses. Older grades don't record it. If either
     // grading lacks it, both values are undefined, so they count as equal.

@@ -11,7 +11,7 @@ import type { HistoryReport, PageOperation } from "./views/history-report";
 import { shorten } from "./views/words";
 import { formatSeconds } from "../engine/trace/event";
 import { formatValueEnds, formatStatesAfter, formatInitialState, DISPLAY_MAX } from "./state-text";
-import { judge, rankViolations, type AnyOperation, type JudgedPart } from "./judged-part";
+import { checkParts, rankViolations, type AnyOperation, type JudgedPart } from "./judged-part";
 
 /** The maximum length of an operation's description, so that a long reply isn't held in memory a second time. */
 const DESCRIPTION_MAX = 10_000;
@@ -26,8 +26,8 @@ function toPageOperations(
   // The verdict "not" means not linearizable. Its `smallest` is a small set of operations without a valid order, and
   // `stuck` has the candidates that failed to extend the longest valid order.
   const violation = verdict.kind === "not" ? verdict : undefined;
-  const isSmallest = new Set(violation?.smallest);
-  const isStuck = new Set(violation?.stuck);
+  const smallestSet = new Set(violation?.smallest);
+  const stuckSet = new Set(violation?.stuck);
   return operations.map((each) => {
     const { client, input, output, invokedAt: from, returnedAt: to } = each;
     const place = places.get(each);
@@ -41,8 +41,8 @@ function toPageOperations(
       ...timeOf(history, each),
       place: place === undefined ? null : place + 1,
       ...(place === undefined ? {} : { after: states[place] }),
-      isSmallest: isSmallest.has(each),
-      isStuck: isStuck.has(each),
+      isSmallest: smallestSet.has(each),
+      isStuck: stuckSet.has(each),
     };
   });
 }
@@ -111,8 +111,8 @@ function buildConclusion(
 }
 
 /** Checks a history that was read without errors, and builds its report. `file` is the name that the user typed. */
-export function judgedHistory(file: string, history: ParsedHistory, budget: CheckBudget): HistoryReport {
-  const parts = judge(history, budget);
+export function buildHistoryReport(file: string, history: ParsedHistory, budget: CheckBudget): HistoryReport {
+  const parts = checkParts(history, budget);
   const operations = parts.flatMap((part, i) => toPageOperations(history, part, i)).sort((a, b) => a.from - b.from);
   const worst = rankViolations(parts).at(0) ?? parts.find(({ verdict }) => verdict.kind === "unknown") ?? parts[0];
   return {

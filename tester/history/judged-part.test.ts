@@ -1,6 +1,6 @@
 import { readHistory } from "./read/history";
 import { BUDGET } from "../laws/linearizability/budget";
-import { judge } from "./judged-part";
+import { checkParts } from "./judged-part";
 
 /**
  * A history that is slow to check: concurrent appends to each key, and a get that sees all but one of them. No order
@@ -22,7 +22,7 @@ function hard(keys: readonly string[]): string {
 
 test("keys of mixed types are checked in name order", () => {
   const keys = ['"b"', "10", '"a b"', "2", ":a", '"a"', '"10"', '"2"'];
-  const names = judge(readHistory(hard(keys)), { ...BUDGET, steps: 10 }).map(({ name }) => name);
+  const names = checkParts(readHistory(hard(keys)), { ...BUDGET, steps: 10 }).map(({ name }) => name);
   const inOrder = ['"2"', "2", '"10"', "10", ":a", '"a"', '"a b"', '"b"'];
   expect([...names].sort()).toEqual(inOrder.map((key) => `key ${key}`).sort());
   expect(names.indexOf("key 2")).toBeLessThan(names.indexOf("key 10"));
@@ -32,7 +32,7 @@ test("keys of mixed types are checked in name order", () => {
 
 test("the total search budget is ten times the budget for one key", () => {
   const keys = Array.from({ length: 12 }, (_, i) => String(i));
-  const whys = judge(readHistory(hard(keys)), { ...BUDGET, steps: 1_000 }).map(({ verdict }) => {
+  const whys = checkParts(readHistory(hard(keys)), { ...BUDGET, steps: 1_000 }).map(({ verdict }) => {
     return verdict.kind === "unknown" ? verdict.why : verdict.kind;
   });
   const alone = "no verdict after 1,000 steps of the search";

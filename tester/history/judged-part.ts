@@ -40,10 +40,10 @@ function nameOf({ name }: ParsedHistory, part: string): string {
  * Checks each key or register separately, so that a violation on one key doesn't hide the valid order of another. The
  * results are sorted by name.
  */
-export function judge(history: ParsedHistory, budget: CheckBudget): JudgedPart[] {
+export function checkParts(history: ParsedHistory, budget: CheckBudget): JudgedPart[] {
   const parts = groupBy(history.operations, ({ input }) => history.model.partOf(input));
   const spent: Spent = { steps: 0 };
-  return sortNaturally([...parts.keys()]).map((part) => judgePart(history, part, parts.get(part)!, budget, spent));
+  return sortNaturally([...parts.keys()]).map((part) => checkPart(history, part, parts.get(part)!, budget, spent));
 }
 
 /** Sorts names in natural order (2 before 10), ignoring the quotes around a string. */
@@ -53,7 +53,7 @@ function sortNaturally(names: readonly string[]): string[] {
   return [...names].sort((a, b) => collator.compare(bare.get(a)!, bare.get(b)!));
 }
 
-function judgePart(
+function checkPart(
   history: ParsedHistory,
   part: string,
   operations: AnyOperation[],

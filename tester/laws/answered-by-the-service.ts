@@ -26,21 +26,21 @@ export const answeredByTheService: Law = {
   kind: "other",
   watches: ["invoke", "ok"],
   // Creates the checker for one run, which gets each event and returns a violation or undefined.
-  fold: ({ servers }, before, { committed: majority }) => {
+  fold: ({ servers }, causality, { committed: majority }) => {
     const open = new Map<number, PendingOperation>();
     return (event) => {
-      if (event.kind === "invoke") open.set(event.operation, { invoke: event, epoch: before.epochOf(event.server) });
+      if (event.kind === "invoke") open.set(event.operation, { invoke: event, epoch: causality.epochOf(event.server) });
       if (event.kind !== "ok") return undefined;
       const pending = open.get(event.operation);
       open.delete(event.operation);
-      return pending && checkAnswer(pending, before, servers, majority);
+      return pending && checkAnswer(pending, causality, servers, majority);
     };
   },
 };
 
 function checkAnswer(
   { invoke, epoch }: PendingOperation,
-  before: HappenedBefore,
+  causality: HappenedBefore,
   servers: number,
   majority: Majority,
 ): ViolationDetails | undefined {
@@ -48,7 +48,7 @@ function checkAnswer(
   const operationText = `${nameOf(clerk, servers)}'s ${formatCall(invoke, brief)}`;
   // The servers that heard from the clerk after the operation began, and that the clerk has heard from since, directly
   // or through others.
-  const reached = before.listReached(clerk, clerk, epoch);
+  const reached = causality.listReached(clerk, clerk, epoch);
   const violation = (what: string, expected: string): ViolationDetails => {
     return { servers: [clerk], what, expected, got: formatServers(reached, servers) };
   };
@@ -59,7 +59,7 @@ function checkAnswer(
     const expected = `at least ${majority.size} of ${servers} servers known to have received it${majority.weightsNote}`;
     return violation(`${operationText} was answered, but no majority could have stored it.`, expected);
   }
-  if (before.hasApplied(clerk, clerk, epoch)) return undefined;
+  if (causality.hasApplied(clerk, clerk, epoch)) return undefined;
   const what = `${operationText} was answered, but no server had applied it.`;
   const expected = "an entry that went through a server's ApplyChannel after the operation began";
   return { servers: [clerk], what, expected, got: "none" };

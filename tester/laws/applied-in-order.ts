@@ -27,19 +27,19 @@ export const appliedInOrder: Law = {
   watches: ["boot", "snapshot", "save", "apply", "applySnapshot"],
   fold: (run) => {
     const progress = new Map<NodeId, ApplyProgress>();
-    const indices = new Map<string, number>();
+    const snapshotIndices = new Map<string, number>();
     /** The highest index that any server has applied. */
     let highest = 0;
     return (event) => {
       switch (event.kind) {
         case "boot": {
           const saved = progress.get(event.server)?.saved;
-          const applied = saved === undefined ? 0 : indices.get(saved);
+          const applied = saved === undefined ? 0 : snapshotIndices.get(saved);
           progress.set(event.server, { applied, saved, booted: saved });
           return undefined;
         }
         case "snapshot":
-          indices.set(event.snapshot, event.index);
+          snapshotIndices.set(event.snapshot, event.index);
           return undefined;
         case "save":
           if (event.snapshot !== undefined) progress.get(event.server)!.saved = event.snapshot;
@@ -77,7 +77,7 @@ export const appliedInOrder: Law = {
 function checkApply(
   progress: ApplyProgress,
   { server, index }: EventOf<"apply">,
-  last: number,
+  maxIndex: number,
   name: string,
 ): ViolationDetails | undefined {
   const expected = progress.applied === undefined ? index : progress.applied + 1;
@@ -86,7 +86,8 @@ function checkApply(
   const details = { servers: [server], expected: `index ${expected}`, got: `index ${index}` };
   // A `clause` names a part of the law that a course may choose not to check, in which case the run continues. Time
   // limits grow with the index, so a gap that goes beyond `maxIndex` gets no clause, and always ends the run.
-  if (index > expected) return { ...details, what: `${name} skips an entry.`, ...(index <= last && { clause: "gap" }) };
+  if (index > expected)
+    return { ...details, what: `${name} skips an entry.`, ...(index <= maxIndex && { clause: "gap" }) };
   const isCovered = index > 0 && index <= (progress.covered ?? 0);
   const what = `${name} applies index ${index} ${isCovered ? "after a snapshot that covers it" : "a second time"}.`;
   // No entry has an index below 1, so such an index repeats none.
@@ -119,10 +120,10 @@ function checkSnapshot(
 /** Reports an entry or snapshot whose index is above `maxIndex`. */
 function checkUpperBound(
   { kind, server, index }: EventOf<"apply" | "applySnapshot">,
-  last: number,
+  maxIndex: number,
   name: string,
 ): ViolationDetails | undefined {
-  if (index <= last) return undefined;
+  if (index <= maxIndex) return undefined;
   const what =
     kind === "apply"
       ? `${name} applies index ${index}, but no server has ever applied the entry before it.`
@@ -130,7 +131,7 @@ function checkUpperBound(
   return {
     servers: [server],
     what,
-    expected: `an index of at most ${last}`,
+    expected: `an index of at most ${maxIndex}`,
     got: `index ${index}`,
   };
 }

@@ -23,12 +23,12 @@ export const committedByAMajority: Law = {
   source: "Raft §5.3",
   kind: "other",
   watches: ["start", "return", "apply"],
-  fold: (run, before, voters) => {
+  fold: (run, causality, voters) => {
     if (run.role !== "raft") return () => undefined;
     const starts = new Map<string, Start[]>();
     /** For each server, the event at which each peer last replied to it. */
     const replies = Array.from({ length: run.servers }, () => new Map<NodeId, number>());
-    const hasHeardMajority = ({ server, n }: Start): boolean =>
+    const hasHeardFromMajoritySince = ({ server, n }: Start): boolean =>
       voters.possible.mayBeMadeBy([
         server,
         ...[...replies[server]].flatMap(([peer, at]) => (at > n && peer !== server ? peer : [])),
@@ -38,16 +38,16 @@ export const committedByAMajority: Law = {
       if (event.kind === "start") {
         const { server, command, n } = event;
         const text = canonical(command);
-        starts.set(text, [...(starts.get(text) ?? []), { server, n, epoch: before.epochOf(server) }]);
+        starts.set(text, [...(starts.get(text) ?? []), { server, n, epoch: causality.epochOf(server) }]);
       }
       if (event.kind !== "apply") return undefined;
-      const known = starts.get(canonical(event.command));
+      const startsOfCommand = starts.get(canonical(event.command));
       // The command was never passed to `start`. `onlyStartedCommands` reports that.
-      if (known === undefined) return undefined;
-      const stored = findKnownHolders(event, known, before);
+      if (startsOfCommand === undefined) return undefined;
+      const knownHolders = findKnownHolders(event, startsOfCommand, causality);
       // The sets of voters whose majority could have committed this index. There are several only if the voters change.
       const deciding = voters.deciding(event.index);
-      if (deciding.mayBeMadeBy(stored)) return undefined;
+      if (deciding.mayBeMadeBy(knownHolders)) return undefined;
       const wholeCluster = deciding.wholeClusterMajority(run);
       const needed = wholeCluster
         ? `at least ${wholeCluster.size} of ${run.servers} servers`
@@ -57,17 +57,17 @@ export const committedByAMajority: Law = {
         servers: [event.server],
         what: `${name} applies index ${event.index}, but it can't know yet that a majority stores it.`,
         expected: `${needed} known to have ${brief(event.command)}${wholeCluster?.weightsNote ?? ""}`,
-        got: stored.length === 0 ? "none" : stored.map((id) => nameIn(run, id)).join(", "),
+        got: knownHolders.length === 0 ? "none" : knownHolders.map((id) => nameIn(run, id)).join(", "),
         // If the leader heard from a majority after it got the command, the violation gets a clause: a name under which
         // a course may choose not to check this milder case.
-        ...(known.some(hasHeardMajority) && { clause: "early-commit" }),
+        ...(startsOfCommand.some(hasHeardFromMajoritySince) && { clause: "early-commit" }),
       };
     };
   },
 };
 
 /** Returns the servers that have received the command, as far as the applying server can know. */
-function findKnownHolders({ server }: EventOf<"apply">, starts: readonly Start[], before: HappenedBefore): NodeId[] {
-  if (starts.length === 1) return before.listReached(server, starts[0].server, starts[0].epoch);
-  return [...new Set(starts.flatMap((start) => before.listReached(server, start.server, start.epoch)))];
+function findKnownHolders({ server }: EventOf<"apply">, starts: readonly Start[], causality: HappenedBefore): NodeId[] {
+  if (starts.length === 1) return causality.listReached(server, starts[0].server, starts[0].epoch);
+  return [...new Set(starts.flatMap((start) => causality.listReached(server, start.server, start.epoch)))];
 }

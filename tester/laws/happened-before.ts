@@ -17,7 +17,7 @@ interface KnownClock {
  */
 interface Stamp {
   readonly clock: readonly number[];
-  readonly rows: readonly (KnownClock | undefined)[];
+  readonly serverClocks: readonly (KnownClock | undefined)[];
 }
 
 /** The knowledge of one server or clerk. It survives a crash in full, because the node could have saved any of it. */
@@ -30,10 +30,10 @@ class NodeKnowledge {
    * This node's latest copy of each server's clock, by server. It tells what this node knows about what that server
    * knows.
    */
-  readonly rows: (KnownClock | undefined)[] = [];
+  readonly serverClocks: (KnownClock | undefined)[] = [];
   private applied: readonly number[] | undefined;
   private version = 0;
-  private current: Stamp | undefined;
+  private cachedStamp: Stamp | undefined;
 
   constructor(
     private readonly id: NodeId,
@@ -48,13 +48,13 @@ class NodeKnowledge {
 
   beginEpoch(): void {
     this.clock[this.id]++;
-    this.current = undefined;
+    this.cachedStamp = undefined;
   }
 
   /** Merges the stamp of a received message into this node's knowledge. */
   learn(stamp: Stamp): void {
-    if (stamp === this.current) return;
-    const { clock, rows } = stamp;
+    if (stamp === this.cachedStamp) return;
+    const { clock, serverClocks } = stamp;
     const own = this.clock;
     let isNew = false;
     for (let node = 0; node < clock.length; node++) {
@@ -62,29 +62,29 @@ class NodeKnowledge {
       own[node] = clock[node];
       isNew = true;
     }
-    for (let server = 0; server < rows.length; server++) {
-      const row = rows[server];
-      if (row === undefined || row.version <= (this.rows[server]?.version ?? 0)) continue;
-      this.rows[server] = row;
+    for (let server = 0; server < serverClocks.length; server++) {
+      const serverClock = serverClocks[server];
+      if (serverClock === undefined || serverClock.version <= (this.serverClocks[server]?.version ?? 0)) continue;
+      this.serverClocks[server] = serverClock;
       isNew = true;
     }
-    if (isNew) this.current = undefined;
+    if (isNew) this.cachedStamp = undefined;
   }
 
   /** Records that the server has applied an entry, with what it knew at that moment. */
   apply(): void {
     this.applied = this.clock.slice();
-    this.current = undefined;
+    this.cachedStamp = undefined;
   }
 
   stamp(): Stamp {
-    return (this.current ??= this.newStamp());
+    return (this.cachedStamp ??= this.newStamp());
   }
 
   private newStamp(): Stamp {
     const clock = this.clock.slice();
-    if (this.isServer) this.rows[this.id] = { version: ++this.version, clock, applied: this.applied };
-    return { clock, rows: this.rows.slice() };
+    if (this.isServer) this.serverClocks[this.id] = { version: ++this.version, clock, applied: this.applied };
+    return { clock, serverClocks: this.serverClocks.slice() };
   }
 }
 
@@ -106,7 +106,7 @@ export class HappenedBefore {
    * The messages that each node has sent in its current turn (its handling of one input): `call` for a request, and
    * `~call`, which is negative, for a reply.
    */
-  private readonly sent: number[][] = [];
+  private readonly sentThisTurn: number[][] = [];
   private readonly terms: number[] = [];
   private readonly tracksApplies: boolean;
 
@@ -121,12 +121,12 @@ export class HappenedBefore {
         return;
       case "send":
         this.requests[event.call] = this.knowledgeOf(event.server).stamp();
-        this.sent[event.server].push(event.call);
+        this.sentThisTurn[event.server].push(event.call);
         return;
       case "answer":
         // If a call is answered twice, either reply may arrive. Keep the later stamp, which carries more knowledge.
         this.replies[event.call] = this.knowledgeOf(event.server).stamp();
-        this.sent[event.server].push(~event.call);
+        this.sentThisTurn[event.server].push(~event.call);
         return;
       case "deliver":
         return this.receive(event.server, this.requests[event.call]);
@@ -145,13 +145,13 @@ export class HappenedBefore {
         if (this.tracksApplies) this.knowledgeOf(event.server).apply();
         return;
       case "state":
-        if (this.terms[event.server] !== event.term) this.beginEpochWithTurn(event.server);
+        if (this.terms[event.server] !== event.term) this.beginEpochMidTurn(event.server);
         this.terms[event.server] = event.term;
         return;
       case "crash":
         // The crash cut the turn short. The server may have entered a new term without reporting it, so assume that it
         // did.
-        if (event.cut > 0) this.beginEpochWithTurn(event.server);
+        if (event.cut > 0) this.beginEpochMidTurn(event.server);
         return;
       default:
         if (isMethodCall(event)) this.beginTurn(event.server);
@@ -164,7 +164,7 @@ export class HappenedBefore {
 
   /** Whether a node has sent a request in its current turn. */
   hasSentRequest(node: NodeId): boolean {
-    return (this.sent[node] ?? []).some((call) => call >= 0);
+    return (this.sentThisTurn[node] ?? []).some((call) => call >= 0);
   }
 
   /**
@@ -172,10 +172,10 @@ export class HappenedBefore {
    * them.
    */
   listReached(observer: NodeId, origin: NodeId, epoch: number): NodeId[] {
-    const { clock, rows } = this.knowledgeOf(observer);
+    const { clock, serverClocks } = this.knowledgeOf(observer);
     const reached: NodeId[] = [];
     for (let server = 0; server < this.run.servers; server++) {
-      const known = server === observer ? clock : rows[server]?.clock;
+      const known = server === observer ? clock : serverClocks[server]?.clock;
       if ((known?.[origin] ?? 0) >= epoch) reached.push(server);
     }
     return reached;
@@ -185,12 +185,14 @@ export class HappenedBefore {
    * Whether `observer` can know that a server applied an entry after hearing of `origin`'s epoch. For services only.
    */
   hasApplied(observer: NodeId, origin: NodeId, epoch: number): boolean {
-    return this.knowledgeOf(observer).rows.some((row) => (row?.applied?.[origin] ?? 0) >= epoch);
+    return this.knowledgeOf(observer).serverClocks.some(
+      (serverClock) => (serverClock?.applied?.[origin] ?? 0) >= epoch,
+    );
   }
 
   private beginTurn(node: NodeId): void {
     this.knowledgeOf(node);
-    if (this.sent[node].length > 0) this.sent[node] = [];
+    if (this.sentThisTurn[node].length > 0) this.sentThisTurn[node] = [];
   }
 
   private receive(node: NodeId, stamp: Stamp | undefined): void {
@@ -203,10 +205,10 @@ export class HappenedBefore {
    * a turn, although those messages may have carried it, so they get a new stamp. That is safe, since none has arrived
    * yet.
    */
-  private beginEpochWithTurn(node: NodeId): void {
+  private beginEpochMidTurn(node: NodeId): void {
     const knowledgeOf = this.knowledgeOf(node);
     knowledgeOf.beginEpoch();
-    for (const call of this.sent[node]) {
+    for (const call of this.sentThisTurn[node]) {
       if (call >= 0) this.requests[call] = knowledgeOf.stamp();
       else this.replies[~call] = knowledgeOf.stamp();
     }
@@ -215,7 +217,7 @@ export class HappenedBefore {
   private knowledgeOf(node: NodeId): NodeKnowledge {
     const known = this.knowledge[node];
     if (known !== undefined) return known;
-    this.sent[node] = [];
+    this.sentThisTurn[node] = [];
     this.knowledge[node] = new NodeKnowledge(node, node < this.run.servers);
     return this.knowledge[node];
   }

@@ -72,7 +72,7 @@ export interface Law {
  * @param without the names of the laws and demands to turn off
  * @param voting the protocol's definition of a majority
  * @param unchecked the laws and clauses that the program's own course doesn't check. Their violations are marked
- * `isUnchecked`, and the run may continue after them.
+ *   `isUnchecked`, and the run may continue after them.
  */
 export function judge(
   laws: readonly Law[],
@@ -81,30 +81,30 @@ export function judge(
   voting?: Voting,
   unchecked: readonly string[] = [],
 ): (event: TraceEvent) => Judgment | undefined {
-  const before = new HappenedBefore(run);
+  const causality = new HappenedBefore(run);
   const voters = votersOf(run, voting);
-  let folds = laws
+  let checkers = laws
     .filter(({ name }) => !without.includes(name))
-    .map((law) => ({ law, fold: law.fold(run, before, voters) }));
+    .map((law) => ({ law, fold: law.fold(run, causality, voters) }));
   const hasGroups = run.facts.groups !== undefined;
-  const foldsByKind = new Map<TraceEvent["kind"], typeof folds>();
-  const selectFolds = (kind: TraceEvent["kind"]): typeof folds => {
-    const watching = folds.filter(({ law: { watches } }) => watches === undefined || watches.includes(kind));
-    foldsByKind.set(kind, watching);
+  const checkersByKind = new Map<TraceEvent["kind"], typeof checkers>();
+  const selectCheckers = (kind: TraceEvent["kind"]): typeof checkers => {
+    const watching = checkers.filter(({ law: { watches } }) => watches === undefined || watches.includes(kind));
+    checkersByKind.set(kind, watching);
     return watching;
   };
   return (event) => {
     const { kind } = event;
     // Tracking happened-before costs more with more nodes, so a run with groups tracks it separately for each group.
-    if (!hasGroups) before.see(event);
+    if (!hasGroups) causality.see(event);
     voters.see(event);
     if (kind === "stall" || kind === "kill") {
-      folds = folds.filter(({ law }) => !(kind === "stall" ? law.endsAtStall : law.endsAtKill));
-      foldsByKind.clear();
+      checkers = checkers.filter(({ law }) => !(kind === "stall" ? law.endsAtStall : law.endsAtKill));
+      checkersByKind.clear();
     }
     if (kind === "unmet" && without.includes(event.demand)) return undefined;
     let uncheckedViolation: Judgment | undefined;
-    for (const { law, fold } of foldsByKind.get(kind) ?? selectFolds(kind)) {
+    for (const { law, fold } of checkersByKind.get(kind) ?? selectCheckers(kind)) {
       const finding = fold(event);
       if (finding === undefined) continue;
       const violation = buildViolation(law, event, finding);

@@ -32,15 +32,15 @@ function createFold(behaviors: Readonly<Record<Behavior, BehaviorCheck>>): Law["
     const needsAgreement = run.role !== "raft" && shows.length > 0 && hasReplicas;
     // An empty string means that the run has no edits.
     const required = run.edits === "" ? [...shows, ...(needsAgreement ? ["agreement"] : [])] : [];
-    const folds = new Map(
+    const pendingCheckers = new Map(
       required.map((behavior) => [behavior as Behavior, behaviors[behavior as Behavior].fold(majority)]),
     );
     let earlyEnd: string | undefined;
     return (event) => {
       if (event.kind === "step" && event.endsEarly) earlyEnd = event.text;
-      for (const [behavior, shows] of folds) if (shows(event)) folds.delete(behavior);
-      if (event.kind !== "end" || folds.size === 0) return undefined;
-      const [missing] = folds.keys();
+      for (const [behavior, shows] of pendingCheckers) if (shows(event)) pendingCheckers.delete(behavior);
+      if (event.kind !== "end" || pendingCheckers.size === 0) return undefined;
+      const [missing] = pendingCheckers.keys();
       const { source, what, expected } = behaviors[missing];
       const doubt = earlyEnd === undefined ? {} : { unknown: `${what} That may be because ${earlyEnd}` };
       return { servers: [], source, what, expected, got: "none", point: missing, ...doubt };

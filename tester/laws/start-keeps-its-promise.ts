@@ -45,43 +45,43 @@ export const startKeepsItsPromise: Law = {
   source: "Raft §5.3",
   kind: "other",
   fold: (run) => {
-    const known = new Map<NodeId, ServerRecord>();
+    const records = new Map<NodeId, ServerRecord>();
     /** The servers whose latest input was a call to `start`. */
-    const starting: boolean[] = [];
+    const isInStartTurn: boolean[] = [];
     const lastCommand = new Map<NodeId, string>();
     // A turn's effects are recorded before its final state, and a leader may step down and then apply another leader's
     // entry. So a violation counts only if the server is still the leader when its turn ends.
-    let pending: ViolationDetails | undefined;
+    let heldViolation: ViolationDetails | undefined;
     const checkStarted = (event: EventOf<"started">): ViolationDetails | undefined => {
-      const record = known.get(event.server)!;
+      const record = records.get(event.server)!;
       // In a language with threads, `start` may block, and the server's role may change before it returns.
-      if (!starting[event.server] && !isLeaderOf(record, event.term)) return undefined;
-      const finding = onStarted(record, event, lastCommand.get(event.server)!, run);
+      if (!isInStartTurn[event.server] && !isLeaderOf(record, event.term)) return undefined;
+      const finding = checkStartResult(record, event, lastCommand.get(event.server)!, run);
       if (finding === undefined || record.isLeader || record.term !== event.term) return finding;
       // `start` claims leadership of the current term, but the last `getState` didn't. A thread that polls its votes
       // may have won earlier in this turn, in which case the turn ends with a new state. So hold the violation until
       // then.
-      pending ??= { ...finding, n: event.n, atUs: event.atUs };
+      heldViolation ??= { ...finding, n: event.n, atUs: event.atUs };
       return undefined;
     };
-    return untilStall(new LeadershipClaims(run), (event) => {
+    return weakenAfterStall(new LeadershipClaims(run), (event) => {
       // Resolve a held violation: drop it if the server's state changed in that turn, and report it once the turn is
       // over.
-      if (pending !== undefined) {
-        const isSameServer = "server" in event && event.server === pending.servers[0];
+      if (heldViolation !== undefined) {
+        const isSameServer = "server" in event && event.server === heldViolation.servers[0];
         const hasNewState = isSameServer && event.kind === "state";
         // A crash in mid-turn hides the server's final state. The server may have stepped down, so drop the violation.
         const isCutOff = isSameServer && event.kind === "crash" && event.cut > 0;
         const continuesTurn = isSameServer && EFFECTS.has(event.kind);
-        if (hasNewState || isCutOff) pending = undefined;
-        else if (!continuesTurn) return pending;
+        if (hasNewState || isCutOff) heldViolation = undefined;
+        else if (!continuesTurn) return heldViolation;
       }
       switch (event.kind) {
         case "boot":
-          known.set(event.server, { term: 0, isLeader: false, lastIndex: 0, promised: new Map() });
+          records.set(event.server, { term: 0, isLeader: false, lastIndex: 0, promised: new Map() });
           return undefined;
         case "start":
-          starting[event.server] = true;
+          isInStartTurn[event.server] = true;
           lastCommand.set(event.server, canonical(event.command));
           return undefined;
         case "started":
@@ -91,12 +91,12 @@ export const startKeepsItsPromise: Law = {
         case "noreply":
         case "fire":
         case "snapshot":
-          starting[event.server] = false;
+          isInStartTurn[event.server] = false;
           return undefined;
         case "state":
-          return onState(known.get(event.server)!, event);
+          return recordState(records.get(event.server)!, event);
         case "apply":
-          pending ??= onApply(known.get(event.server)!, event, run);
+          heldViolation ??= checkApply(records.get(event.server)!, event, run);
           return undefined;
         default:
           return undefined;
@@ -110,7 +110,7 @@ type LawFold = ReturnType<Law["fold"]>;
 /**
  * Uses `check` until the tester first stalls (holds back) a thread, and only the weaker check of `claims` from then on.
  */
-function untilStall(claims: LeadershipClaims, check: LawFold): LawFold {
+function weakenAfterStall(claims: LeadershipClaims, check: LawFold): LawFold {
   let hasStalls = false;
   return (event) => {
     const { kind } = event;
@@ -147,15 +147,15 @@ class LeadershipClaims {
   }
 }
 
-function isLeaderOf(known: ServerRecord, term: number): boolean {
-  return known.isLeader && known.term === term;
+function isLeaderOf(record: ServerRecord, term: number): boolean {
+  return record.isLeader && record.term === term;
 }
 
 /**
  * Checks one result of `start` against the server's role, term and previous index, and records the accepted command.
  */
-function onStarted(
-  known: ServerRecord,
+function checkStartResult(
+  record: ServerRecord,
   event: EventOf<"started">,
   command: string,
   run: Naming,
@@ -169,42 +169,42 @@ function onStarted(
     expected,
     got: `isLeader: true, index ${index}, term ${term}`,
   });
-  if (!known.isLeader) return buildMismatch(`isLeader: false (${name} isn't the leader in term ${known.term})`);
-  const expected = known.lastIndex + 1;
-  if (known.lastIndex > 0 && index !== expected) {
+  if (!record.isLeader) return buildMismatch(`isLeader: false (${name} isn't the leader in term ${record.term})`);
+  const expected = record.lastIndex + 1;
+  if (record.lastIndex > 0 && index !== expected) {
     return {
       servers: [server],
-      what: `In term ${known.term}, ${name} assigns index ${index} to a command, right after index ${known.lastIndex}.`,
+      what: `In term ${record.term}, ${name} assigns index ${index} to a command, right after index ${record.lastIndex}.`,
       expected: `index ${expected}`,
       got: `index ${index}`,
     };
   }
-  known.lastIndex = index;
-  known.promised.set(index, command);
-  return term === known.term ? undefined : { ...buildMismatch(`term ${known.term}`), clause: "term-of-start" };
+  record.lastIndex = index;
+  record.promised.set(index, command);
+  return term === record.term ? undefined : { ...buildMismatch(`term ${record.term}`), clause: "term-of-start" };
 }
 
-function onState(known: ServerRecord, event: EventOf<"state">): undefined {
-  if (event.term !== known.term || !event.isLeader) {
-    known.lastIndex = 0;
-    known.promised.clear();
+function recordState(record: ServerRecord, event: EventOf<"state">): undefined {
+  if (event.term !== record.term || !event.isLeader) {
+    record.lastIndex = 0;
+    record.promised.clear();
   }
-  known.term = event.term;
-  known.isLeader = event.isLeader;
+  record.term = event.term;
+  record.isLeader = event.isLeader;
   return undefined;
 }
 
 /** Checks that a leader applies the command that it accepted for this index in its current term. */
-function onApply(known: ServerRecord, event: EventOf<"apply">, run: Naming): ViolationDetails | undefined {
+function checkApply(record: ServerRecord, event: EventOf<"apply">, run: Naming): ViolationDetails | undefined {
   const { server, index } = event;
-  const promised = known.promised.get(index);
+  const promised = record.promised.get(index);
   if (promised === undefined) return undefined;
   const got = canonical(event.command);
   if (promised === got) return undefined;
   const name = nameIn(run, server);
   return {
     servers: [server],
-    what: `${name} leads term ${known.term}, but at index ${index} it applied a different command than start() accepted.`,
+    what: `${name} leads term ${record.term}, but at index ${index} it applied a different command than start() accepted.`,
     expected: brief(promised),
     got: brief(got),
   };

@@ -20,22 +20,22 @@ export const submissionErrors: Law = {
   watches: ["send", "deliver", "throw"],
   fold: ({ servers }) => {
     const callers = [] as NodeId[];
-    const current = new Map<number, number>();
+    const latestCallByServer = new Map<number, number>();
     return (event) => {
       const { kind } = event;
       if (kind === "send") callers[event.call] = event.server;
-      if (kind === "deliver") current.set(event.server, event.call);
+      if (kind === "deliver") latestCallByServer.set(event.server, event.call);
       if (kind !== "throw") return undefined;
       const { text, frames, how, code, todo, halt } = event.error;
-      const caller = callers[current.get(event.server) ?? -1] as NodeId | undefined;
+      const caller = callers[latestCallByServer.get(event.server) ?? -1] as NodeId | undefined;
       const name = nameOf(event.server, servers);
       // A request for a missing handler fails at the receiver, but the mistake is the caller's, so name the caller.
       const subject = code === "no-handler" && caller !== undefined ? nameOf(caller, servers) : name;
       const verb = how === "throw" ? "threw " : how === "rejection" ? "has an unhandled rejection: " : "";
       // Add a colon before a text that is a sentence of its own. The texts about missing methods continue the subject:
       // `S0 calls "Raft.x", but …`.
-      const colon = verb === "" && subject === name && code !== "no-such-method" ? ": " : " ";
-      const what = todo === undefined ? `${subject}${colon}${verb}${text}` : describeTodo(todo);
+      const separator = verb === "" && subject === name && code !== "no-such-method" ? ": " : " ";
+      const what = todo === undefined ? `${subject}${separator}${verb}${text}` : describeTodo(todo);
       const error = { kind: halt ?? "other", text } as const;
       return { servers: [event.server], what, expected: "", got: "", frames: collapseRepeats(frames), error, todo };
     };

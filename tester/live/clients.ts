@@ -87,10 +87,10 @@ export class LogClient {
     if (effect[0] !== "apply") return;
     const [, index, command] = effect;
     this.entries[index] = command;
-    const pendingEntries = this.pendingEntries.get(index);
-    if (pendingEntries?.server !== node) return;
+    const pending = this.pendingEntries.get(index);
+    if (pending?.server !== node) return;
     this.pendingEntries.delete(index);
-    pendingEntries.applied(pendingEntries.command === command);
+    pending.applied(pending.command === command);
   }
 
   /** Fails the pending appends of a server that has exited or lost its leadership. */

@@ -84,8 +84,8 @@ export class LiveCluster {
   private readonly operations = new Map<number, (value: string | undefined) => void>();
   private operationCount = 0;
   private isOver = false;
-  private clerks = 0;
-  private faults = 0;
+  private clerkCount = 0;
+  private faultCount = 0;
 
   /** Prepares the data folder, and finalizes any records left by an earlier run. It starts no process. */
   constructor(private readonly options: LiveOptions) {
@@ -247,7 +247,7 @@ export class LiveCluster {
 
   /** Starts a clerk in the process that all clerks share, and returns its node ID. */
   async bootClerk(): Promise<NodeId> {
-    const node = this.size + this.clerks++;
+    const node = this.size + this.clerkCount++;
     this.clerkProcess ??= this.launchClerks();
     this.boot(node, await this.clerkProcess, { role: "clerk", me: -1, maxRaftState: -1 });
     return node;
@@ -347,15 +347,15 @@ export class LiveCluster {
   }
 
   cut(from: NodeId, to: NodeId): void {
-    this.fault({ verb: "cut", link: [from, to] }, ++this.faults);
+    this.fault({ verb: "cut", link: [from, to] }, ++this.faultCount);
   }
 
   disconnect(id: NodeId): void {
-    this.fault({ verb: "disconnect", nodes: [id] }, ++this.faults);
+    this.fault({ verb: "disconnect", nodes: [id] }, ++this.faultCount);
   }
 
   partition(...sides: readonly (readonly NodeId[])[]): void {
-    this.fault({ verb: "partition", sides }, ++this.faults);
+    this.fault({ verb: "partition", sides }, ++this.faultCount);
   }
 
   heal(): void {

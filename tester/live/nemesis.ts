@@ -193,7 +193,7 @@ export class Nemesis {
     await sleep(OVERDUE_MS);
     const { network } = cluster.calls;
     // Hold the voter's heartbeats, so that it learns of the new term from a candidate's request and not from a reply.
-    const own = network.hold({ from: voter, part: "request" });
+    const heartbeats = network.hold({ from: voter, part: "request" });
     const holds = [half, others].map((from) => network.hold({ from, to: voter, part: "request" }));
     for (const id of ids) cluster.resume(id);
     await waitUntil(() => holds.every(({ caught }) => caught.length > 0));
@@ -202,7 +202,7 @@ export class Nemesis {
       await sleep(ANSWERED_MS);
       if (killsVoter && hold === holds[0]) await this.kill(voter, 0);
     }
-    network.release(own, () => []);
+    network.release(heartbeats, () => []);
     cluster.heal();
     this.wantsQuiet = false;
   }

@@ -83,7 +83,7 @@ export class PageHandler {
     setInterval(() => this.recordStatusChange(), UPDATE_EVERY_MS).unref();
   }
 
-  tell(text: string): void {
+  addNotice(text: string): void {
     this.notices.add(text);
   }
 

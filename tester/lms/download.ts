@@ -51,13 +51,13 @@ export interface DownloadResult {
 /** Returns what the last download wrote, if there was one. @throws UsageError if the folder is in other use */
 export function readClassFolder(out: string, url: string): ClassFile | undefined {
   const file = join(out, CLASS_FILE);
-  const last = existsSync(file) ? parseClassFile(readFileSync(file, "utf8"), file) : undefined;
-  if (last !== undefined && last.url !== url)
-    throw new UsageError(`${out} has another assignment, ${last.url}. Give each assignment its own folder.`);
+  const previous = existsSync(file) ? parseClassFile(readFileSync(file, "utf8"), file) : undefined;
+  if (previous !== undefined && previous.url !== url)
+    throw new UsageError(`${out} has another assignment, ${previous.url}. Give each assignment its own folder.`);
   const others = listFolder(out).filter((name) => !name.startsWith(CLASS_FILE) && !isSystemFile(name));
-  if (last === undefined && (others.length > 0 || (existsSync(out) && !isFolder(out))))
+  if (previous === undefined && (others.length > 0 || (existsSync(out) && !isFolder(out))))
     throw new UsageError(`${out} isn't empty, and raftlab download didn't write it. Choose a new folder.`);
-  return last;
+  return previous;
 }
 
 export async function downloadClass(
@@ -65,11 +65,11 @@ export async function downloadClass(
   out: string,
   progressOf: (what: string) => OnProgress,
 ): Promise<DownloadResult> {
-  const last = readClassFolder(out, session.url)?.submissions ?? [];
+  const previous = readClassFolder(out, session.url)?.submissions ?? [];
   const participants = await session.service.listParticipants(progressOf("read"));
-  const submissions = planSubmissions(participants, last, out);
+  const submissions = planSubmissions(participants, previous, out);
   const current = new Set(submissions.map(({ folder, version }) => `${folder}/${version}`));
-  const outdated = last.filter(({ folder, version }) => !current.has(`${folder}/${version}`));
+  const outdated = previous.filter(({ folder, version }) => !current.has(`${folder}/${version}`));
   const replaced = outdated.map(({ folder }) => folder).filter((folder) => existsSync(join(out, folder)));
   const save = (): ClassFile => {
     const contents = describeClass(session, participants, submissions);
@@ -91,11 +91,11 @@ export async function downloadClass(
  */
 function planSubmissions(
   participants: readonly Participant[],
-  last: ClassFile["submissions"],
+  previous: ClassFile["submissions"],
   out: string,
 ): Submission[] {
-  const known = indexBy(last, "owner");
-  const taken = new Set([...listFolder(out), ...last.map(({ folder }) => folder)].map(foldName));
+  const known = indexBy(previous, "owner");
+  const taken = new Set([...listFolder(out), ...previous.map(({ folder }) => folder)].map(foldName));
   const authors = participants.filter(({ work }) => work !== undefined);
   return [...groupBy(authors, ({ work }) => work!.owner).values()].map(([{ work, team, login, name }]) => {
     const { owner, version, files, isUnclaimed } = work!;

@@ -35,8 +35,8 @@ export function decide(cell: Cell, result: Result | undefined, assignment: Assig
   if (isWithheld) return { cell, kind: "held", why: `has no grade yet${retainedText}` };
   if (mark !== undefined) return decideOnMark(cell, mark, assignment);
   // She has no grade in the graded folder, but the platform still has the points of an earlier upload.
-  const isLost = points !== undefined && points === uploadedPoints(cell.pages);
-  return isLost
+  const hasStaleUpload = points !== undefined && points === uploadedPoints(cell.pages);
+  return hasStaleUpload
     ? { cell, kind: "held", why: `has lost the grade: remove the ${points} by hand` }
     : { cell, kind: "no submission" };
 }

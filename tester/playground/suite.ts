@@ -132,7 +132,7 @@ function acceptsEdits(edits: string): boolean {
  * Compiles the submission and runs the requested tests, sending each result as it arrives. Returns undefined if the
  * code doesn't compile or the edits are invalid.
  */
-async function test(request: TestRequest, assets: Assets): Promise<SuiteSummary | undefined> {
+async function runTests(request: TestRequest, assets: Assets): Promise<SuiteSummary | undefined> {
   const { files, lab, test: name, seeds, edits, columns } = request;
   if (!acceptsEdits(edits)) return undefined;
   rmSync(`/${DEFAULT_IMPL}`, { recursive: true });
@@ -199,7 +199,7 @@ export function handleMessage(message: ToSuite): void {
   else if (message.kind === "drive") driveNext(message.asked);
   else
     void ready!
-      .then((assets) => test(message.asked, assets))
+      .then((assets) => runTests(message.asked, assets))
       .catch((error: unknown) => void send({ kind: "text", text: describeKitError(error) }))
       .then((ran) => send({ kind: "end", ran }));
 }

@@ -42,16 +42,16 @@ export function judgeRun(
   const untilKill = (law: Law): Law => ({ ...law, endsAtKill: replicaLaws.some(({ name }) => name === law.name) });
   if (groupsIn(run).length === 0) return createJudge(all.map(untilKill));
   const wholeRunLawNames = [...LAWS_OF_ANY_CODE, ...labLaws].map(({ name }) => name);
-  const whole = createJudge(all.filter(({ name }) => wholeRunLawNames.includes(name)));
+  const wholeRunJudge = createJudge(all.filter(({ name }) => wholeRunLawNames.includes(name)));
   const behaviorLaws = all.filter(({ name }) => name === showsItsPoint.name);
   const views = groupsIn(run).map((group) => new GroupView(run, group));
   const replicated = views.filter(({ group }) => group.isPlain === undefined);
-  const groups = routeToGroups(replicated, (view) =>
+  const groupsJudge = routeToGroups(replicated, (view) =>
     createJudge([...replicaLaws.map(untilKill), ...behaviorLaws], view.run),
   );
   // If a run has no replicas, look for the test's required behavior in the clerks' operations instead.
-  const last = replicated.length > 0 ? groups : createJudge(behaviorLaws);
-  return (event) => whole(event) ?? last(event);
+  const secondJudge = replicated.length > 0 ? groupsJudge : createJudge(behaviorLaws);
+  return (event) => wholeRunJudge(event) ?? secondJudge(event);
 }
 
 /**
@@ -67,7 +67,7 @@ function routeToGroups(views: readonly GroupView[], judgeOf: (view: GroupView) =
    * For each clerk, the groups that its current operation has called. Each of those groups gets credit for the
    * operation.
    */
-  const called = new Map<number, Set<Judge>>();
+  const calledGroups = new Map<number, Set<Judge>>();
   const invokes = new Map<number, TraceEvent>();
   return (event) => {
     if (event.kind === "end") return pickFinalViolation(judges.map((each) => each(event)));
@@ -78,12 +78,12 @@ function routeToGroups(views: readonly GroupView[], judgeOf: (view: GroupView) =
     // invocation and its result.
     if (event.kind === "invoke") {
       invokes.set(event.server, event);
-      called.set(event.server, new Set());
+      calledGroups.set(event.server, new Set());
     }
     if (event.kind === "send" && judgeByServer.has(event.to))
-      called.get(event.server)?.add(judgeByServer.get(event.to)!);
+      calledGroups.get(event.server)?.add(judgeByServer.get(event.to)!);
     if (event.kind === "ok")
-      for (const each of called.get(event.server)!) [invokes.get(event.server)!, event].forEach(each);
+      for (const each of calledGroups.get(event.server)!) [invokes.get(event.server)!, event].forEach(each);
     return undefined;
   };
 }

@@ -28,9 +28,9 @@ export function describeAudit(outcome: RunOutcome): Shown | undefined {
   const { lab, scenario, edits, auditedAtUs, stats } = outcome;
   // A run whose process was killed has no `auditedAtUs`, even if it was an audit.
   if (auditedAtUs === undefined && !isEndedFromOutside(outcome)) return undefined;
-  const edited = new Edits(parseEdits(edits));
-  const powerCut = edited.last("powerCut");
-  const audit = edited.last("isolation", "continuation") ?? powerCut;
+  const runEdits = new Edits(parseEdits(edits));
+  const powerCut = runEdits.last("powerCut");
+  const audit = runEdits.last("isolation", "continuation") ?? powerCut;
   if (audit === undefined) return undefined;
   const test = findScenario(lab, scenario);
   const from = auditedAtUs === undefined ? line`` : line`from ${formatSeconds(auditedAtUs)}, `;
@@ -39,17 +39,17 @@ export function describeAudit(outcome: RunOutcome): Shown | undefined {
   if (audit.kind === "continuation")
     return line`${opening} ${describeLastFaults(audit, test, powerCut !== undefined)}, as far as the run allowed.`;
   const members = listed(audit.members.map((id) => nameOf(id, stats.servers || Infinity)));
-  return line`${opening} ${describeIsolationOrPowerCut(edited, members, test?.groups !== undefined)}.`;
+  return line`${opening} ${describeIsolationOrPowerCut(runEdits, members, test?.groups !== undefined)}.`;
 }
 
 /**
  * Describes only an audit's last two kinds of fault, so that they fit one sentence. The story "silence" adds no fault,
  * so it is mentioned only if there is no other.
  */
-function describeLastFaults({ names }: ContinuationAudit, test: Scenario | undefined, hasPowerCut: boolean): Shown {
+function describeLastFaults({ names }: ContinuationAudit, scenario: Scenario | undefined, hasPowerCut: boolean): Shown {
   const faults = names.filter((name, i) => name !== "silence" && i === names.lastIndexOf(name));
   const actions = [
-    ...(faults.length > 0 ? faults : names).map((name) => describeFaultStory(name, test)),
+    ...(faults.length > 0 ? faults : names).map((name) => describeFaultStory(name, scenario)),
     ...(hasPowerCut ? ["cut the power"] : []),
   ];
   return shown(`${actions.slice(-2).join(", and later ")}${actions.length > 2 ? ", among other faults" : ""}`);
@@ -59,15 +59,15 @@ function describeLastFaults({ names }: ContinuationAudit, test: Scenario | undef
  * Returns what a story does, as a phrase that follows "the tester". Two stories need other words in a scenario with
  * replica groups or with racing requests.
  */
-function describeFaultStory(name: string, test: Scenario | undefined): string {
-  if (name === "loss" && test?.groups !== undefined) return GROUP_LOSS_SUMMARY;
-  if (name === "stalls" && test?.abilities?.race !== undefined) return SINGLE_SERVER_STALLS_SUMMARY;
+function describeFaultStory(name: string, scenario: Scenario | undefined): string {
+  if (name === "loss" && scenario?.groups !== undefined) return GROUP_LOSS_SUMMARY;
+  if (name === "stalls" && scenario?.abilities?.race !== undefined) return SINGLE_SERVER_STALLS_SUMMARY;
   return storyNamed(name).summary;
 }
 
-function describeIsolationOrPowerCut(edited: Edits, members: Shown, hasGroups: boolean): Shown {
+function describeIsolationOrPowerCut(runEdits: Edits, members: Shown, hasGroups: boolean): Shown {
   if (hasGroups) return line`cut power to one group and restarted ${members}`;
-  if (!edited.last("isolation")) return line`cut power to all servers and restarted ${members} first`;
-  if (!edited.last("powerCut")) return line`let only ${members} continue`;
+  if (!runEdits.last("isolation")) return line`cut power to all servers and restarted ${members} first`;
+  if (!runEdits.last("powerCut")) return line`let only ${members} continue`;
   return line`let only ${members} continue, and later cut power to all servers`;
 }

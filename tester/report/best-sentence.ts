@@ -12,7 +12,7 @@ import type { CodeContext } from "./code-context";
 
 export interface BestSentences {
   /**
-   * The part of the failure that they come from. `rule` is the first broken or suspected rule, and `law` is the
+   * The part of the failure that they come from. `fromRule` is the first broken or suspected rule, and `law` is the
    * violation. `stalls` means the facts of a run in which the tester delayed threads and no rule is suspected.
    */
   source: "law" | "rule" | "stalls" | "facts";
@@ -45,19 +45,20 @@ export function chooseBestSentences(
 ): BestSentences {
   const { stuck, isLocked } = context;
   const { violation, origin, facts } = failure;
-  const law = { source: "law", sentences: [violation.what] } as const;
-  // `isNews` is false if the broken rule's text adds nothing to the violation's message. The message then stands in for
+  const fromViolation = { source: "law", sentences: [violation.what] } as const;
+  // `addsInformation` is false if the broken rule's text adds nothing to the violation's message. The message then stands in for
   // it.
-  const rule = origin?.isNews === true ? ({ source: "rule", sentences: [origin.what] } as const) : law;
+  const fromRule =
+    origin?.addsInformation === true ? ({ source: "rule", sentences: [origin.what] } as const) : fromViolation;
   // `isLocked` means that a lock was never released, or that the reader of applyCh stopped. `stuck` says who waits
   // where.
-  const blocked = isLocked ? stuck : describeStuckClerk(run, failure, stuck);
-  if (blocked !== undefined) return { source: "facts", sentences: blocked };
+  const stuckSentences = isLocked ? stuck : describeStuckClerk(run, failure, stuck);
+  if (stuckSentences !== undefined) return { source: "facts", sentences: stuckSentences };
   // A violation has stack frames if it points into the student's code, as an uncaught exception does.
-  if (violation.frames.length > 0) return law;
-  if (origin?.isCertain === true) return rule;
+  if (violation.frames.length > 0) return fromViolation;
+  if (origin?.isCertain === true) return fromRule;
   const replayed = replayedSentences(failure, context);
   if (replayed !== undefined) return { source: "facts", sentences: replayed };
-  if (facts.length === 0) return rule;
+  if (facts.length === 0) return fromRule;
   return { source: run.stalls !== undefined && origin === undefined ? "stalls" : "facts", sentences: facts };
 }

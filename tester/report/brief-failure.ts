@@ -100,9 +100,9 @@ function hasCause(run: RunReport["run"], { origin }: Failure, { site }: CodeCont
 function lastStepsPart({ violation }: Failure, { codeContext, width = WIDTH }: BriefOptions): ReportPart {
   return (rows) => {
     if (rows < STEPS_ROWS_MIN || codeContext?.story !== undefined) return [];
-    const all = codeContext?.tell?.().steps ?? [];
+    const allSteps = codeContext?.tell?.().steps ?? [];
     // Drop a step that only repeats the violation's message, as the step at the end of a wait does.
-    const steps = all.filter(({ text }) => text !== violation.what);
+    const steps = allSteps.filter(({ text }) => text !== violation.what);
     // One step alone either repeats the failure, or seems to be its cause.
     const versions = steps
       .slice(0, -1)
@@ -124,9 +124,9 @@ function lawParts(run: RunReport["run"], failure: Failure, options: FailureOptio
   const { what, frames, compared } = violationLines(violation, options);
   // The paper's section and the servers aren't worth a second row.
   const name = shownLine(violation.title);
-  const longer = [title, name].map((each) => line`  Broken law: ${each}, ${place}`);
-  const short = line`  Broken law: ${name}, ${shownLine(place.split(",")[0])}`;
-  const heading = wholePart([longer.find((each) => each.length <= width) ?? short], width);
+  const longHeadings = [title, name].map((each) => line`  Broken law: ${each}, ${place}`);
+  const shortHeading = line`  Broken law: ${name}, ${shownLine(place.split(",")[0])}`;
+  const heading = wholePart([longHeadings.find((each) => each.length <= width) ?? shortHeading], width);
   return {
     test: wholePart(isStepListRun(run) ? [] : indentLines([describeAudit(run) ?? describeTest(run)]), width),
     law: (rows: number) => heading(rows).map(paint.strong),
@@ -261,7 +261,7 @@ export function renderBriefFailure({ run, failure }: RunReport, options: BriefOp
   const lead = LEAD_PART_BY_SOURCE[best.source];
   parts[lead] = clipInsteadOfDropping(parts[lead], width);
   const claims = listClaims(run, failure, best, parts, width).map(
-    ([name, most = rows]) => [parts[name], most] as const,
+    ([name, maxRows = rows]) => [parts[name], maxRows] as const,
   );
   return shareRows(Object.values(parts), claims, rows, width);
 }

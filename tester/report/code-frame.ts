@@ -98,8 +98,8 @@ function findMarkerSpan(
     const start = Math.min(escapeCode(source[marked - 1].slice(0, column - 1)).length, text.length - 1);
     return [start, start + 1];
   }
-  const inOtherLanguage = isOfCondition ? languageOfFile(file)?.syntax.conditionIn(text) : undefined;
-  if (inOtherLanguage !== undefined) return inOtherLanguage;
+  const conditionSpan = isOfCondition ? languageOfFile(file)?.syntax.conditionIn(text) : undefined;
+  if (conditionSpan !== undefined) return conditionSpan;
   const opening = isOfCondition ? /^[\s}]*(else )?(if|while) ?\((?=.)/.exec(text) : null;
   if (opening === null) return [text.search(/\S/), text.length];
   // Find the parenthesis that closes the condition.
@@ -118,24 +118,24 @@ function renderRows(
 ): Shown[] {
   const texts = site.source.slice(first - 1, last).map((text) => cutShown(escapeCode(text.trimEnd()), CODE_MAX));
   const indent = Math.min(...texts.filter(Boolean).map((text) => text.search(/\S/)));
-  const at = site.line - first;
-  const [start, end] = findMarkerSpan(texts[at], site).map((offset) => ({
+  const markedIndex = site.line - first;
+  const [start, end] = findMarkerSpan(texts[markedIndex], site).map((offset) => ({
     line: site.line,
     column: offset - indent + 1,
   }));
   // Pad the excerpt with empty lines, so that Babel prints the right line numbers.
   const code = "\n".repeat(first - 1) + texts.map((text) => text.slice(indent)).join("\n");
-  const rows = codeFrameColumns(code, { start, end }, { linesAbove: at, linesBelow: last - site.line })
+  const rows = codeFrameColumns(code, { start, end }, { linesAbove: markedIndex, linesBelow: last - site.line })
     .split("\n")
     .map((row) => `  ${row}`);
   // Take out Babel's row of carets, so that `rows` and `texts` have the same indices.
-  const [marker] = rows.splice(at + 1, 1);
+  const [marker] = rows.splice(markedIndex + 1, 1);
   // Wrapping may create text that CI reads as a command. Escaping that widens the row, so cut it again.
   const escapeAndCut = (row: string): Shown => cutTo(shownLine(row), width);
   return rows.flatMap((row, i) => {
-    const isWrapped = i === at || (Math.abs(i - at) <= reach && !COMMENT_OR_PRINT.test(texts[i]));
+    const isWrapped = i === markedIndex || (Math.abs(i - markedIndex) <= reach && !COMMENT_OR_PRINT.test(texts[i]));
     const pieces = isWrapped ? wrapRow(row, width) : [row];
-    if (i !== at) return pieces.map(escapeAndCut);
+    if (i !== markedIndex) return pieces.map(escapeAndCut);
     const carets = pieces.length > 1 ? markerUnder(pieces) : marker;
     // The run has no evidence against this line, so show its values without the carets and Babel's ">".
     if (site.isUnmarked) {

@@ -153,7 +153,7 @@ export function ruleLine({ rule, origin }: Failure, { codeContext }: Pick<Failur
 
 /** Returns the event that shows the first broken (or suspected) rule. */
 export function originLines({ origin }: Failure): Shown[] {
-  return origin?.isNews === true ? [line`    ${origin.at}  ${origin.what}.`] : [];
+  return origin?.addsInformation === true ? [line`    ${origin.at}  ${origin.what}.`] : [];
 }
 
 /**
@@ -165,12 +165,14 @@ export function collectFacts(
   { codeContext }: Pick<FailureOptions, "codeContext">,
 ): Shown[] {
   const { stuck, observed, isLocked } = codeContext ?? {};
-  const all = [...new Set([...(stuck ?? []), ...(observed ? [observed] : []), ...facts])];
-  if (voters !== undefined) all.splice(1, 0, voters);
+  const sentences = [...new Set([...(stuck ?? []), ...(observed ? [observed] : []), ...facts])];
+  if (voters !== undefined) sentences.splice(1, 0, voters);
   // The sentences about a stuck run name the absent servers already, unless they are about a lock.
   const areAbsentNamed = stuck !== undefined && !isLocked;
   // Put the absent servers near the top: they qualify the first fact, and a small screen drops the last facts first.
-  return absent === undefined || areAbsentNamed ? all : all.toSpliced(voters === undefined ? 1 : 2, 0, absent);
+  return absent === undefined || areAbsentNamed
+    ? sentences
+    : sentences.toSpliced(voters === undefined ? 1 : 2, 0, absent);
 }
 
 /**
@@ -185,7 +187,7 @@ function listKeyEvents({ story, before }: Failure): [Shown, readonly Shown[]] {
  * Lists what led to the failure: a counterexample's whole run, or else the numbered steps. With fewer than two steps,
  * it lists the diagnosis's key events instead. If the diagnosis has none, it adds the run's last events.
  */
-function storySection(failure: Failure, { codeContext = {}, paint, width = WIDTH }: FailureOptions): Shown[] {
+function narrativeSection(failure: Failure, { codeContext = {}, paint, width = WIDTH }: FailureOptions): Shown[] {
   const { story, tell } = codeContext;
   if (story !== undefined) return [EMPTY, line`  The whole run:`, ...renderNarrativeLines(story, width)];
   const steps = tell?.().steps ?? [];
@@ -231,7 +233,7 @@ function failureLines(run: RunReport["run"], failure: Failure, options: FailureO
     textSection([...indentLines([ruleLine(failure, options)]), ...originLines(failure), ...indentLines(facts)], width),
     // This list can be long, so it comes after the first broken rule.
     evidenceSection(failure, options),
-    storySection(failure, options),
+    narrativeSection(failure, options),
     // `waiting` says what each server was waiting for. `hidden` names the messages and saved state that the tester
     // can't read.
     listSection(line`At the end`, failure.waiting, paint, width),

@@ -33,12 +33,16 @@ export function scoreLab(
   const pointsRun = sumBy(results, (test) => test.points);
   // One placeholder stands for all public tests that weren't run. `lacks: "runs"` tells the scorer that a test's score
   // isn't final.
-  const rest: NamedTestScore = { points: Math.max(0, LAB_POINTS - hiddenPoints - pointsRun), earned: 0, lacks: "runs" };
+  const testsNotRun: NamedTestScore = {
+    points: Math.max(0, LAB_POINTS - hiddenPoints - pointsRun),
+    earned: 0,
+    lacks: "runs",
+  };
   // For partial credit, the grader runs more seeds of a failed test than a student's command does.
   const tests = results.map((test): NamedTestScore =>
     rules.credit === "fraction" && test.earned < test.points ? { ...test, lacks: "runs" } : test,
   );
-  const score = scorePart([...tests, rest], rules, hiddenPoints);
+  const score = scorePart([...tests, testsNotRun], rules, hiddenPoints);
   const isEstimate = rules.safetyCap === "scale" && score.atLeast !== undefined;
   return { lab, pointsRun, ...score, ...(isEstimate && { isEstimate }) };
 }

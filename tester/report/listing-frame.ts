@@ -62,11 +62,11 @@ function lineRows(
   const isDecisiveLookup = outcome !== undefined && LOOKUP.test(code);
   // These notes get a row of their own if they don't fit beside the code: the outcome, and up to two values of a
   // comparison.
-  const needed = [
+  const requiredNotes = [
     ...notes,
     ...((allowsExtraRow || isDecisiveLookup) && COMPARISON.test(code) ? values.slice(0, 2) : []),
   ];
-  if (needed.length > 0 && !fits(needed)) rows.push(blank.padEnd(hanging - 2));
+  if (requiredNotes.length > 0 && !fits(requiredNotes)) rows.push(blank.padEnd(hanging - 2));
   for (const value of values) {
     if (!fits([...notes, value])) continue;
     notes.push(value);
@@ -95,8 +95,8 @@ function renderLines(lines: readonly StepLine[], layout: Layout): Shown[] {
  * often in the run.
  */
 export function renderListing(lines: readonly StepLine[], layout: Layout, rows: number): Shown[] {
-  const least = rows < ROWS_MIN ? lines.length : 1;
-  for (let count = Math.min(rows, lines.length); count >= least; count--)
+  const minLines = rows < ROWS_MIN ? lines.length : 1;
+  for (let count = Math.min(rows, lines.length); count >= minLines; count--)
     for (const allowsExtraRow of [true, false]) {
       const all = renderLines(rarestLines(lines, count), { ...layout, allowsExtraRow });
       if (all.length <= rows) return all;

@@ -111,7 +111,7 @@ class TraceWriter {
       if (event.n === violation?.n)
         this.addInstant(TESTER_PID, "violation", violation.law, event.atUs, "g", violation.what);
     }
-    this.close(events.at(-1)?.atUs ?? 0);
+    this.closeOpenSlices(events.at(-1)?.atUs ?? 0);
     return this.sortRecords();
   }
 
@@ -146,16 +146,16 @@ class TraceWriter {
   }
 
   private addNodeEvent(event: TraceEvent, node: NodeId, text: string): void {
-    this.outage(event, node);
+    this.trackOutage(event, node);
     // A "trigger" starts a node's handling of an event, and an "effect" is something that the node does while handling
     // it.
     const part = partOf(event);
     // A `resume` event needs no slice. One is created with the first effect of the work that queued up during the
     // pause.
     if (part === "trigger" && event.kind !== "resume") this.slice(event, node, text);
-    else if (part === "effect" || part === "error") this.effect(event, node, text);
+    else if (part === "effect" || part === "error") this.addEffect(event, node, text);
     this.role(event, node);
-    this.message(event, node);
+    this.trackMessage(event, node);
     this.operation(event, node);
     if (event.kind === "apply" || event.kind === "applySnapshot") {
       this.addCounter(node, "applied", event.atUs, event.index);
@@ -174,7 +174,7 @@ class TraceWriter {
    * Adds an effect to the node's current slice. An effect at a later time was delayed by a pause, and gets its own
    * slice.
    */
-  private effect(event: TraceEvent, node: NodeId, text: string): void {
+  private addEffect(event: TraceEvent, node: NodeId, text: string): void {
     const before = this.slices.get(node);
     const slice = before?.ts === event.atUs ? before : this.slice(event, node, "after the pause");
     (slice.args!.effects as string[]).push(text);
@@ -200,7 +200,7 @@ class TraceWriter {
     this.addCounter(node, "term", atUs, term);
   }
 
-  private outage(event: TraceEvent, node: NodeId): void {
+  private trackOutage(event: TraceEvent, node: NodeId): void {
     const { kind, atUs } = event;
     const before = this.outages.get(node);
     if (before !== undefined && ["boot", "resume", "crash"].includes(kind)) {
@@ -216,7 +216,7 @@ class TraceWriter {
     if (kind === "crash") this.endHandlersOf(node, atUs);
   }
 
-  private message(event: TraceEvent, node: NodeId): void {
+  private trackMessage(event: TraceEvent, node: NodeId): void {
     const { atUs } = event;
     if (event.kind === "send") {
       const method = methodName(event.method);
@@ -269,7 +269,7 @@ class TraceWriter {
     }
   }
 
-  private close(atUs: number): void {
+  private closeOpenSlices(atUs: number): void {
     for (const [node, role] of this.roles) this.addInterval(node, "role", "role", role, atUs);
     for (const [node, outage] of this.outages) this.addInterval(node, "up", "fault", outage, atUs);
     for (const operation of [...this.operations.keys()]) this.endOperation(operation, atUs, { answer: "none" });

@@ -41,16 +41,16 @@ export function warningsParagraph(
   width: number,
   showsAll = false,
 ): Shown[] {
-  const first = warnings.map((each) => ({
+  const formatted = warnings.map((each) => ({
     ...each,
     text: `warning: ${each.text} (Seen in ${each.token}.)`,
   }));
-  if (first.length === 0) return [];
-  const count = showsAll ? first.length : SHOWN_MAX;
-  const rest = first.length > count ? line` Fix these to see ${first.length - count} more.` : line``;
-  const rule = first.some(({ law }) => law !== undefined) ? [REPEATS_RULE] : [];
+  if (formatted.length === 0) return [];
+  const count = showsAll ? formatted.length : SHOWN_MAX;
+  const rest = formatted.length > count ? line` Fix these to see ${formatted.length - count} more.` : line``;
+  const rule = formatted.some(({ law }) => law !== undefined) ? [REPEATS_RULE] : [];
   return [
-    paragraph([renderWarnings(first.slice(0, count), impl, width), line`Warnings cost no points.${rest}`, ...rule]),
+    paragraph([renderWarnings(formatted.slice(0, count), impl, width), line`Warnings cost no points.${rest}`, ...rule]),
   ];
 }
 

@@ -39,7 +39,7 @@ class StateAbstraction {
   }
 
   /** Processes an event, and returns whether it may have changed the abstract state. */
-  see(event: TraceEvent): boolean {
+  processEvent(event: TraceEvent): boolean {
     const { kind } = event;
     if (kind === "send") this.inFlight.set(event.call, { name: event.method, atUs: event.atUs });
     else if (kind === "answer") this.inFlight.set(~event.call, { name: "answer", atUs: event.atUs });
@@ -78,7 +78,7 @@ class StateAbstraction {
   }
 
   /** Encodes the current abstract state as a short string that doesn't depend on server ids. */
-  words(nowUs: number): string {
+  encode(nowUs: number): string {
     const highest = { term: 0, applied: 0 };
     for (const { term, applied } of this.servers) {
       highest.term = Math.max(highest.term, term);
@@ -110,9 +110,9 @@ export function collectAbstractStates(
   let fault = 0;
   for (const event of withoutTimers(events)) {
     while (fault < faultsAtUs.length && faultsAtUs[fault] <= event.atUs) fault++;
-    if (!abstraction.see(event)) continue;
+    if (!abstraction.processEvent(event)) continue;
     // Collisions are rare with only about 10,000 abstract states.
-    const id = fnv1a(abstraction.words(event.atUs));
+    const id = fnv1a(abstraction.encode(event.atUs));
     if (!found.has(id)) found.set(id, { id, fault });
   }
   return [...found.values()];

@@ -15,9 +15,9 @@ export async function driveScenario(
   cluster: ClusterEngine,
   scenario: Scenario,
   record: (event: EventData) => void,
-  isBroken: () => boolean,
+  hasViolation: () => boolean,
 ): Promise<void> {
-  let failure: unknown;
+  let scenarioError: unknown;
   cluster.sim.at(RUN_LIMIT_MS * 1_000, () => {
     // Edits (changes to the run, such as a skipped fault) may have removed whatever the scenario is waiting for. That
     // isn't an error, so just end the run.
@@ -37,7 +37,7 @@ export async function driveScenario(
   };
   const onScenarioError = (error: unknown): void => {
     if (blameProgram(cluster, scenario, error)) return end();
-    failure = error;
+    scenarioError = error;
     cluster.stop();
   };
   playing.then(end, (error: unknown) => {
@@ -45,9 +45,9 @@ export async function driveScenario(
     if (cluster.edits.changesScenario) return end();
     // After an unmet demand, the scenario may throw because something, such as a leader, is missing. That isn't an
     // error.
-    if (isBroken()) cluster.stop();
+    if (hasViolation()) cluster.stop();
     else onScenarioError(error);
   });
   await cluster.sim.run();
-  if (failure !== undefined) throw failure;
+  if (scenarioError !== undefined) throw scenarioError;
 }

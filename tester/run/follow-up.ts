@@ -70,7 +70,7 @@ interface FollowUpResults {
   reported?: Pick<RunOutcome, "auditGoals" | "locks">;
 }
 
-const NONE: FollowUpResults = { failed: [], runs: 0 };
+const NO_RESULTS: FollowUpResults = { failed: [], runs: 0 };
 
 /**
  * Returns a follow-up that counts against the program, or else the original run. The outcome includes the count and CPU
@@ -83,7 +83,7 @@ export async function runFollowUps(
   original: Run,
   requested: FollowUpOptions,
 ): Promise<Run> {
-  const { passed, unchecked } = withoutUnchecked(original);
+  const { passed, unchecked } = splitOffUncheckedFailure(original);
   const plan = withStopLimit({ ...requested, ignoresUnchecked: unchecked.length > 0 });
   const suspicions = new Suspicions(loaded, scenario, original.outcome.seed, plan, plan.audits !== "all");
   const options = { ...plan, suspicions };
@@ -91,22 +91,26 @@ export async function runFollowUps(
   // Walks follow only the test's own run, not one with edits (changes to its schedule).
   const hasWalks = passed.edited.all.length === 0 && walkEventsOf(scenario) > 0;
   if (!hasAudits(loaded, scenario) && !hasWalks) return original;
-  const before = cpuMs();
-  const audits = isAudited ? await unlessStopped(runAudits(loaded, scenario, passed, options), NONE) : NONE;
+  const startCpuMs = cpuMs();
+  const audits = isAudited ? await unlessStopped(runAudits(loaded, scenario, passed, options), NO_RESULTS) : NO_RESULTS;
   const shouldContinue = audits.failed.length === 0 || options.audits === "all";
   const walks =
-    hasWalks && shouldContinue ? await unlessStopped(runWalks(loaded, scenario, passed, options), NONE) : NONE;
+    hasWalks && shouldContinue
+      ? await unlessStopped(runWalks(loaded, scenario, passed, options), NO_RESULTS)
+      : NO_RESULTS;
   const failed = [...audits.failed, ...walks.failed];
   await addHarmfulFlood(failed, suspicions);
   // Audits with stalls come last. Unless the course sets `stallsCount`, their failures are only warnings, and must not
   // hide a failure that costs points.
   const stalls =
-    failed.length === 0 ? await unlessStopped(runStallAudits(loaded, scenario, passed, options), NONE) : NONE;
+    failed.length === 0
+      ? await unlessStopped(runStallAudits(loaded, scenario, passed, options), NO_RESULTS)
+      : NO_RESULTS;
   if (scenario.abilities?.stallsCount) failed.push(...stalls.failed);
   failed.push(...unchecked);
   const [unfinished] = [stalls, audits, walks].flatMap((each) => each.unfinished ?? []);
   const reportedRun = worstOf(failed) ?? withStallWarning(passed, { ...stalls, unfinished });
-  const spentMs = passed.outcome.cpuMs + cpuMs() - before;
+  const spentMs = passed.outcome.cpuMs + cpuMs() - startCpuMs;
   const { goals } = passed.outcome;
   return {
     ...reportedRun,
@@ -127,7 +131,7 @@ export async function runFollowUps(
  * end, and `whole` holds its full trace. This returns it both as a passing run and as a failure, so that it still gets
  * its follow-ups. Otherwise one bug would hide the others.
  */
-function withoutUnchecked(original: Run): { passed: Run; unchecked: Run[] } {
+function splitOffUncheckedFailure(original: Run): { passed: Run; unchecked: Run[] } {
   if (original.whole === undefined) return { passed: original, unchecked: [] };
   return {
     passed: { ...original, trace: original.whole, outcome: { ...original.outcome, verdict: "pass" } },
@@ -178,7 +182,7 @@ async function runStallAudits(
   passed: Run,
   options: AuditorOptions,
 ): Promise<FollowUpResults> {
-  if (!hasAudits(loaded, scenario) || passed.edited.all.some(isAudit)) return NONE;
+  if (!hasAudits(loaded, scenario) || passed.edited.all.some(isAudit)) return NO_RESULTS;
   const auditor = new Auditor(loaded, scenario, passed.outcome.seed, options);
   return {
     failed: zeroOrOne(await auditor.stall(passed.trace.events, passed.edited.all)),
@@ -209,18 +213,19 @@ async function runAudits(
   options: AuditorOptions & FollowUpPlan,
 ): Promise<FollowUpResults> {
   const { seed } = passed.outcome;
-  const plain = passed.edited.all.filter((edit) => !isAudit(edit));
-  const isReplayedAudit = plain.length < passed.edited.all.length;
-  const base = isReplayedAudit ? await runOnce(loaded, scenario, seed, printEdits(plain), options) : passed;
+  const editsWithoutAudit = passed.edited.all.filter((edit) => !isAudit(edit));
+  const isReplayedAudit = editsWithoutAudit.length < passed.edited.all.length;
+  const base = isReplayedAudit ? await runOnce(loaded, scenario, seed, printEdits(editsWithoutAudit), options) : passed;
   if (base.outcome.verdict !== "pass") return { failed: [base], runs: 0 };
   const auditor = new Auditor(loaded, scenario, seed, options, isReplayedAudit ? RETRY_STARTING_EVENTS : undefined);
-  const takeover = passed.edited.last("isolation", "continuation");
+  const replayedAudit = passed.edited.last("isolation", "continuation");
   const { events } = base.trace;
   const failed: Run[] = [];
-  if (takeover?.kind === "continuation")
-    failed.push(...zeroOrOne(await auditor.continueLike(takeover, { events, edits: plain })));
-  else if (options.audits === "all") await unlessStopped(addAll(auditor.failures(events, plain), failed), undefined);
-  else failed.push(...zeroOrOne(await auditor.audit(events, plain)));
+  if (replayedAudit?.kind === "continuation")
+    failed.push(...zeroOrOne(await auditor.retryFromOtherEvents(replayedAudit, { events, edits: editsWithoutAudit })));
+  else if (options.audits === "all")
+    await unlessStopped(addAll(auditor.failures(events, editsWithoutAudit), failed), undefined);
+  else failed.push(...zeroOrOne(await auditor.findFirstFailure(events, editsWithoutAudit)));
   const auditGoals = mergeGoals(auditor.goals);
   const { count: runs, unfinished } = auditor;
   return { failed, runs, unfinished, reported: auditGoals.length > 0 ? { auditGoals } : {} };

@@ -68,12 +68,12 @@ function resolveRequest(request: RunRequest, { sharedRealm }: Bootable): Resolve
  */
 export async function handleRequest(
   program: Bootable,
-  asked: RunRequest,
+  rawRequest: RunRequest,
   watch?: RunMonitor,
   notify?: (notice: Notice) => void,
   holder?: RunHolder,
 ): Promise<RunReply> {
-  const request = resolveRequest(asked, program);
+  const request = resolveRequest(rawRequest, program);
   const { lab, scenario: name, seed, edits, candidate, followUpPlan } = request;
   const scenario = requestedTest(lab, name);
   watch?.begin();
@@ -82,19 +82,19 @@ export async function handleRequest(
   const baseOptions = optionsOf(request, watch, notify);
   // A candidate is a list of steps that the shrinker tries. It needs only a brief outcome.
   if (candidate) return playCandidate(program, scenario, seed, edits, { ...baseOptions, candidate });
-  const { run: played, log } = await playOrTake(program, scenario, request, { ...baseOptions, states }, holder);
-  const run = needsHarm(request, played) ? await assessHarm(program, scenario, played, baseOptions) : played;
+  const { run: played, log } = await playOrTakeCached(program, scenario, request, { ...baseOptions, states }, holder);
+  const run = needsHarmCheck(request, played) ? await assessHarm(program, scenario, played, baseOptions) : played;
   // A test's own run has no edits. It gets follow-ups even if it broke a law that the course's original tests don't
   // check. A run with edits must pass outright.
   const hasFollowUps = followUpPlan && (edits === "" ? passesCheckedLaws(run.outcome) : run.outcome.verdict === "pass");
   const finalRun = hasFollowUps
     ? await runFollowUps(log ?? program, scenario, run, { ...baseOptions, ...followUpPlan, begins })
     : run;
-  const answer = buildReply(request, finalRun);
+  const reply = buildReply(request, finalRun);
   // The servers' states describe the requested run, so they wouldn't match a follow-up. They are also useless if a
   // requested trace was omitted.
-  const includesStates = !hasFollowUps && (answer.trace !== undefined || request.trace === "never");
-  return { ...answer, branches: log?.times(), states: includesStates ? states : undefined };
+  const includesStates = !hasFollowUps && (reply.trace !== undefined || request.trace === "never");
+  return { ...reply, branches: log?.times(), states: includesStates ? states : undefined };
 }
 
 function optionsOf(
@@ -107,7 +107,7 @@ function optionsOf(
 }
 
 /** Plays the requested run itself, unless it is held from an earlier request. */
-async function playOrTake(
+async function playOrTakeCached(
   program: Bootable,
   scenario: Scenario,
   request: ResolvedRequest,
@@ -145,7 +145,7 @@ function keyOf(request: ResolvedRequest): string {
  * Only an extra run, or a run that is to be judged like one, is checked for harm. An inspected run isn't, because it
  * only repeats a run whose outcome is known, to record the servers' fields.
  */
-function needsHarm({ inspects, asExtraRun }: ResolvedRequest, run: Run): boolean {
+function needsHarmCheck({ inspects, asExtraRun }: ResolvedRequest, run: Run): boolean {
   return !inspects && (asExtraRun ?? isExtraRun(run.outcome));
 }
 

@@ -23,8 +23,8 @@ export class InspectionLog {
   private readonly charsByPath = new Map<string | undefined, number>();
   private lastChars = 0;
   /** The turns that aren't among the first. Those before the index in the next field have lost their values. */
-  private readonly later: Inspected[] = [];
-  private oldest = 0;
+  private readonly laterTurns: Inspected[] = [];
+  private oldestWithValues = 0;
   /**
    * The probes that have begun a wait. The end of a wait looks like a negative number, so only its probe tells them
    * apart.
@@ -44,9 +44,9 @@ export class InspectionLog {
       this.charsByPath.set(ran, pathChars + probed.length);
       return;
     }
-    this.later.push(turn);
+    this.laterTurns.push(turn);
     this.lastChars += probed.length;
-    while (this.lastChars > LAST_CHARS) this.dropValues(this.later[this.oldest++]);
+    while (this.lastChars > LAST_CHARS) this.dropValues(this.laterTurns[this.oldestWithValues++]);
   }
 
   /**

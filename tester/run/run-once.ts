@@ -157,8 +157,9 @@ function cutAtFailure(
   { states = [] }: RunOptions,
 ): Pick<Run, "trace" | "whole"> {
   if (violation !== undefined || unchecked === undefined) return { trace };
-  const last = states.findIndex(({ n }) => n >= unchecked.n);
-  if (last >= 0) states.splice(last, Infinity, { ...states[last], n: unchecked.n });
+  const violationStateIndex = states.findIndex(({ n }) => n >= unchecked.n);
+  if (violationStateIndex >= 0)
+    states.splice(violationStateIndex, Infinity, { ...states[violationStateIndex], n: unchecked.n });
   return { trace: trace.upTo(unchecked.n), whole: trace };
 }
 

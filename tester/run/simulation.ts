@@ -50,7 +50,7 @@ export function unreachableMaxMs(role: Role): number {
 }
 
 /** The empty fields of a result that has only an `unknown` reason, for a run that can't be played. */
-const NO_VIOLATION = {
+const BLANK_VIOLATION = {
   law: "",
   title: "",
   source: "",
@@ -200,11 +200,11 @@ export class Simulation {
   /** The realms whose resources must be released when the run ends. */
   private readonly realmsToRelease: Mailbox[] = [];
   // Set once a law is violated or a demand for progress is unmet.
-  private isBroken = false;
+  private hasFailed = false;
   /** The work done since the run last asked for more CPU time, in events. */
   private work = 0;
   /** The weighted number of events since the violation that the run continues past. */
-  private overtime = 0;
+  private eventsPastViolation = 0;
   /** Set when the run has ended. A waiting scenario may continue briefly, but its events must not be recorded. */
   private isOver = false;
   /** Actions to perform as soon as event number `n` is recorded. */
@@ -253,13 +253,13 @@ export class Simulation {
     // These audits replace the rest of the scenario while the servers keep running. A power cut may follow them.
     const takeover = edited.last("isolation", "continuation");
     this.cluster = this.newCluster(edited, undefined);
-    const unknown =
+    const whyNoVerdict =
       whyUnrepeatable(scenario.name, edited.all, this.token) ??
       whyUnwalkable(scenario, edited.last("walk")) ??
       whyUnplayable(scenario) ??
       whyNotAuditable(scenario, powerCut ?? takeover);
-    if (unknown !== undefined) {
-      this.violation = { ...NO_VIOLATION, unknown };
+    if (whyNoVerdict !== undefined) {
+      this.violation = { ...BLANK_VIOLATION, unknown: whyNoVerdict };
       return;
     }
     if (powerCut !== undefined) this.triggers.push({ n: powerCut.n, act: () => this.cluster.sim.stop() });
@@ -293,11 +293,11 @@ export class Simulation {
       this.cluster,
       { ...this.scenario, body: body as Scenario["body"] },
       this.record,
-      () => this.isBroken || this.continuesPastViolation,
+      () => this.hasFailed || this.continuesPastViolation,
     );
     // A story may throw when the run continues past a violation. The history must still be checked.
     if (this.continuesPastViolation) this.record({ kind: "end" });
-    if (!this.isBroken && this.edited.all.length === 0)
+    if (!this.hasFailed && this.edited.all.length === 0)
       this.warnings = this.realmsToRelease.flatMap((realm) => realm.review?.() ?? []);
     for (const realm of this.realmsToRelease.splice(0)) realm.release!();
   }
@@ -346,7 +346,7 @@ export class Simulation {
     if (this.continuesPastViolation) this.countOvertime(event);
     this.violation = this.check(event);
     this.isOver = this.violation !== undefined || kind === "end";
-    this.isBroken ||= this.violation !== undefined || kind === "unmet";
+    this.hasFailed ||= this.violation !== undefined || kind === "unmet";
     if (this.violation !== undefined) this.cluster.stop();
     this.countWork(kind === "save" ? data.sizeBytes : kind === "send" ? data.args.length : 0);
     if (event.n % OBSERVE_EVERY_EVENTS === 0) this.options.onEvents?.(this.trace.events);
@@ -359,13 +359,13 @@ export class Simulation {
    */
   private shouldCutShortAt(data: EventData): boolean {
     const { kind } = data;
-    if (this.overtime >= OVERTIME_EVENTS_MAX) return kind !== "end";
+    if (this.eventsPastViolation >= OVERTIME_EVENTS_MAX) return kind !== "end";
     return (kind === "overrun" || (kind === "throw" && isEndless(data.error))) && this.isExcused(data);
   }
 
   /** A timer's events count less: they take little memory, and a correct program that polls has many. */
   private countOvertime(event: TraceEvent): void {
-    if (event.atUs >= this.options.continuesFromUs!) this.overtime += isTimerEvent(event) ? 0.25 : 1;
+    if (event.atUs >= this.options.continuesFromUs!) this.eventsPastViolation += isTimerEvent(event) ? 0.25 : 1;
   }
 
   private endEarly(): void {

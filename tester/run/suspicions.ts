@@ -42,7 +42,7 @@ function originOf(edits: string): string {
   return first?.kind === "continuation" ? `${first.draw} ${first.names[0]}` : printEdits(first ? [first] : []);
 }
 
-function asRepeated(run: Run): Run {
+function markAsRepeated(run: Run): Run {
   return run.outcome.verdict === "fail" ? { ...run, outcome: { ...run.outcome, harm: "repeated" } } : run;
 }
 
@@ -79,7 +79,7 @@ export class Suspicions {
     if (played.failure!.law !== budgets.name || !this.defersFloods) return this.charge(edits, played);
     this.count++;
     if (this.floodOrigins.add(originOf(edits)).size >= REPEATS_MIN)
-      return asRepeated(await this.confirm(edits, played));
+      return markAsRepeated(await this.confirm(edits, played));
     this.floods.push(edits);
     return undefined;
   }
@@ -96,7 +96,7 @@ export class Suspicions {
     const first = withLastStallPlace(harmlessWarning(violation!, token), run.trace);
     const { origins } = getOrInsert(this.byLaw, violation!.law, () => ({ first, origins: new Set<string>() }));
     origins.add(originOf(edits));
-    return origins.size < REPEATS_MIN ? undefined : asRepeated(run);
+    return origins.size < REPEATS_MIN ? undefined : markAsRepeated(run);
   }
 
   private confirm(edits: string, played?: Simulation): Promise<Run> {

@@ -53,14 +53,14 @@ function anyLacks(tests: readonly TestScore[], what: TestScore["lacks"]): boolea
 function applyCap(tests: readonly NamedTestScore[], safetyCap: number | undefined, allPoints: number): Penalties {
   const limit = Math.floor((allPoints * (safetyCap ?? 100)) / 100);
   const isCapped = safetyCap !== undefined && tests.some(({ penalizedBy }) => penalizedBy !== undefined);
-  const least = Math.min(sumEarned(tests), limit);
-  const earned = isCapped ? least : sumEarned(tests);
+  const earnedIfCapped = Math.min(sumEarned(tests), limit);
+  const earned = isCapped ? earnedIfCapped : sumEarned(tests);
   // Missing audits can only trigger the cap, so they don't matter if the cap wouldn't lower the score.
-  const isFinal = !anyLacks(tests, "runs") && (!anyLacks(tests, "audits") || earned === least);
+  const isFinal = !anyLacks(tests, "runs") && (!anyLacks(tests, "audits") || earned === earnedIfCapped);
   return {
     deductions: capDeductions(tests, earned),
     ...(isCapped && { cap: limit }),
-    ...(!isFinal && { atLeast: least }),
+    ...(!isFinal && { atLeast: earnedIfCapped }),
   };
 }
 
@@ -76,8 +76,11 @@ function applyScale(tests: readonly NamedTestScore[]): Penalties {
   if (isFinal) return { deductions: scaleDeductions(tests) };
   const certainPoints = sumEarned(tests.filter(({ lacks }) => lacks === undefined));
   // Timing decides which audits a quick command skips, so its estimate counts none once a test has failed.
-  const counted = tests.some(losesPoints) ? tests.map(withoutAudits) : tests;
-  return { deductions: scaleDeductions(counted), atLeast: Math.floor((certainPoints * PERCENT_LEFT_MIN) / 100) };
+  const testsForEstimate = tests.some(losesPoints) ? tests.map(withoutAudits) : tests;
+  return {
+    deductions: scaleDeductions(testsForEstimate),
+    atLeast: Math.floor((certainPoints * PERCENT_LEFT_MIN) / 100),
+  };
 }
 
 function losesPoints({ points, earned, lacks }: TestScore): boolean {

@@ -115,16 +115,16 @@ export class Explorer {
     for (let depth = 1; depth <= this.bounds.deviations; depth++) {
       const isLast = depth === this.bounds.deviations;
       // The journal covers only the last level. Earlier levels run again, because their runs supply the choices.
-      const open = level.filter(({ edits }) => !isLast || !this.isDone(printChoices(edits)));
-      this.total += sumBy(open, ({ choices }) => choices.length);
+      const toExtend = level.filter(({ edits }) => !isLast || !this.isDone(printChoices(edits)));
+      this.total += sumBy(toExtend, ({ choices }) => choices.length);
       level = [];
-      for (const { edits, choices } of open) {
+      for (const { edits, choices } of toExtend) {
         if (this.isOver) return;
-        const before = this.passed;
+        const passedBefore = this.passed;
         const next = yield* this.tryAll(choices.map((choice) => [...edits, choice]));
         if (!isLast) level.push(...next);
         // If any run didn't pass, a resumed search must repeat the whole group.
-        else if (this.passed - before === choices.length) this.finished.push(printChoices(edits));
+        else if (this.passed - passedBefore === choices.length) this.finished.push(printChoices(edits));
       }
     }
     yield* this.tryRandom();
@@ -170,9 +170,9 @@ export class Explorer {
       return undefined;
     }
     this.shapes.add(reply.choices.shape);
-    const last = edits.at(-1)?.n ?? -1;
+    const lastDeviationAt = edits.at(-1)?.n ?? -1;
     const isNew = ({ n, edit }: Choice): boolean =>
-      n > last || (n === last && !edits.some((other) => isSameEdit(other.edit, edit)));
+      n > lastDeviationAt || (n === lastDeviationAt && !edits.some((other) => isSameEdit(other.edit, edit)));
     return { edits, choices: reply.choices.choices.filter(isNew) };
   }
 }

@@ -76,8 +76,8 @@ export async function searchGuided(
 function buildRequest(name: RunName, position: number): RunRequest {
   // Slot 0 gets a trace for the diagnosis, and slot 1 gets audits.
   const slot = position % INSPECT_EVERY;
-  const more = slot === 1 ? ({ followUpPlan: QUICK_FOLLOW_UPS } as const) : ({ branches: true } as const);
-  return { ...name, trace: slot === 0 ? "always" : "unless passed", abstractStates: true, ...more };
+  const extraOptions = slot === 1 ? ({ followUpPlan: QUICK_FOLLOW_UPS } as const) : ({ branches: true } as const);
+  return { ...name, trace: slot === 0 ? "always" : "unless passed", abstractStates: true, ...extraOptions };
 }
 
 class GuidedSearch {

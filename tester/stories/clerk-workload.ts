@@ -37,7 +37,7 @@ export class ClerkWorkload implements Workload {
   readonly clerks: Clerk[] = [];
   private readonly operations: Operations;
   /** The name of the service's operation that reads one key, if it has one, and the keys that the test wrote last. */
-  private readonly read: string | undefined;
+  private readonly readOp: string | undefined;
   private readonly keys: string[];
   /** The number of operations that the clerks have yet to begin. */
   private queued = 0;
@@ -53,13 +53,13 @@ export class ClerkWorkload implements Workload {
     const { walk, service } = traits;
     this.operations = new Operations(events);
     // The walk's read is an operation's name followed by its arguments, so a length of 2 means that it takes one key.
-    this.read = walk === undefined ? findReadOperation(service!) : walk.read.length === 2 ? walk.read[0] : undefined;
+    this.readOp = walk === undefined ? findReadOperation(service!) : walk.read.length === 2 ? walk.read[0] : undefined;
     this.keys = this.recentKeys().filter((key) => typeof key === "string");
   }
 
   async offer(server: NodeId, count: number, bytes = 0): Promise<boolean> {
     for (let i = 0; i < Math.min(count, 2); i++)
-      if (!(await this.sendOnlyTo(server, this.write(this.cluster.rng.int(0, 99), bytes)))) return i > 0;
+      if (!(await this.sendOnlyTo(server, this.buildWrite(this.cluster.rng.int(0, 99), bytes)))) return i > 0;
     return true;
   }
 
@@ -79,7 +79,7 @@ export class ClerkWorkload implements Workload {
   adopt(clerks: readonly Clerk[]): void {
     const others = this.traits.walk?.others?.("", 0).map(([op]) => op) ?? [];
     this.clerks.push(
-      ...clerks.filter(({ open }) => open === undefined || this.isPlain(open.op) || others.includes(open.op)),
+      ...clerks.filter(({ open }) => open === undefined || this.isPlainOperation(open.op) || others.includes(open.op)),
     );
   }
 
@@ -103,10 +103,10 @@ export class ClerkWorkload implements Workload {
     const { rng } = cluster;
     if (rng.chance(readPpm)) {
       const keys = this.recentKeys();
-      return keys.length === 0 ? this.readOrFallback() : [this.read!, rng.pick([keys[0], rng.pick(keys)])];
+      return keys.length === 0 ? this.readOrFallback() : [this.readOp!, rng.pick([keys[0], rng.pick(keys)])];
     }
     const others = rng.chance(EVENLY) ? traits.walk?.others?.(cluster.command(label), this.otherWrites++) : undefined;
-    return others === undefined ? this.write(rng.int(0, 3)) : rng.pick(others);
+    return others === undefined ? this.buildWrite(rng.int(0, 3)) : rng.pick(others);
   }
 
   async fill(leader: NodeId, count: number, isEnough = (): boolean => false): Promise<void> {
@@ -115,7 +115,7 @@ export class ClerkWorkload implements Workload {
     await cluster.waitUpTo(OPERATION_MS, () => !this.others().some((other) => cluster.isUp(other.server)));
     for (let i = 0, variety = 0; i < count && !isEnough(); i++) {
       const { applied } = server;
-      if (!(await this.attempt(this.write(variety)))) return;
+      if (!(await this.startAndWait(this.buildWrite(variety)))) return;
       // The leader applied nothing, so the key may belong to another group. Try a different key.
       if (server.applied === applied) variety++;
     }
@@ -124,7 +124,7 @@ export class ClerkWorkload implements Workload {
   async readRecentKeys(how?: "amidOthers"): Promise<void> {
     const others = how === undefined ? this.operations.open("other clients").map(({ server }) => server) : [];
     const hold = others.length === 0 ? undefined : this.cluster.hold({ from: others });
-    for (const key of this.recentKeys()) if (!(await this.attempt([this.read!, key]))) break;
+    for (const key of this.recentKeys()) if (!(await this.startAndWait([this.readOp!, key]))) break;
     if (hold !== undefined) this.cluster.release(hold);
   }
 
@@ -136,13 +136,13 @@ export class ClerkWorkload implements Workload {
   async crowd(count: number, atOnce: number): Promise<void> {
     for (let i = 0; i < count; i++) {
       this.clerks.unshift(await this.newClerk());
-      if (!(await this.attempt(this.write(i)))) return;
+      if (!(await this.startAndWait(this.buildWrite(i)))) return;
     }
-    for (let i = 0; i < atOnce; i++) await this.begin(this.readOrFallback());
+    for (let i = 0; i < atOnce; i++) await this.startOnIdleClerk(this.readOrFallback());
   }
 
-  isOwed({ op }: EventOf<"invoke">): boolean {
-    return this.traits.outlastsFaults && (this.cluster.groups?.length ?? 1) === 1 && this.isPlain(op);
+  mustComplete({ op }: EventOf<"invoke">): boolean {
+    return this.traits.outlastsFaults && (this.cluster.groups?.length ?? 1) === 1 && this.isPlainOperation(op);
   }
 
   /**
@@ -159,8 +159,8 @@ export class ClerkWorkload implements Workload {
     const limitMs = isRequired ? this.replyDeadlineMs() : undefined;
     if (limitMs === undefined) return cluster.waitUpTo(OPERATION_MS, () => pendingOperations().length === 0);
     // A controller's operation takes many requests, so each distinct one extends its deadline, up to a limit.
-    const lastStep = this.operations.steps() + DEADLINE_EXTENSIONS_MAX;
-    const steps = (): number => Math.min(this.operations.steps(), lastStep);
+    const requestCountMax = this.operations.countDistinctRequests() + DEADLINE_EXTENSIONS_MAX;
+    const steps = (): number => Math.min(this.operations.countDistinctRequests(), requestCountMax);
     await this.demandCompletion(() => this.others().filter(({ server }) => cluster.isUp(server)), limitMs, steps);
     // Don't demand answers while a controller's operation is pending. If it crashed partway through a move, clerks
     // can't finish.
@@ -170,9 +170,9 @@ export class ClerkWorkload implements Workload {
   async demandProgress(isRequired?: true): Promise<void> {
     const { walk } = this.traits;
     const keys = this.recentKeys().filter((key) => key !== walk?.read[1]);
-    const reads = keys.slice(0, 2).map((key): OperationCall => [this.read!, key]);
-    for (const call of walk === undefined ? reads : [this.write(0), ...reads, walk.read])
-      await this.demandAnswers(await this.begin(call, Infinity), isRequired);
+    const reads = keys.slice(0, 2).map((key): OperationCall => [this.readOp!, key]);
+    for (const call of walk === undefined ? reads : [this.buildWrite(0), ...reads, walk.read])
+      await this.demandAnswers(await this.startOnIdleClerk(call, Infinity), isRequired);
   }
 
   /**
@@ -187,9 +187,9 @@ export class ClerkWorkload implements Workload {
     const { cluster } = this;
     const sinceUs = cluster.nowUs;
     for (let before = open(); before.length > 0; before = open()) {
-      const taken = steps();
+      const countBefore = steps();
       const hasProgressed = (): boolean =>
-        before.some((each) => this.operations.hasEnded(each) || !cluster.isUp(each.server)) || steps() > taken;
+        before.some((each) => this.operations.hasEnded(each) || !cluster.isUp(each.server)) || steps() > countBefore;
       cluster.answersRequiredSinceUs = sinceUs;
       const isInTime = await cluster.until(hasProgressed, cluster.deadlineMs(limitMs));
       cluster.answersRequiredSinceUs = undefined;
@@ -215,24 +215,24 @@ export class ClerkWorkload implements Workload {
     const highest = (field: "applied" | "appliedBefore" | "uncommitted"): number =>
       Math.max(...cluster.servers.map((id) => cluster.server(id)[field]));
     const before = highest("appliedBefore");
-    const forgotten = this.traits.hasRanges ? Math.max(0, before - highest("applied")) : before + UNAPPLIED_MAX;
-    const entries = forgotten + highest("uncommitted");
+    const notReapplied = this.traits.hasRanges ? Math.max(0, before - highest("applied")) : before + UNAPPLIED_MAX;
+    const entries = notReapplied + highest("uncommitted");
     // With several groups, an operation may have to wait for two of them in turn.
     return Math.min(2, groups.length) * Math.max(...eachMs) + entries * BACKUP_PER_ENTRY_MS;
   }
 
   /** Returns the most recently written keys, assuming that a write's first argument is its key. */
   private recentKeys(): Json[] {
-    if (this.read === undefined) return [];
+    if (this.readOp === undefined) return [];
     const { operations } = this.traits.service!;
     const writes = this.operations.allWrites().filter(({ op }) => Object.hasOwn(operations, op));
     return [...new Set(writes.flatMap((event) => argumentsOf(event).slice(0, 1)).reverse())].slice(0, KEYS_READ);
   }
 
   /** Whether an operation is the service's ordinary read or write, which never waits for another client. */
-  private isPlain(op: string): boolean {
+  private isPlainOperation(op: string): boolean {
     const { walk } = this.traits;
-    return [this.read, walk?.read[0], walk?.write("")[0]].includes(op);
+    return [this.readOp, walk?.read[0], walk?.write("")[0]].includes(op);
   }
 
   /**
@@ -240,9 +240,11 @@ export class ClerkWorkload implements Workload {
    * legitimately.
    */
   private pendingOperations(): EventOf<"invoke">[] {
-    const isPlain = ({ op, server }: EventOf<"invoke">): boolean =>
-      this.isPlain(op) || this.clerks.some(({ id }) => id === server);
-    return this.operations.open("clerks").filter((invoke) => isPlain(invoke) && this.cluster.isUp(invoke.server));
+    const isPlainOperation = ({ op, server }: EventOf<"invoke">): boolean =>
+      this.isPlainOperation(op) || this.clerks.some(({ id }) => id === server);
+    return this.operations
+      .open("clerks")
+      .filter((invoke) => isPlainOperation(invoke) && this.cluster.isUp(invoke.server));
   }
 
   /** Returns the pending operations that a clerk may have to wait for, such as a controller's move of a shard. */
@@ -251,19 +253,19 @@ export class ClerkWorkload implements Workload {
   }
 
   private readOrFallback(): OperationCall | undefined {
-    return this.traits.walk?.read ?? this.write(0);
+    return this.traits.walk?.read ?? this.buildWrite(0);
   }
 
   /**
    * Returns an operation that probably goes through a log: a write if the service has a `walk`, and otherwise a read.
    * Different `variety` values may reach different groups.
    */
-  private write(variety: number, bytes = 0): OperationCall | undefined {
+  private buildWrite(variety: number, bytes = 0): OperationCall | undefined {
     const { keys, traits } = this;
     if (traits.walk !== undefined) return traits.walk.write(this.cluster.command(this.label, bytes));
     if (keys.length === 0) return undefined;
     // A service that doesn't set `outlastsFaults` may support only the keys that its tests use.
-    return [this.read!, traits.outlastsFaults ? (keys[variety] ?? `audit ${variety}`) : keys[variety % keys.length]];
+    return [this.readOp!, traits.outlastsFaults ? (keys[variety] ?? `audit ${variety}`) : keys[variety % keys.length]];
   }
 
   private newClerk(): Promise<Clerk> {
@@ -271,7 +273,7 @@ export class ClerkWorkload implements Workload {
   }
 
   /** Starts the operation on an idle clerk and returns that clerk, or undefined if all are busy. */
-  private async begin(call: OperationCall | undefined, clerksMax = CLERKS_MAX): Promise<Clerk | undefined> {
+  private async startOnIdleClerk(call: OperationCall | undefined, clerksMax = CLERKS_MAX): Promise<Clerk | undefined> {
     if (call === undefined) return undefined;
     const idle = (): Clerk | undefined => this.clerks.find(({ open }) => open === undefined);
     if (idle() === undefined && this.clerks.length < clerksMax) this.clerks.push(await this.newClerk());
@@ -281,15 +283,15 @@ export class ClerkWorkload implements Workload {
   }
 
   /** Starts an operation, and returns whether it finishes within `OPERATION_MS`. */
-  private async attempt(call: OperationCall | undefined): Promise<boolean> {
-    const clerk = await this.begin(call);
+  private async startAndWait(call: OperationCall | undefined): Promise<boolean> {
+    const clerk = await this.startOnIdleClerk(call);
     return clerk !== undefined && this.cluster.until(() => clerk.open === undefined, OPERATION_MS);
   }
 
   /** Starts an operation, and cuts its clerk off from the other servers until it has sent `server` a request. */
   private async sendOnlyTo(server: NodeId, call: OperationCall | undefined): Promise<boolean> {
     const { cluster } = this;
-    const clerk = await this.begin(call);
+    const clerk = await this.startOnIdleClerk(call);
     if (clerk === undefined) return false;
     const otherServers = this.servers.filter((id) => id !== server);
     for (const id of otherServers) cluster.cut(clerk.id, id);

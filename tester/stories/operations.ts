@@ -39,7 +39,7 @@ export class Operations {
   }
 
   /** Counts the distinct requests from non-clerk clients. Retries don't count. */
-  steps(): number {
+  countDistinctRequests(): number {
     this.scanNewEvents();
     return this.requests.size;
   }

@@ -44,7 +44,7 @@ export class StallInjector {
    * conditions, by `leader` or `follower`, by nothing (`setInService`), or by `usual` if it is spared.
    */
   private readonly tried = new Set<string>();
-  private hasTriedMore = false;
+  private hasTriedNewSegment = false;
   private storyCount = 0;
   /** Whether the rounds go through the segments systematically, instead of choosing at random. */
   isExhaustive = false;
@@ -62,19 +62,19 @@ export class StallInjector {
   async playRounds(count: number | "exhaustive", play: () => Promise<void>): Promise<void> {
     const { rng, stalls } = this.cluster;
     const draw = rng.int(1, DRAW_MAX);
-    const first = 1 + this.storyCount++ * ROUNDS_MAX;
+    const firstRound = 1 + this.storyCount++ * ROUNDS_MAX;
     this.isExhaustive = count === "exhaustive";
     this.tried.clear();
-    for (let round = first; round < first + (count === "exhaustive" ? ROUNDS_MAX : count); round++) {
+    for (let round = firstRound; round < firstRound + (count === "exhaustive" ? ROUNDS_MAX : count); round++) {
       // A token may list only some of the rounds.
       if (!stalls!.beginRound(round)) continue;
       // Each round has its own random choices, so leaving one out doesn't change those of the others.
       this.draw = rng.restart(round, draw).int(1, DRAW_MAX);
-      this.hasTriedMore = false;
+      this.hasTriedNewSegment = false;
       await play();
       // If the round found no new segment, an exhaustive audit is done, and a random one starts over. Neither applies
       // if the token lists the stalls.
-      if (this.hasTriedMore || stalls!.areListed) continue;
+      if (this.hasTriedNewSegment || stalls!.areListed) continue;
       if (this.isExhaustive) break;
       this.tried.clear();
     }
@@ -164,7 +164,7 @@ export class StallInjector {
   private markTried(name: string): boolean {
     if (this.tried.has(name)) return false;
     this.tried.add(name);
-    this.hasTriedMore = true;
+    this.hasTriedNewSegment = true;
     return true;
   }
 

@@ -51,18 +51,19 @@ const COMMITS: Readonly<Partial<Record<string, string>>> = { "0.5": "22279ba5", 
 
 /** Says which version can repeat this run, or returns undefined if this one can. */
 export function whyUnrepeatable(test: string, edits: readonly Edit[], token: string): string | undefined {
-  const walks = filterEdits(edits, "walk").filter(
+  const unsupportedWalks = filterEdits(edits, "walk").filter(
     ({ version }) => version === undefined || !WALK_VERSIONS.includes(version),
   );
-  const stories = filterEdits(edits, "continuation").flatMap(({ names }) =>
+  const retiredStoryVersions = filterEdits(edits, "continuation").flatMap(({ names }) =>
     names.flatMap((name) => RETIRED.get(name) ?? []),
   );
-  const version = walks.at(0)?.version;
+  const version = unsupportedWalks.at(0)?.version;
   // A walk without a version in its token comes from 0.6 or earlier.
-  const last = stories.sort().at(0) ?? (walks.length > 0 || OLD_WALKS.test(test) ? "0.6" : undefined);
-  if (last === undefined) return undefined;
-  const origin = version === undefined ? `${last} or earlier` : `0.${version}`;
-  const commit = version === undefined ? COMMITS[last] : undefined;
+  const lastAbleVersion =
+    retiredStoryVersions.sort().at(0) ?? (unsupportedWalks.length > 0 || OLD_WALKS.test(test) ? "0.6" : undefined);
+  if (lastAbleVersion === undefined) return undefined;
+  const origin = version === undefined ? `${lastAbleVersion} or earlier` : `0.${version}`;
+  const commit = version === undefined ? COMMITS[lastAbleVersion] : undefined;
   const advice =
     commit === undefined
       ? "Replay it with that version."

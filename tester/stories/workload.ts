@@ -56,7 +56,7 @@ export interface Workload {
   /** Lets `count` new clerks write one after another. Then `atOnce` of them start a read together. */
   crowd?(count: number, atOnce: number): Promise<void>;
   /** Whether a leader with a healthy majority must complete this operation, whatever other clients do. */
-  isOwed?(invoke: EventOf<"invoke">): boolean;
+  mustComplete?(invoke: EventOf<"invoke">): boolean;
 }
 
 /**

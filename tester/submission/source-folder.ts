@@ -35,20 +35,20 @@ function findStarterFolder(
   { folder, notes }: SourceLocation,
   items: readonly TreeItem[],
   protocol: string,
-  folders: readonly string[],
+  serviceFolders: readonly string[],
 ): SourceLocation | undefined {
   const name = folderNamed(items, "starter");
   if (name === undefined) return undefined;
-  const own = folderNamed(listSorted(tree, [...folder, name]), protocol);
-  const segments = own === undefined ? [name] : [name, own];
+  const protocolFolder = folderNamed(listSorted(tree, [...folder, name]), protocol);
+  const segments = protocolFolder === undefined ? [name] : [name, protocolFolder];
   const starter = [...folder, ...segments];
   const isEntry = ({ kind, name }: TreeItem): boolean =>
-    kind === "file" ? isEntryFile(name) : folders.includes(foldName(name));
+    kind === "file" ? isEntryFile(name) : serviceFolders.includes(foldName(name));
   if (!listSorted(tree, starter).some(isEntry)) return undefined;
   const where = `${segments.join("/")}/`;
   const note = `The submission is a copy of the handout. The grader uses only the files in ${where}, and runs its own tester.`;
-  const strays = items.filter((item) => isEntryFile(item.name));
-  const warnings = strays.map(
+  const entryFilesOutside = items.filter((item) => isEntryFile(item.name));
+  const warnings = entryFilesOutside.map(
     (stray) => `${stray.name} outside starter/ is ignored: the grader uses the one in ${where}.`,
   );
   return { folder: starter, notes: [...notes, note, ...warnings] };
@@ -99,7 +99,7 @@ function narrowIfPossible<T>(items: readonly T[], isBetter: (item: T) => boolean
 /**
  * Returns the outermost folders with an entry file. A main file beats a service's file, and any folder beats a backup.
  */
-function foldersWithCode(tree: Tree, entries: readonly string[]): readonly Path[] {
+function findFoldersWithCode(tree: Tree, entries: readonly string[]): readonly Path[] {
   const found = surveyFiles(tree).files.flatMap((file) => {
     // How many names to drop from the file's path to get the submission's folder: 2 for a service's file in its
     // subfolder, 1 for an entry file, and 0 for a file that shows nothing.
@@ -125,7 +125,7 @@ function searchFolders(
   entries: readonly string[],
 ): SourceLocation {
   const filesIn = (folder: Path): unknown[] => takeFiles(tree, folder, undefined, entries).files;
-  const found = filesIn(usual.folder).length > 0 ? [] : foldersWithCode(tree, entries);
+  const found = filesIn(usual.folder).length > 0 ? [] : findFoldersWithCode(tree, entries);
   if (found.length === 0) return usual;
   if (found.length > COMPARED_MAX || new Set(found.map((folder) => JSON.stringify(filesIn(folder)))).size > 1) {
     const names = few(
@@ -134,8 +134,8 @@ function searchFolders(
     );
     throw new Refusal(`The submission has code in several folders: ${names.join(", ")}.`, "Submit only one of them.");
   }
-  const own = found[0].at(-1) === "starter" ? folderNamed(listSorted(tree, found[0]), protocol) : undefined;
-  const folder = own === undefined ? found[0] : [...found[0], own];
+  const protocolFolder = found[0].at(-1) === "starter" ? folderNamed(listSorted(tree, found[0]), protocol) : undefined;
+  const folder = protocolFolder === undefined ? found[0] : [...found[0], protocolFolder];
   return { folder, notes: [`The submitted files are in the folder ${showName(folder.join("/"))}.`] };
 }
 
@@ -151,17 +151,17 @@ function findInOtherLanguage(tree: Tree): SourceLocation | undefined {
  * the sources.
  */
 function findTypeScriptFolder(tree: Tree, protocol: string, entries: readonly string[]): SourceLocation {
-  const folders = entries.filter((path) => path.includes("/")).map((path) => path.split("/")[0]);
+  const serviceFolders = entries.filter((path) => path.includes("/")).map((path) => path.split("/")[0]);
   let place: SourceLocation = { folder: [], notes: [] };
   for (let wrapperDepth = 0; ; wrapperDepth++) {
     const items = listSorted(tree, place.folder);
-    const starter = findStarterFolder(tree, place, items, protocol, folders);
+    const starter = findStarterFolder(tree, place, items, protocol, serviceFolders);
     if (starter !== undefined) return starter;
     const only = onlyCodeIn(items);
     if (only?.kind !== "folder" || wrapperDepth === WRAPPER_DEPTH_MAX) return place;
     // A service's own subfolder is part of the submission, and not a wrapper around it.
-    const isOwn = ({ name }: TreeItem): boolean => entries.includes(foldName(`${only.name}/${name}`));
-    if (listSorted(tree, [...place.folder, only.name]).some(isOwn)) return place;
+    const isServiceFile = ({ name }: TreeItem): boolean => entries.includes(foldName(`${only.name}/${name}`));
+    if (listSorted(tree, [...place.folder, only.name]).some(isServiceFile)) return place;
     place = {
       folder: [...place.folder, only.name],
       notes: [`The submitted files are in the folder ${showName(only.name)}.`],

@@ -87,7 +87,7 @@ class FileSelector {
    * Takes the entry files, the other `.ts` files at the top, any ambient files (which declare global types without
    * being imported), and then whatever the entry and ambient files import.
    */
-  all({ takesAmbient }: { takesAmbient: boolean }): FileSelection {
+  select({ takesAmbient }: { takesAmbient: boolean }): FileSelection {
     const { top } = this.listing;
     const entries = top.filter(
       ({ name }) => isEntryFile(name) || [this.main, ...this.entries].includes(foldName(name)),
@@ -137,7 +137,7 @@ class FileSelector {
   }
 
   /** Returns the unused JavaScript file that is named like this `.ts` file. */
-  private javaScriptFor(name: string): ListedItem | undefined {
+  private findJavaScriptTwin(name: string): ListedItem | undefined {
     const hasSameStem = (item: ListedItem): boolean =>
       JAVASCRIPT_FILE.test(item.name) && foldName(item.name.replace(JAVASCRIPT_FILE, ".ts")) === foldName(name);
     return this.listing.leaves.find((item) => hasSameStem(item) && !this.texts.has(item));
@@ -145,7 +145,7 @@ class FileSelector {
 
   /** Next to an unfinished entry file, a JavaScript file of that name may be where the student has written her code. */
   private noteJavaScriptBeside(entry: ListedItem): void {
-    const javaScriptFile = this.javaScriptFor(entry.name);
+    const javaScriptFile = this.findJavaScriptTwin(entry.name);
     if (javaScriptFile === undefined || findGapsInFile({ name: entry.name, text: this.texts.get(entry)! }).length === 0)
       return;
     // JavaScript that was compiled from the unfinished file has the `todo` calls too.
@@ -214,8 +214,8 @@ class FileSelector {
 
   /** Lists the ignored files with their reasons, apart from those whose reason is `except`. */
   private listIgnored(except?: string): string[] {
-    const left = this.listing.leaves.filter((item) => !this.texts.has(item)).sort(byName);
-    return left.flatMap((item) => {
+    const ignoredItems = this.listing.leaves.filter((item) => !this.texts.has(item)).sort(byName);
+    return ignoredItems.flatMap((item) => {
       const why = this.refused.get(item) ?? whyUnusable(item) ?? whyUnused(item.name);
       if (why === except) return [];
       return `${showName(item.name)}${item.kind === "folder" ? "/" : ""} (${why})`;
@@ -223,7 +223,7 @@ class FileSelector {
   }
 
   /** Returns a message if all code is in another language, and lacks that language's entry file. */
-  private missingInOtherLanguage(): string | undefined {
+  private describeMissingEntryFile(): string | undefined {
     const names = surveyFiles(this.tree).files.map((file) => file.at(-1)!);
     const language = languageOfFiles(names.map((name) => ({ name })));
     if (language === undefined || names.some((name) => name === language.entryFile || /\.ts$/i.test(name)))
@@ -236,9 +236,9 @@ class FileSelector {
    */
   private emptySelection(): FileSelection {
     const ignored = this.listIgnored();
-    const other = this.main === "raft.ts" ? this.missingInOtherLanguage() : undefined;
+    const other = this.main === "raft.ts" ? this.describeMissingEntryFile() : undefined;
     if (other !== undefined) return { files: [], ignored, notes: [], problem: other };
-    const javaScriptFile = [this.main, ...ENTRY_FILES].map((name) => this.javaScriptFor(name)).find(Boolean);
+    const javaScriptFile = [this.main, ...ENTRY_FILES].map((name) => this.findJavaScriptTwin(name)).find(Boolean);
     if (javaScriptFile !== undefined)
       return {
         files: [],
@@ -288,7 +288,7 @@ export function takeFiles(
 ): FileSelection {
   const select = (takesAmbient: boolean): FileSelection | Refusal => {
     try {
-      return new FileSelector(tree, folder, main, entries).all({ takesAmbient });
+      return new FileSelector(tree, folder, main, entries).select({ takesAmbient });
     } catch (error) {
       if (error instanceof Refusal) return error;
       throw error;

@@ -6,7 +6,7 @@ import "../../../tester/load-course";
 import { statSync } from "node:fs";
 import { join } from "node:path";
 import { GivenUp } from "../../../tester/base/fault";
-import { explain, watchOutput } from "../../../tester/cli/ending";
+import { reportError, watchOutput } from "../../../tester/cli/ending";
 import { interruptSignal } from "../../../tester/cli/interrupt";
 import type { MutantsOptions, MutantsRequest } from "../../../tester/cli/instructor/mutants";
 import { writeRequestedFile, writeJson } from "../../../tester/cli/output";
@@ -113,6 +113,6 @@ process.on("disconnect", () => process.exit(EXIT.unknown));
 watchOutput(() => true);
 process.once("message", (request: MutantsRequest) => {
   run(request)
-    .catch((error: unknown) => (error instanceof GivenUp ? EXIT.unknown : explain(error)))
+    .catch((error: unknown) => (error instanceof GivenUp ? EXIT.unknown : reportError(error)))
     .then((code) => process.exit(code));
 });

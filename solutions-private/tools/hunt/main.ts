@@ -1,7 +1,7 @@
 /** The child process of `raftlab hunt`. It writes a buggy program for each student, and the answer key. */
 import "../../../tester/load-course";
 import { join } from "node:path";
-import { explain, watchOutput } from "../../../tester/cli/ending";
+import { reportError, watchOutput } from "../../../tester/cli/ending";
 import type { HuntRequest } from "../../../tester/cli/instructor/hunt";
 import { interruptSignal } from "../../../tester/cli/interrupt";
 import { say } from "../../../tester/cli/say";
@@ -31,6 +31,6 @@ process.on("disconnect", () => process.exit(EXIT.unknown));
 watchOutput(() => true);
 process.once("message", (request: HuntRequest) => {
   run(request)
-    .catch(explain)
+    .catch(reportError)
     .then((code) => process.exit(code));
 });

@@ -33,7 +33,7 @@ function onRejection(reason: unknown, promise: unknown): void {
 }
 
 /** Sends all further unhandled rejections to `handler`, which belongs to the realm that is about to run. */
-export function own(handler: RejectionHandler): void {
+export function setRejectionHandler(handler: RejectionHandler): void {
   if (!installed) process.on("unhandledRejection", onRejection);
   installed = true;
   rejectionHandler = handler;
@@ -48,7 +48,7 @@ const schedule = setImmediate;
 const drain = (process as { _tickCallback?: () => void })._tickCallback?.bind(process);
 
 /** After this many events, yield to Node's event loop, so that it can finish pending garbage collection. */
-const TURNS_IN_A_ROW = drain === undefined ? 1 : 64;
+const EVENTS_IN_A_ROW = drain === undefined ? 1 : 64;
 
 /** The callbacks that are waiting for the current event's microtasks to finish. */
 const waiting: (() => void)[] = [];
@@ -61,9 +61,9 @@ let mayDrain = false;
  * Runs in a `setImmediate`, when no microtask is pending. It calls the waiting callbacks one by one, and drains the
  * microtasks after each.
  */
-function endTurns(): void {
+function runWaitingCallbacks(): void {
   isScheduled = false;
-  for (let turns = 0; turns < TURNS_IN_A_ROW && waiting.length > 0; turns++) {
+  for (let turns = 0; turns < EVENTS_IN_A_ROW && waiting.length > 0; turns++) {
     mayDrain = drain !== undefined;
     waiting.shift()!();
     mayDrain = false;
@@ -75,7 +75,7 @@ function endTurns(): void {
 function scheduleEnd(): void {
   if (isScheduled || waiting.length === 0) return;
   isScheduled = true;
-  schedule(endTurns);
+  schedule(runWaitingCallbacks);
 }
 
 /** Resolves once the current event's microtasks have run. */

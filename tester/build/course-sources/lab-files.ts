@@ -66,13 +66,13 @@ function checkName(name: string, path: string): void {
  * @param listed the paths that the part's lab.ts imports
  * @param definitions the files with a default export in the part's own folders
  */
-function buildLabFiles(lab: string, listed: readonly string[], own: readonly Definition[]): LabFiles {
+function buildLabFiles(lab: string, listed: readonly string[], definitions: readonly Definition[]): LabFiles {
   checkName(lab, `labs/${lab}`);
   // The build adds the files that lab.ts doesn't import, and all hidden tests.
-  const added = own.filter(({ path }) => isSecret(path) || !listed.includes(path));
+  const added = definitions.filter(({ path }) => isSecret(path) || !listed.includes(path));
   for (const { path, kind, name } of added) {
     checkName(name, path);
-    if (kind === "hidden" && own.some((other) => other.kind === "scenarios" && other.name === name))
+    if (kind === "hidden" && definitions.some((other) => other.kind === "scenarios" && other.name === name))
       throw new UsageError(`Rename ${path}: its lab part already has a test with that name.`);
   }
   const namesOf = (kind: AddedKind) => added.filter((each) => each.kind === kind).map(({ name }) => name);
@@ -102,14 +102,14 @@ function scanLabs(root: string): { parts: LabFiles[]; unused: Unused[] } {
   const sourceOf = (lab: string, name: string): LabSource => sources.get(`labs/${lab}/${name}.ts`)!;
   // The imports of a lab.ts with a syntax error are unknown, so a test that it imports would seem lost.
   if (!labs.some((lab) => sourceOf(lab, "lab").hasSyntaxError)) checkNoneIsLost([...sources.values()], orphans);
-  const ownOf = (lab: string): Definition[] => definitions.filter((each) => each.lab === lab);
+  const definitionsOf = (lab: string): Definition[] => definitions.filter((each) => each.lab === lab);
   const parts = labs.map((lab) =>
     buildLabFiles(
       lab,
       sourceOf(lab, "lab")
         .imports()
         .filter((path) => sources.has(path)),
-      ownOf(lab),
+      definitionsOf(lab),
     ),
   );
   const roots = parts.flatMap((part) => {

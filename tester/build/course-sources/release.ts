@@ -19,7 +19,7 @@ import type { TestSettings } from "../../settings";
 import { findLabs, type LabFiles } from "./lab-files";
 import { LAB_LIST, generateLabList, withTexts } from "./lab-list";
 import { formatSettings } from "./settings-text";
-import { only } from "../lock-part";
+import { filterByKey } from "../lock-part";
 
 export interface Release {
   root: string;
@@ -86,7 +86,7 @@ function buildStudentSettings(parts: readonly LabFiles[], settings: Settings): S
     const points = sumBy(hidden, (test) => test.points);
     return hidden.length === 0 ? [] : [[`${part.lab}/${OMITTED_TESTS_KEY}`, { points }] as const];
   });
-  const late = { ...grading.late, due: only(grading.late.due, isReleased) };
+  const late = { ...grading.late, due: filterByKey(grading.late.due, isReleased) };
   return {
     bounds,
     raft,
@@ -94,7 +94,7 @@ function buildStudentSettings(parts: readonly LabFiles[], settings: Settings): S
     scope: gradedScope,
     continuations,
     tests: Object.fromEntries<TestSettings>([...publicSettings, ...reserved]),
-    grading: { ...grading, labs: only(grading.labs, isReleased), late },
+    grading: { ...grading, labs: filterByKey(grading.labs, isReleased), late },
     playground,
   };
 }

@@ -107,10 +107,10 @@ export function findUnused(files: readonly string[], sources: LabSources, roots:
   // The imports of a file with a syntax error are unknown, and the build is about to show that error.
   if ([...loaded].some(({ hasSyntaxError }) => hasSyntaxError)) return [];
   const suites = [...sources.values()].filter((source) => source.isSuite());
-  const ofSuites = [...closureOf(suites, sources)].filter((each) => each.isSuite() || each.path.includes(".fixture."));
-  const others = [...sources.values()].filter((source) => !loaded.has(source) && !ofSuites.includes(source));
+  const jestFiles = [...closureOf(suites, sources)].filter((each) => each.isSuite() || each.path.includes(".fixture."));
+  const unloaded = [...sources.values()].filter((source) => !loaded.has(source) && !jestFiles.includes(source));
   return [
-    ...others.flatMap((source) => reportUnloaded(source, sources)),
+    ...unloaded.flatMap((source) => reportUnloaded(source, sources)),
     ...[...loaded].flatMap((source) => findUnusedDefinitions(source, [...loaded])),
     ...files.filter((path) => !loaded.has(sources.get(path)!)).flatMap(reportExposed),
   ];

@@ -11,7 +11,7 @@ import { titleOfProtocol, type Release } from "../course-sources/release";
 import { adaptToCourse } from "./course-text";
 import { adaptCodeToProtocol, adaptServicePage } from "./on-protocol";
 import { partsLinkedIn, withExample, withOwnTestsIn, withoutDeadLinks, withoutOtherParts } from "./page-parts";
-import { gapsOf, protocolIn, withDependencies } from "./starter";
+import { filesToComplete, protocolIn, withDependencies } from "./starter";
 import { readText } from "../../base/read-text";
 
 const README = "tester/build/handout/README.md";
@@ -36,12 +36,18 @@ function isPage(path: string): boolean {
 function adaptPage(release: Release, path: string, text: string): string {
   const first = firstLab(release);
   // A plain `make watch` begins with the first part.
-  const own = withoutOtherParts(text, release.labs).replaceAll(`\`make watch-${first}\` tests`, "`make watch` tests");
+  const adapted = withoutOtherParts(text, release.labs).replaceAll(
+    `\`make watch-${first}\` tests`,
+    "`make watch` tests",
+  );
   const lab = /^labs\/([^/]+)\//.exec(path)?.[1];
   if (lab === undefined)
-    return withExample(mainProtocol(release.labs) === defaultProtocol() ? own : withOwnTestsIn(own, first), first);
+    return withExample(
+      mainProtocol(release.labs) === defaultProtocol() ? adapted : withOwnTestsIn(adapted, first),
+      first,
+    );
   const protocol = protocolIn(release, lab);
-  return protocol === protocolOfLab(lab) ? own : adaptServicePage(protocol, own);
+  return protocol === protocolOfLab(lab) ? adapted : adaptServicePage(protocol, adapted);
 }
 
 function collectFiles(release: Release): Map<string, Buffer> {
@@ -110,7 +116,7 @@ export function generateReadme(release: Pick<Release, "root" | "labs">): string 
     });
   const { title, sentence } = subjectOf(labs);
   // The starter files that students must complete in the first lab part.
-  const files = [...new Set(gapsOf(first))].map((file) => `\`${file}\``);
+  const files = [...new Set(filesToComplete(first))].map((file) => `\`${file}\``);
   const page = withExample(readText(root, README), first)
     .replace("# Raft", `# ${title}`)
     .replace("`starter/raft.ts`", () => files.join(", "))
@@ -118,6 +124,6 @@ export function generateReadme(release: Pick<Release, "root" | "labs">): string 
     .replace(/^\| 2A .*$/m, () => rows.join("\n"));
   if (protocol === defaultProtocol()) return page;
   // Other languages exist only for Raft.
-  const own = page.replace(/^If your course uses .*\n\n/m, "");
-  return existsSync(join(root, "starter", protocol)) ? adaptCodeToProtocol(protocol, own) : own;
+  const adapted = page.replace(/^If your course uses .*\n\n/m, "");
+  return existsSync(join(root, "starter", protocol)) ? adaptCodeToProtocol(protocol, adapted) : adapted;
 }

@@ -52,10 +52,10 @@ function checkHasTodos(root: string, file: string): void {
   if (!existsSync(join(root, file)))
     throw new UsageError(`A lab part lists ${file} as a starter file, but that file doesn't exist.`);
   const text = readText(root, file);
-  const isFilled = (lab: string) => !new RegExp(`todo\\(\\s*["'\`]${lab}["'\`]`).test(text);
+  const lacksTodo = (lab: string) => !new RegExp(`todo\\(\\s*["'\`]${lab}["'\`]`).test(text);
   const folder = posix.basename(posix.dirname(file));
   const isThisFile = (gap: string): boolean => gap === file || inStarterOf(folder, gap) === file;
-  const filled = labNames().filter((lab) => labPart(lab).gaps.some(isThisFile) && isFilled(lab));
+  const filled = labNames().filter((lab) => labPart(lab).gaps.some(isThisFile) && lacksTodo(lab));
   if (filled.length > 0)
     throw new UsageError(
       `${file} has no todo() left for lab ${filled.join(", ")}. Restore the starter, so that students don't get a solution.`,
@@ -66,11 +66,13 @@ function checkHasTodos(root: string, file: string): void {
  * Returns a lab part's starter files. A part that lists none gets those of the first part with the same protocol and
  * role.
  */
-export function gapsOf(lab: string): string[] {
+export function filesToComplete(lab: string): string[] {
   const gapsBelow = (name: string) => withDependencies([name]).flatMap((each) => labPart(each).gaps);
   const { protocol, role } = labPart(lab);
-  const alike = labNames().find((each) => labPart(each).protocol === protocol && labPart(each).role === role);
-  return gapsBelow(labPart(lab).gaps.length > 0 ? lab : alike!).concat(gapsBelow(lab));
+  const firstSimilarPart = labNames().find(
+    (each) => labPart(each).protocol === protocol && labPart(each).role === role,
+  );
+  return gapsBelow(labPart(lab).gaps.length > 0 ? lab : firstSimilarPart!).concat(gapsBelow(lab));
 }
 
 /**
@@ -81,17 +83,17 @@ export function gapsOf(lab: string): string[] {
 export function selectStarterFiles(release: Release): string[] {
   const { root, labs } = release;
   // Another protocol's folder has its own copy of a service's files.
-  const needed = labs.filter((lab) => protocolIn(release, lab) === protocolOfLab(lab)).flatMap(gapsOf);
+  const needed = labs.filter((lab) => protocolIn(release, lab) === protocolOfLab(lab)).flatMap(filesToComplete);
   // The starter is released in units: a file directly in starter/, or the whole subfolder that contains a file.
   const unitOf = (path: string): string => (posix.dirname(path) === STARTER ? path : posix.dirname(path));
   const gaps = labNames().flatMap((lab) => labPart(lab).gaps);
   const isReleased = (unit: string): boolean => needed.map(unitOf).includes(unit);
-  const later = gaps.map(unitOf).filter((unit) => !isReleased(unit));
-  const isLater = (path: string) => later.some((unit) => path === unit || path.startsWith(`${unit}/`));
+  const unreleasedUnits = gaps.map(unitOf).filter((unit) => !isReleased(unit));
+  const isUnreleased = (path: string) => unreleasedUnits.some((unit) => path === unit || path.startsWith(`${unit}/`));
   for (const file of needed) checkHasTodos(root, file);
   // In a checkout, take only the needed files: maintainers experiment in starter/, so any other file may be a solution.
   const offered = projectRoot() === kitRoot() ? [SETTINGS, ...needed.map(unitOf)] : [STARTER];
-  const given = offered.flatMap((path) => listFiles(root, path)).filter((path) => !isLater(path));
+  const given = offered.flatMap((path) => listFiles(root, path)).filter((path) => !isUnreleased(path));
   // A stray file defines a test, a law or a lab part, and so belongs in labs/.
   const stray = given.find((path) => isStray(root, path));
   if (stray !== undefined)

@@ -74,19 +74,26 @@ interface Invocation {
  *   found
  */
 export function findCourse({ kit, program, cwd }: Invocation): string | undefined {
-  const own = ownerOf(program);
-  if (hasSettings(own)) return own;
-  const here = findDependentFolder(cwd);
-  const project = installedIn(kit);
-  if (hasSettings(here)) {
+  const programsFolder = ownerOf(program);
+  if (hasSettings(programsFolder)) return programsFolder;
+  const currentProject = findDependentFolder(cwd);
+  const installingProject = installedIn(kit);
+  if (hasSettings(currentProject)) {
     // If the course is an npm workspace, raftlab is installed in the enclosing project.
-    if (project !== undefined && here.startsWith(project + sep) && "workspaces" in readManifest(project)) return here;
-    throw new UsageError(`${here} is a course with its own raftlab: run npm install there, and then use npx raftlab.`);
+    if (
+      installingProject !== undefined &&
+      currentProject.startsWith(installingProject + sep) &&
+      "workspaces" in readManifest(installingProject)
+    )
+      return currentProject;
+    throw new UsageError(
+      `${currentProject} is a course with its own raftlab: run npm install there, and then use npx raftlab.`,
+    );
   }
   // npx starts a checkout through a link in its own cache folder, which isn't a course.
-  if (project === undefined) return undefined;
+  if (installingProject === undefined) return undefined;
   // A folder that depends on raftlab is a course even without a settings file.
-  if (own !== undefined) return own;
+  if (programsFolder !== undefined) return programsFolder;
   throw new UsageError(
     "This folder is not part of a course: change to your course folder, or create one with raftlab init DIR.",
   );

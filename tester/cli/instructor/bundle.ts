@@ -73,7 +73,7 @@ const PLATFORMS = {
  *
  * @throws UsageError
  */
-function ruleArguments(options: BundleFlags, plan: GradingPlan, platform: Platform): string[] {
+function buildRuleArguments(options: BundleFlags, plan: GradingPlan, platform: Platform): string[] {
   const timeZone = options.timeZone ?? machineZoneName();
   const zone = zoneNamed(timeZone);
   const rules = pinDeadline(
@@ -135,7 +135,7 @@ export async function bundle(platform: string, zip: string, rawOptions: RawBundl
  * Plans a bundle that is a Docker image with its own compilers. Such a bundle can't hold a secret, so `--salt` and
  * `--replica` are refused. @throws UsageError
  */
-function planImage(options: BundleFlags, refusal: (option: string) => string): GradingPlan {
+function planImageBundle(options: BundleFlags, refusal: (option: string) => string): GradingPlan {
   const secret = (["salt", "replica"] as const).find((name) => options[name] !== undefined);
   if (secret !== undefined) throw new UsageError(refusal(secret));
   for (const { id, name } of LANGUAGES)
@@ -144,10 +144,10 @@ function planImage(options: BundleFlags, refusal: (option: string) => string): G
 }
 
 async function bundleForPrairieLearn(zip: string, options: BundleFlags): Promise<number> {
-  const plan = planImage(options, (secret) => `Only the bundle for Gradescope takes --${secret}.`);
+  const plan = planImageBundle(options, (secret) => `Only the bundle for Gradescope takes --${secret}.`);
   const labs = labsIn(plan.labs);
   const args = [
-    ...graderArgs(options, plan, PLATFORMS.prairielearn),
+    ...buildGraderArgs(options, plan, PLATFORMS.prairielearn),
     ...(options.showHiddenRuns ? ["--show-hidden-runs"] : []),
   ];
   writeBundle(zip, createZip(await buildPrairieLearnFiles(buildRelease(kitRoot(), labs), args)));
@@ -176,11 +176,14 @@ function writeBundle(zip: string, bytes: Uint8Array): void {
 }
 
 async function bundleForClassroom50(zip: string, options: BundleFlags): Promise<number> {
-  const plan = planImage(options, (secret) => `The image for Classroom 50 is public, so you can't use --${secret}.`);
+  const plan = planImageBundle(
+    options,
+    (secret) => `The image for Classroom 50 is public, so you can't use --${secret}.`,
+  );
   const labs = labsIn(plan.labs);
   const hidden = testsOf(plan).filter(({ isHidden }) => isHidden).length;
   const publicOptions = hidden > 0 ? { ...options, labs: plan.labs.flatMap(publicTestNames) } : options;
-  const args = graderArgs(publicOptions, plan, PLATFORMS.classroom50);
+  const args = buildGraderArgs(publicOptions, plan, PLATFORMS.classroom50);
   writeBundle(zip, createZip(await buildClassroom50Files(buildRelease(kitRoot(), labs), args)));
   say(line`${shownLine(zip)}: labs ${shown(labs.join(", "))}, with no hidden seeds or hidden tests.`);
   if (hidden > 0) say(line`Left out: ${counted(hidden, "hidden test")}, so scores differ from those of raftlab grade.`);
@@ -204,7 +207,7 @@ function bundleForGradescope(zip: string, options: BundleFlags): number {
   const salt = options.salt ?? process.env.RAFTLAB_SALT;
   const plan = buildPlanFromOptions({ ...options, salt }, printer);
   const hasHiddenTests = testsOf(plan).some(({ isHidden }) => isHidden);
-  const args = gradescopeArgs(options, plan, salt !== undefined, hasHiddenTests);
+  const args = buildGradescopeArgs(options, plan, salt !== undefined, hasHiddenTests);
   // `--replica` names the course's own Raft, on which services are graded in place of the student's.
   const replica = loadSubstituteReplica(options.replica, plan)?.bundled;
   const language = languageOfFiles(replica?.files ?? []);
@@ -223,7 +226,7 @@ function bundleForGradescope(zip: string, options: BundleFlags): number {
 }
 
 /** Returns the arguments of a bundle's `raftlab grade-one`. Invalid options fail here rather than on the platform. */
-function graderArgs(options: BundleFlags, plan: GradingPlan, platform: Platform): string[] {
+function buildGraderArgs(options: BundleFlags, plan: GradingPlan, platform: Platform): string[] {
   const { sandbox, memory } = options;
   const seconds = parseTimeoutSeconds(options.timeout);
   checkSandboxKind(sandbox);
@@ -233,10 +236,15 @@ function graderArgs(options: BundleFlags, plan: GradingPlan, platform: Platform)
       `${platform.title} allows a job at most ${platform.secondsMax} s, so --timeout must be less than that.`,
     );
   const limits = ["--sandbox", sandbox, ...(memory === undefined ? [] : ["--memory", String(parseMemory(memory))])];
-  return [...ruleArguments(options, plan, platform), ...limits, "--timeout", String(seconds)];
+  return [...buildRuleArguments(options, plan, platform), ...limits, "--timeout", String(seconds)];
 }
 
-function gradescopeArgs(options: BundleFlags, plan: GradingPlan, isSalted: boolean, hasHiddenTests: boolean): string[] {
+function buildGradescopeArgs(
+  options: BundleFlags,
+  plan: GradingPlan,
+  isSalted: boolean,
+  hasHiddenTests: boolean,
+): string[] {
   const { hiddenTests = "visible", showHiddenRuns } = options;
   const hasSecrets = isSalted || hasHiddenTests;
   // The grader skips a lab part that depends on a failed one, so a skipped part would reveal a failure on hidden seeds
@@ -256,5 +264,5 @@ function gradescopeArgs(options: BundleFlags, plan: GradingPlan, isSalted: boole
     hiddenTests,
     ...(showHiddenRuns ? ["--show-hidden-runs"] : []),
   ];
-  return [...graderArgs(limited, plan, PLATFORMS.gradescope), "--jobs", "1", ...(hasSecrets ? secrets : [])];
+  return [...buildGraderArgs(limited, plan, PLATFORMS.gradescope), "--jobs", "1", ...(hasSecrets ? secrets : [])];
 }

@@ -50,15 +50,24 @@ export function dialects({ roster: file, salt, among }: DialectsOptions): number
   if (key === undefined) throw new UsageError("Assigning dialects requires --salt. Create a salt with raftlab salt.");
   const roster = loadRoster(file, {}, printer)!;
   const { students } = roster;
-  const copied = [...teamColumnsOf(roster), ...roster.unreadTimes];
+  const copiedColumns = [...teamColumnsOf(roster), ...roster.unreadTimes];
   const head = ["name", "id", "login", "section", "extension", "dialect", "rule"];
   const rows = students.map((student, i) => {
     const { name, id, login, section, team, extension } = student;
     // The grader uses one dialect for a team's submission: that of its first member.
     const first = isNoTeam(team) ? student : students.find((each) => teamKey(each.team) === teamKey(team))!;
     const { name: dialect, rule } = drawDialect(first, key, chosen);
-    return [name, id, login, section, extension, dialect, rule, ...copied.map(({ cells }) => withoutSign(cells[i]))];
+    return [
+      name,
+      id,
+      login,
+      section,
+      extension,
+      dialect,
+      rule,
+      ...copiedColumns.map(({ cells }) => withoutSign(cells[i])),
+    ];
   });
-  printData(stringify([[...head, ...copied.map(({ name }) => name)], ...rows], { escape_formulas: true }));
+  printData(stringify([[...head, ...copiedColumns.map(({ name }) => name)], ...rows], { escape_formulas: true }));
   return EXIT.pass;
 }

@@ -16,17 +16,17 @@ import { scenariosOf } from "../../course/registry";
 import { EXIT } from "../../run/outcome";
 import { say, sayToStderr } from "../say";
 
-function describeUnreplacedFiles(out: string, kept: readonly UserChangedFile[]): Shown[] {
-  if (kept.length === 0) return [];
-  const files = kept.map(({ path, beside }) =>
+function describeUnreplacedFiles(out: string, unreplaced: readonly UserChangedFile[]): Shown[] {
+  if (unreplaced.length === 0) return [];
+  const files = unreplaced.map(({ path, beside }) =>
     beside === undefined
       ? line`  ${shownLine(path)}`
       : line`  ${shownLine(path)} (the kit's new version is ${shownLine(beside)})`,
   );
   const lines = [line`These files differ from the kit's, and were not replaced:`, ...files];
-  if (kept.some(({ path }) => isStudentFile(path)))
+  if (unreplaced.some(({ path }) => isStudentFile(path)))
     lines.push(line`Starter files are always kept. If you edited one, it may contain a solution.`);
-  if (kept.some(({ path }) => /^package(-lock)?\.json$/.test(path) && existsSync(join(out, `${path}.new`))))
+  if (unreplaced.some(({ path }) => /^package(-lock)?\.json$/.test(path) && existsSync(join(out, `${path}.new`))))
     lines.push(line`The handout may not install until you use the .new versions of its package files.`);
   return lines;
 }
@@ -35,10 +35,10 @@ function describeUnreplacedFiles(out: string, kept: readonly UserChangedFile[]):
 function describeUnusedSources(
   out: string,
   contents: ReadonlyMap<string, unknown>,
-  kept: readonly UserChangedFile[],
+  unreplaced: readonly UserChangedFile[],
 ): Shown[] {
   const added = listFiles(out, "labs").filter((path) => !contents.has(path));
-  const paths = new Set([...kept.map(({ path }) => path), ...added]);
+  const paths = new Set([...unreplaced.map(({ path }) => path), ...added]);
   const unused = [...paths].filter((path) => /^(labs|tester)\/.*(?<!\.test)\.ts$/.test(path));
   if (unused.length === 0) return [];
   const head = line`These files don't affect the handout's tests. Move their changes to your course:`;

@@ -55,8 +55,8 @@ function planCourseFiles(
   for (const existingName of [".npmrc", ...loadLanguages().map(({ versionFile }) => versionFile)])
     if (existsSync(join(folder, existingName))) files.delete(existingName);
   // A source needs no copy if it is already inside the course's folder, or if it isn't a local path.
-  const isInside = pathOfSpec(...source)?.startsWith(resolve(folder) + sep) ?? true;
-  if (isInstalled && isInside) return { files, install: "npm install" };
+  const needsNoCopy = pathOfSpec(...source)?.startsWith(resolve(folder) + sep) ?? true;
+  if (isInstalled && needsNoCopy) return { files, install: "npm install" };
   const install = isInstalled ? `npm install ${vendored.spec}` : "npm install";
   return { files: new Map([...files, ...vendored.files]), install };
 }

@@ -30,7 +30,7 @@ function sessionOptions(): SessionOptions {
 }
 
 /** Shows a bar on a terminal, and otherwise a line now and then. */
-function showProgress(what: string): OnProgress {
+function createProgressReporter(what: string): OnProgress {
   const bar = createProgress(process.stderr, what);
   process.once("exit", () => bar.clear());
   return (done, total) => {
@@ -50,14 +50,14 @@ export function download(url: string, out: string): Promise<number> {
   readClassFolder(out, recognizeAddress(url).address.href);
   return withService(url, sessionOptions(), async (session) => {
     printAssignment(session);
-    const result = await downloadClass(session, out, showProgress);
-    for (const sentence of downloadLines(result, out)) printer.result(sentence);
+    const result = await downloadClass(session, out, createProgressReporter);
+    for (const sentence of describeDownload(result, out)) printer.result(sentence);
     for (const each of session.service.assignment.obstacles) printer.result(`Before you upload: ${each}`);
     return result.problems.size > 0 ? EXIT.unknown : EXIT.pass;
   });
 }
 
-function downloadLines({ contents, fetched, replaced, problems }: DownloadResult, out: string): string[] {
+function describeDownload({ contents, fetched, replaced, problems }: DownloadResult, out: string): string[] {
   const { students, submissions } = contents;
   const unclaimed = submissions.filter(({ folder }) => !students.some((student) => student.folder === folder));
   // A student's `version` identifies the latest submission, and is "" if there is none.
@@ -67,12 +67,12 @@ function downloadLines({ contents, fetched, replaced, problems }: DownloadResult
     teamless.map(({ name, login, id }) => `${name} (${login || id})`),
     NAMED_MAX,
   ).join(", ");
-  const listed = (heading: string, names: readonly string[]): string[] =>
+  const formatList = (heading: string, names: readonly string[]): string[] =>
     names.length === 0 ? [] : [`${heading}: ${few(names, NAMED_MAX).join(", ")}.`];
   return [
     `${counted(students.length, "student")}, ${counted(submissions.length, "submission")}, ${fetched.length} fetched: ${out}`,
-    ...listed("No submission", absent),
-    ...listed(`Older files were moved to ${join(out, EARLIER_FOLDER)}`, replaced),
+    ...formatList("No submission", absent),
+    ...formatList(`Older files were moved to ${join(out, EARLIER_FOLDER)}`, replaced),
     ...unclaimed.map(
       ({ folder }) =>
         `The students without a team share ${folder}: ${candidates}. Find out who wrote it, and add --match ${folder}=LOGIN when you grade.`,
@@ -91,7 +91,7 @@ export function upload(out: string, { yes = false }: { yes?: boolean }): Promise
     const results = graded.resultsFor(assignment.maximum);
     // The plan has an entry for each student's cell in the platform's gradebook. Its kind is "send" for a grade to
     // upload, and "held" for one that must wait until the instructor has done something.
-    const plan = planUpload(await session.service.listCells(showProgress("read")), results, assignment);
+    const plan = planUpload(await session.service.listCells(createProgressReporter("read")), results, assignment);
     for (const sentence of planLines(plan)) printer.result(sentence);
     const count = plan.filter(({ kind }) => kind === "send").length;
     if (count === 0) return plan.some(({ kind }) => kind === "held") ? EXIT.unknown : EXIT.pass;
@@ -101,7 +101,7 @@ export function upload(out: string, { yes = false }: { yes?: boolean }): Promise
       printer.result("Nothing was uploaded. Answer yes, or add --yes.");
       return EXIT.unknown;
     }
-    const outcomes = await uploadMarks(session, plan, results, showProgress("sent"));
+    const outcomes = await uploadMarks(session, plan, results, createProgressReporter("sent"));
     for (const sentence of outcomeLines(outcomes)) printer.result(sentence);
     return [...plan, ...outcomes].some(({ kind }) => kind === "held") ? EXIT.unknown : EXIT.pass;
   });

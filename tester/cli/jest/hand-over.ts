@@ -35,8 +35,8 @@ function isRaftlabOption(test: Command, flag: string, next: string | undefined):
  * Returns a predicate that says whether jest has an option. Like jest, it also accepts `--no-cache` and
  * `--output-file`.
  */
-function createJestOptionCheck(folder: string): (flag: string) => boolean {
-  const { yargsOptions } = createRequire(join(folder, "package.json"))("jest-cli") as JestCli;
+function createJestOptionCheck(jestFolder: string): (flag: string) => boolean {
+  const { yargsOptions } = createRequire(join(jestFolder, "package.json"))("jest-cli") as JestCli;
   const normalize = (name: string): string => name.replace(/^--no-|-/g, "");
   const names = Object.entries(yargsOptions).flatMap(([name, { alias = [] }]) => [name, alias].flat());
   return (flag) => names.some((name) => name.toLowerCase() === normalize(flag).toLowerCase());
@@ -49,21 +49,28 @@ function createJestOptionCheck(folder: string): (flag: string) => boolean {
  * @throws UsageError if the call has an option of jest, but jest can't take the whole call
  */
 export function buildJestCall(test: Command, words: readonly string[]): string[] | undefined {
-  const all = separateValues(words).filter((word) => word !== VARIABLES);
-  const flags = all.filter((word) => word.startsWith("-"));
-  const foreign = all.filter((word, i) => word.startsWith("-") && !isRaftlabOption(test, word, all[i + 1]));
-  const folder = foreign.length === 0 ? undefined : packageFolder("jest", projectRoot());
-  if (folder === undefined) return undefined;
-  const isJestOption = createJestOptionCheck(folder);
-  if (!foreign.some(isJestOption)) return undefined;
+  const args = separateValues(words).filter((word) => word !== VARIABLES);
+  const flags = args.filter((word) => word.startsWith("-"));
+  const nonRaftlabFlags = args.filter((word, i) => word.startsWith("-") && !isRaftlabOption(test, word, args[i + 1]));
+  const jestFolder = nonRaftlabFlags.length === 0 ? undefined : packageFolder("jest", projectRoot());
+  if (jestFolder === undefined) return undefined;
+  const isJestOption = createJestOptionCheck(jestFolder);
+  if (!nonRaftlabFlags.some(isJestOption)) return undefined;
   const [lab, marker, ...rest] = words;
-  const isMixed = flags.some((flag) => !foreign.includes(flag) && !isJestOption(flag));
+  const hasRaftlabOnlyFlag = flags.some((flag) => !nonRaftlabFlags.includes(flag) && !isJestOption(flag));
   // Only the form that an npm script produces is handed over, such as `2a --variables --watch`: one lab part (not the
   // student's own tests), the placeholder for make's variables, and then options that jest knows.
-  if (marker === VARIABLES && lab !== "mine" && !flags.includes(lab) && !isMixed)
-    return [join(folder, "bin", "jest.js"), "--selectProjects", "labs", "--testPathPatterns", `./labs/${lab}`, ...rest];
+  if (marker === VARIABLES && lab !== "mine" && !flags.includes(lab) && !hasRaftlabOnlyFlag)
+    return [
+      join(jestFolder, "bin", "jest.js"),
+      "--selectProjects",
+      "labs",
+      "--testPathPatterns",
+      `./labs/${lab}`,
+      ...rest,
+    ];
   // A bare `--json` has more likely lost its file, which the command reports itself.
-  const option = foreign.find((flag) => flag !== "--json" && isJestOption(flag));
+  const option = nonRaftlabFlags.find((flag) => flag !== "--json" && isJestOption(flag));
   if (option === undefined) return undefined;
   throw new UsageError(
     `This use of ${option} is meant for jest. Run jest itself, as in npx jest labs/2a, and set raftlab's options as variables, such as IMPL=folder.`,

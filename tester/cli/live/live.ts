@@ -62,7 +62,7 @@ export async function live(options: LiveCommandOptions): Promise<number> {
     if (isOver) return;
     const text = line`${formatSeconds(session.cluster.clock.nowUs)}  ${nameOf(node, facts.servers)} ${what}`;
     say(paint.nodeName(text));
-    page.tell(text);
+    page.addNotice(text);
   };
   const onEffect = (node: NodeId, effect: Effect): void => {
     if (effect[0] === "throw" && toThrown(effect).todo !== undefined) return end(toThrown(effect));
@@ -77,39 +77,39 @@ export async function live(options: LiveCommandOptions): Promise<number> {
   };
   const session = new Session({ program, facts, data, network, disk: parseDiskKind(options), remote, onEffect, gone });
   const page = new PageHandler(session);
-  let gap: Thrown | undefined;
+  let reachedTodo: Thrown | undefined;
   try {
     const boundPort = await startSession(session, port, [page.handle, pictureHandler(session, options.impl)]);
     // If a server hit a `todo` while booting, `isOver` is already set.
     if (!isOver) {
-      say(greeting(session, program, facts.lab, boundPort));
+      say(formatGreeting(session, program, facts.lab, boundPort));
       // The guard checks the laws (Raft's invariants) against the recording while the cluster runs.
       page.guard = new Guard(session.cluster, data);
-      void page.guard.run().then((breach) => breach !== undefined && !isOver && say(violationText(breach)));
+      void page.guard.run().then((violation) => violation !== undefined && !isOver && say(formatViolation(violation)));
     }
-    gap = await ended;
+    reachedTodo = await ended;
   } finally {
     page.guard?.end();
     await session.stop();
   }
-  if (gap !== undefined) throw new UsageError(gapText(gap));
+  if (reachedTodo !== undefined) throw new UsageError(describeReachedTodo(reachedTodo));
   say(line`\nAll processes have exited. The servers' data is in ${shownLine(data)}.`);
   return EXIT.pass;
 }
 
-function violationText(breach: LawResult): Shown {
+function formatViolation(violation: LawResult): Shown {
   return paragraph([
-    fitToWidth(shown(describeViolation(breach)), terminalWidthOf(process.stdout, process.env)),
+    fitToWidth(shown(describeViolation(violation)), terminalWidthOf(process.stdout, process.env)),
     line`To see why, run this in another terminal:`,
     line`  npx raftlab live record live.jsonl`,
     line`  npx raftlab replay live.jsonl`,
   ]);
 }
 
-function gapText({ frames, todo }: Thrown): string {
+function describeReachedTodo({ frames, todo }: Thrown): string {
   const [place = ""] = frames;
-  const isServiceGap = labNames().some((lab) => lab === todo!.lab && labPart(lab).role !== "raft");
-  const other = isServiceGap ? " If only the service is missing, run your Raft alone: raftlab live --lab 2c." : "";
+  const isServiceTodo = labNames().some((lab) => lab === todo!.lab && labPart(lab).role !== "raft");
+  const other = isServiceTodo ? " If only the service is missing, run your Raft alone: raftlab live --lab 2c." : "";
   return `Not written yet: ${describeTodo(todo!)} (${place.trim()}).${other}`;
 }
 
@@ -122,7 +122,7 @@ async function startSession(session: Session, port: number, handlers: readonly H
   }
 }
 
-function greeting({ cluster, secret }: Session, { role }: Program, lab: string, port: number): Shown {
+function formatGreeting({ cluster, secret }: Session, { role }: Program, lab: string, port: number): Shown {
   const serverLabels = cluster.servers.map(({ id, pid }) => line`${nameOf(id, cluster.size)} (process ${pid ?? 0})`);
   const hasLog = role === "raft" && labPart(lab).search?.mayStart !== false;
   const examples =

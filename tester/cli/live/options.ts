@@ -126,7 +126,7 @@ export function parseDiskKind({ disk }: LiveCommandOptions): DiskKind {
  */
 export async function prepareDataFolder(
   data: string,
-  { fresh, data: named }: LiveCommandOptions,
+  { fresh, data: chosenFolder }: LiveCommandOptions,
   program: Program,
   facts: LiveFacts,
 ): Promise<void> {
@@ -134,17 +134,17 @@ export async function prepareDataFolder(
     throw new UsageError(
       `A live cluster is already running in ${data}. Stop it with Ctrl-C, or name another folder with --data.`,
     );
-  if (named !== undefined && hasForeignFiles(data))
+  if (chosenFolder !== undefined && hasForeignFiles(data))
     throw new UsageError(
       `${data} contains files that don't belong to a live cluster. Name a new or empty folder with --data.`,
     );
   const before = existsSync(join(data, "facts.json")) ? readRunSettings(data) : { facts, program };
   const hasChanged = before.program.hash !== program.hash || JSON.stringify(before.facts) !== JSON.stringify(facts);
-  if (hasChanged && named !== undefined && !fresh)
+  if (hasChanged && chosenFolder !== undefined && !fresh)
     throw new UsageError(`${data} holds data from another submission or different options. Use --fresh to delete it.`);
   if (hasChanged && !fresh)
     say(line`The code or the options have changed since last time, so the servers start with empty disks.`);
-  if (hasChanged || fresh || (named === undefined && !mayCrash(facts.lab)))
+  if (hasChanged || fresh || (chosenFolder === undefined && !mayCrash(facts.lab)))
     rmSync(data, { recursive: true, force: true });
 }
 

@@ -59,11 +59,11 @@ export async function debugLive(file: string, impl: string, choose: ChooseDelive
     );
   const { shown: outcome } = resultOfRecord(file, judgeRecord(file));
   const chosen = choose(outcome!, readTrace(file), readTurns(file));
-  const stop = new NextLineBreakpoint(compiled.program);
+  const breakpoint = new NextLineBreakpoint(compiled.program);
   const replayed = await replayRecord(file, {
     program: withInlineSourceMap(compiled.program, impl),
-    begins: (number) => (number === chosen.number ? stop.arm() : undefined),
-    ends: (number) => (number === chosen.number ? stop.disarm() : undefined),
+    begins: (number) => (number === chosen.number ? breakpoint.arm() : undefined),
+    ends: (number) => (number === chosen.number ? breakpoint.disarm() : undefined),
   });
   say(describeMatch(replayed));
   return EXIT.pass;

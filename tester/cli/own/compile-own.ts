@@ -23,8 +23,8 @@ const STEPS_PER_CHECK = 300_000;
 const STEPS = "$raftlabSteps";
 
 /** Wraps every call whose result is discarded in a hook, which detects a missing `await`. */
-function discardHooks(node: Node): Insertion[] {
-  const nested = childrenOf(node).flatMap(([, child]) => discardHooks(child));
+function collectDiscardHooks(node: Node): Insertion[] {
+  const nested = childrenOf(node).flatMap(([, child]) => collectDiscardHooks(child));
   const { type, expression } = node as ExpressionStatement;
   if (type !== "ExpressionStatement" || expression.type !== "CallExpression") return nested;
   const insertAt = (at: number, text: string): Insertion => ({ from: at, to: at, text, opensAt: expression.start });
@@ -37,7 +37,7 @@ function discardHooks(node: Node): Insertion[] {
  */
 function instrumentScript(code: string): string {
   const treeOf = (text: string): Node => parse(text, { ecmaVersion: 2022 });
-  const hooked = withInsertions(code, discardHooks(treeOf(code))).text;
+  const hooked = withInsertions(code, collectDiscardHooks(treeOf(code))).text;
   const counted = withInsertions(hooked, collectCountInsertions(treeOf(hooked), hooked, STEPS)).text;
   // The inserted code counts operations, and calls `$raftlabStepsOver` when the count passes STEPS_MAX. Starting
   // STEPS_PER_CHECK below that limit turns it into a periodic call of the BUSY hook, which detects an endless loop.

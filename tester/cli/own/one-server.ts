@@ -39,7 +39,7 @@ export class SteppedServer implements OneServer {
   private lastState: RaftState = { term: 0, isLeader: false };
   private lastStart!: StartResult;
   private readonly clock = new SteppedClock();
-  private readonly loop = new EventLoop(this.clock, () => this.fireDue());
+  private readonly loop = new EventLoop(this.clock, () => this.fireDueTimers());
   /** The reply callback of each request, indexed by request number minus 1. */
   private readonly replyCallbacks: ((reply: string) => void)[] = [];
   private isBusy = false;
@@ -86,17 +86,17 @@ export class SteppedServer implements OneServer {
 
   async start(command: Json): Promise<StartResult> {
     this.checkIsReplica("start");
-    await this.turn(["start", jsonOf(command, "A command")]);
+    await this.runTurn(["start", jsonOf(command, "A command")]);
     return this.lastStart;
   }
 
   async snapshot(index: number, snapshot: string): Promise<void> {
     this.checkIsReplica("snapshot");
-    await this.turn(["snapshot", index, snapshot]);
+    await this.runTurn(["snapshot", index, snapshot]);
   }
 
   async kill(): Promise<void> {
-    await this.turn(["kill"]);
+    await this.runTurn(["kill"]);
   }
 
   async restart(): Promise<void> {
@@ -110,7 +110,7 @@ export class SteppedServer implements OneServer {
     const group =
       this.surroundings.group === undefined ? undefined : { name: this.surroundings.group, first: 0, size: servers };
     const boot: Boot = { role: this.role, servers, me, dice, maxRaftState, group, ...this.disk };
-    await this.turn(["boot", JSON.stringify(boot)]);
+    await this.runTurn(["boot", JSON.stringify(boot)]);
   }
 
   private checkIsReplica(method: string): void {
@@ -119,20 +119,20 @@ export class SteppedServer implements OneServer {
   }
 
   private sendRequest(method: string, args: string, onReply: (reply: string) => void): Promise<void> {
-    return this.turn(["request", this.replyCallbacks.push(onReply), method, args]);
+    return this.runTurn(["request", this.replyCallbacks.push(onReply), method, args]);
   }
 
   private schedule(delayUs: number, action: () => Promise<void>): void {
     this.clock.at(this.clock.nowUs + delayUs, action);
   }
 
-  private async fireDue(): Promise<void> {
+  private async fireDueTimers(): Promise<void> {
     for (let timer = this.loop.next(); timer !== undefined; timer = this.loop.next())
       await this.deliver(["fire", timer]);
   }
 
   /** Delivers one event, and then runs the `setImmediate` callbacks that are due before the next event. */
-  private async turn(event: EventIn): Promise<void> {
+  private async runTurn(event: EventIn): Promise<void> {
     this.loop.beforeInput();
     await this.deliver(event);
     while (this.loop.isAmidRound) await this.deliver(["fire", this.loop.next()!]);
@@ -145,10 +145,10 @@ export class SteppedServer implements OneServer {
     this.isBusy = true;
     await runTurnInJest(() => this.realm.deliver(this.clock.nowUs, event));
     this.isBusy = false;
-    for (const effect of this.realm.collect()) this.perform(effect);
+    for (const effect of this.realm.collect()) this.applyEffect(effect);
   }
 
-  private perform(effect: Effect): unknown {
+  private applyEffect(effect: Effect): unknown {
     switch (effect[0]) {
       case "send":
         return this.send(effect);
@@ -186,19 +186,19 @@ export class SteppedServer implements OneServer {
    */
   private send([, number, to, method, args]: Extract<Effect, ["send", ...unknown[]]>): void {
     const { realm } = this;
-    let isOpen = true;
+    let isPending = true;
     const settle = async (reply?: string): Promise<void> => {
       // The call has already ended, or the server has restarted since it made the call.
-      if (!isOpen || realm !== this.realm) return;
-      isOpen = false;
-      await this.turn(reply === undefined ? ["noreply", number] : ["reply", number, reply]);
+      if (!isPending || realm !== this.realm) return;
+      isPending = false;
+      await this.runTurn(reply === undefined ? ["noreply", number] : ["reply", number, reply]);
     };
     const replySoon = (reply: string): void => this.schedule(LATENCY_US, () => settle(reply));
     this.schedule(NO_REPLY_US, settle);
     // A call to itself goes to the server's own handler, and the test doesn't see it.
     if (to === this.surroundings.me) return this.schedule(LATENCY_US, () => this.sendRequest(method, args, replySoon));
     const settleManually = async (reply?: string): Promise<void> => {
-      if (!isOpen) throw new Error(`This call to ${method} has already finished: it was answered or lost.`);
+      if (!isPending) throw new Error(`This call to ${method} has already finished: it was answered or lost.`);
       await settle(reply);
     };
     const call: SentCall = {

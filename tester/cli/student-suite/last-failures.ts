@@ -34,7 +34,7 @@ export function loadLastFailures(impl: string): EarlyRun[] {
  * Saves the failures among `results`, and retains older ones that weren't rerun. Ignores write errors.
  *
  * @param first the failure that the student saw. The failures of its lab part go in front, simplest first, and it wins
- * a tie.
+ *   a tie.
  */
 export function saveLastFailures(impl: string, results: readonly ScenarioResult[], first?: ScenarioResult): void {
   const before = loadLastFailures(impl);

@@ -47,7 +47,7 @@ function parseRun(token: string): RunName[] {
   }
 }
 
-function read(impl: string): RunName[] {
+function readRuns(impl: string): RunName[] {
   try {
     const file = savedRunsFileOf(impl);
     return readText(existsSync(file) ? file : olderFileOf(impl))
@@ -58,23 +58,23 @@ function read(impl: string): RunName[] {
   }
 }
 
-function write(impl: string, runs: readonly RunName[]): void {
+function writeRuns(impl: string, runs: readonly RunName[]): void {
   const groups = groupBy(runs, (run) => `${run.lab} ${isCounterexampleRun(run)}`);
   const newest = [...groups.values()].flatMap((group) => group.slice(0, RUNS_MAX));
   ignoreMachineErrors(() => writeWholeFile(savedRunsFileOf(impl), newest.map(tokenOf).join("\n")));
 }
 
 function readWithout(impl: string, tokens: readonly string[]): RunName[] {
-  return read(impl).filter((run) => !tokens.includes(tokenOf(run)));
+  return readRuns(impl).filter((run) => !tokens.includes(tokenOf(run)));
 }
 
 /** Remembers a failed run. Ignores write errors. */
 export function saveRun(impl: string, token: string): void {
-  if (token.length <= TOKEN_LENGTH_MAX) write(impl, [...parseRun(token), ...readWithout(impl, [token])]);
+  if (token.length <= TOKEN_LENGTH_MAX) writeRuns(impl, [...parseRun(token), ...readWithout(impl, [token])]);
 }
 
 export function forgetRuns(impl: string, runs: readonly RunName[]): void {
-  if (runs.length > 0) write(impl, readWithout(impl, runs.map(tokenOf)));
+  if (runs.length > 0) writeRuns(impl, readWithout(impl, runs.map(tokenOf)));
 }
 
 /** Returns the saved runs of these tests. Counterexamples come first, because they are easier to read. */
@@ -82,7 +82,7 @@ export function loadSavedRuns(impl: string, tests: readonly ListedScenario[], pr
   // The kit's own suites set this, because their commands share submissions and must not affect each other.
   if (process.env.RAFTLAB_SKIP_KEPT_RUNS === "1") return [];
   const names = new Set(tests.map(fullName));
-  return read(impl)
+  return readRuns(impl)
     .filter((run) => (run.protocol ?? protocolOfLab(run.lab)) === protocol && isSelected(run, names))
     .sort((a, b) => Number(isCounterexampleRun(b)) - Number(isCounterexampleRun(a)));
 }

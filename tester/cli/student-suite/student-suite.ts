@@ -42,7 +42,7 @@ export async function runForStudent(
 ): Promise<StudentResult> {
   const { impl, shrinks, isOneScreen = false, startsWithLastFailure = isOneScreen } = options;
   const compiled = new Map<string, string>();
-  const early = startsWithLastFailure ? loadLastFailures(impl) : [];
+  const runsToTryFirst = startsWithLastFailure ? loadLastFailures(impl) : [];
   const shrink = shrinks && !isOneScreen ? createShownFailureShrinker(() => output.firstToFix) : undefined;
   // In one-screen mode, only the first failure is shown in full. After it, the other tests need only a score, not an
   // explanation.
@@ -50,7 +50,7 @@ export async function runForStudent(
   const chooseFirst = startsWithLastFailure ? createChooser(options, output) : undefined;
   const suiteOptions = {
     ...options,
-    early,
+    early: runsToTryFirst,
     chooseFirst,
     shrink,
     needsOnlyScore,
@@ -81,7 +81,7 @@ function createListener(
 ): SuiteListener {
   const endsPart = (result: ScenarioResult): boolean =>
     scenarios.filter(({ lab }) => lab === result.lab).at(-1)!.name === result.scenario || endsAfter?.(result) === true;
-  const withSaving = (report: (result: ScenarioResult) => void) => (result: ScenarioResult, program: Program) => {
+  const saveThenReport = (report: (result: ScenarioResult) => void) => (result: ScenarioResult, program: Program) => {
     if (!compiled.has(result.lab)) compiled.set(result.lab, hashCompiledProgram(program));
     saveFailure(impl, result, program);
     if (result.smaller !== undefined) saveRun(impl, result.smaller.token);
@@ -101,11 +101,11 @@ function createListener(
       saveFailure(impl, failure, program);
       output.savedRuns?.(failure);
     },
-    early: withSaving((result) => output.early(result)),
-    scenario: withSaving((result) => {
+    early: saveThenReport((result) => output.early(result)),
+    scenario: saveThenReport((result) => {
       output.scenario(result);
       if (endsPart(result) && !signal?.aborted) output.endPart();
     }),
-    shrunk: withSaving((result) => output.reportSmaller(result)),
+    shrunk: saveThenReport((result) => output.reportSmaller(result)),
   };
 }

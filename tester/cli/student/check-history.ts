@@ -12,7 +12,7 @@ import { FILE_MAX } from "../../history/read/limits";
 import { renderHistoryPage } from "../../history/views/html";
 import { HistoryReader, MODELS, type ModelName, type ParsedHistory } from "../../history/read/history";
 import { formatHistoryReport } from "../../history/views/terminal";
-import { judgedHistory } from "../../history/judged-history";
+import { buildHistoryReport } from "../../history/judged-history";
 import { smallestOf, stuckOf } from "../../history/views/words";
 import type { HistoryReport, PageOperation } from "../../history/views/history-report";
 import type { HistoryResults } from "../../history/views/json";
@@ -49,7 +49,7 @@ export function checkHistory(file: string, options: CheckHistoryOptions): number
   if (history instanceof FileError) return reportUnchecked(name, [history.message], options);
   const reasons = describeProblems(name, history);
   if (reasons.length > 0) return reportUnchecked(name, reasons, options, history);
-  const report = judgedHistory(name, history, budget);
+  const report = buildHistoryReport(name, history, budget);
   const isDrawn = isDrawable(report);
   if (options.html !== undefined && isDrawn)
     writeRequestedFile(options.html, renderHistoryPage(report, readPageParts("history-page")));
@@ -149,7 +149,7 @@ export function checkHistoryQuietly(file: string | Uint8Array, model: string, st
   const history = parseBytes(bytes, parseModel(model));
   const reasons = describeProblems(name, history);
   if (reasons.length > 0) return uncheckedResults(name, reasons, history);
-  return buildHistoryResults(judgedHistory(name, history, { ...BUDGET, steps }));
+  return buildHistoryResults(buildHistoryReport(name, history, { ...BUDGET, steps }));
 }
 
 function buildHistoryResults(report: HistoryReport): HistoryResults {

@@ -102,10 +102,10 @@ function formatRow(
   paint: Paint,
 ): Shown {
   const { title } = labPart(lab);
-  const done = Math.floor(
+  const filledWidth = Math.floor(
     tests === undefined ? (earned * BAR_WIDTH) / (points || 1) : (tests.passed * BAR_WIDTH) / tests.all,
   );
-  const bar = shown(`[${"=".repeat(done)}${" ".repeat(BAR_WIDTH - done)}]`);
+  const bar = shown(`[${"=".repeat(filledWidth)}${" ".repeat(BAR_WIDTH - filledWidth)}]`);
   const states = [
     ...(isRun ? [] : [line`not run`]),
     ...(tests === undefined ? [] : [line`${tests.passed} of ${tests.all} passed`]),
@@ -123,7 +123,11 @@ function isDone({ earned, points, tests }: ProgressRow): boolean {
   return earned === points && tests === undefined;
 }
 
-function nextLine(rows: readonly ProgressRow[], protocol: string | undefined, numbers: LabNumbers | undefined): Shown {
+function formatNextStep(
+  rows: readonly ProgressRow[],
+  protocol: string | undefined,
+  numbers: LabNumbers | undefined,
+): Shown {
   const next = rows.find((row) => !isDone(row));
   if (next === undefined) return line`All labs pass on the seeds that you have run.`;
   const name = shownLine(next.lab);
@@ -143,26 +147,26 @@ function labsInOrder(): readonly string[] {
 export async function progress({ impl, protocol: named }: { impl: string; protocol?: string }): Promise<number> {
   const requestedProtocol = chooseProtocol(named);
   const protocolIn = (lab: string): string => resolveProtocol([lab], { impl, protocol: requestedProtocol });
-  const given = resolveSubmission(impl, requestedProtocol);
+  const submissionFolder = resolveSubmission(impl, requestedProtocol);
   const paint = paintOfOutput();
   // A submission in another language may be written for an edition of another course, which has only some of our lab
   // parts.
-  const edition = detectEdition(given);
-  const usual = edition === undefined ? labsInOrder() : labsAbout(defaultProtocol());
-  const requestedLabs = requestedProtocol === undefined ? usual : labsFor(requestedProtocol);
+  const edition = detectEdition(submissionFolder);
+  const defaultLabList = edition === undefined ? labsInOrder() : labsAbout(defaultProtocol());
+  const requestedLabs = requestedProtocol === undefined ? defaultLabList : labsFor(requestedProtocol);
   const labs = requestedLabs.filter((lab) => isInEdition(edition, lab));
   if (labs.length === 0 && requestedLabs.length > 0) throw new KitGap(whyNotInEdition(edition, requestedLabs[0]));
   const programs = new CurrentPrograms();
-  const all = await Promise.all(
+  const allRows = await Promise.all(
     labs.map((lab) => {
       // Each protocol has its own starter, so the default folder depends on the lab part.
       const starter = starterFor(impl, protocolIn(lab));
-      const folder = starter === impl ? given : starter;
+      const folder = starter === impl ? submissionFolder : starter;
       return buildRow(lab, folder, protocolIn(lab), programs);
     }),
   );
   // A course may skip the elective parts, so they appear only once they have been run.
-  const rows = all.filter(({ lab, isRun }) => isRun || !labPart(lab).isElective || defaultLabs().includes(lab));
+  const rows = allRows.filter(({ lab, isRun }) => isRun || !labPart(lab).isElective || defaultLabs().includes(lab));
   const digits = Math.max(3, ...rows.map(({ earned }) => String(earned).length));
   const protocols = [...new Set(labs.map(protocolIn))];
   const lines = protocols.flatMap((protocol) => {
@@ -178,6 +182,6 @@ export async function progress({ impl, protocol: named }: { impl: string; protoc
   sayWrapped(paragraph([...lines, line``, ...hidden, ...advice]));
   const lastDone = rows.findLast(isDone);
   if (lastDone !== undefined) say(rehearsalOffer([lastDone.lab], impl, requestedProtocol));
-  sayWrapped(nextLine(rows, requestedProtocol, editionLabNumbers(edition)));
+  sayWrapped(formatNextStep(rows, requestedProtocol, editionLabNumbers(edition)));
   return EXIT.pass;
 }

@@ -101,7 +101,7 @@ function deriveRunOptions({ jobs, keepGoing = false, first, all, verbose, json, 
  * Returns the failed runs of earlier commands, to play them again. Returns none if the command grades, stores its
  * results or names its seeds.
  */
-function earlierFailuresFor(options: TestOptions, tests: readonly ListedScenario[], protocol: string): RunName[] {
+function loadEarlierFailures(options: TestOptions, tests: readonly ListedScenario[], protocol: string): RunName[] {
   const { impl, seed, seeds = "quick", json, grades } = options;
   return seeds === "quick" && (seed ?? json ?? grades) === undefined ? loadSavedRuns(impl, tests, protocol) : [];
 }
@@ -145,7 +145,7 @@ export function buildSuiteOptions(tests: readonly ListedScenario[], options: Tes
   const base = chooseSeed(options.base);
   const { confinement, notice } = chooseConfinement(options.sandbox, options.memory);
   if (notice !== undefined) sayToStderr(shown(notice));
-  const savedRuns = earlierFailuresFor({ ...options, impl }, tests, protocol);
+  const savedRuns = loadEarlierFailures({ ...options, impl }, tests, protocol);
   const scenarios = inRunningOrder(tests, options);
   return { impl, protocol, scenarios, seeds, base, savedRuns, confinement, ...deriveRunOptions(options) };
 }

@@ -6,7 +6,7 @@ import { fullName, labsIn } from "../../course/choose-tests";
 import { defaultLabs } from "../../course/registry";
 import { OWN_FOLDER, OWN_PREFIX } from "../../course/own-scenario";
 import { resolveProtocol } from "../choose-protocol";
-import { explain } from "../ending";
+import { reportError } from "../ending";
 import { latestResults } from "../latest-results";
 import { isMine, ownFilesIn } from "../own/own-files";
 import { onSave } from "./saves";
@@ -38,9 +38,9 @@ class Rerunner {
   }
 
   /** Starts a new round with these tests, or with the previous ones by default. */
-  now(selectors = this.selectors): void {
+  restart(selectors = this.selectors): void {
     this.selectors = selectors;
-    this.session.start((signal) => this.round(signal));
+    this.session.start((signal) => this.runRound(signal));
   }
 
   showMore(): void {
@@ -54,13 +54,13 @@ class Rerunner {
     showKeys([...this.pages.keys, ...KEYS]);
   }
 
-  private async round(signal: AbortSignal): Promise<void> {
+  private async runRound(signal: AbortSignal): Promise<void> {
     const keys = process.stdin.isTTY ? "a: all tests  f: failed tests  Enter: rerun  q: quit" : "Ctrl-C: quit";
     // A terminal has no rows to spare, so it gets only the line of keys.
     const footer = process.stdout.isTTY ? line`` : line`Waiting for a change in ${shownLine(this.folder)}/\n${keys}\n`;
     this.isTesting = true;
     this.pages.beginRound();
-    await test(this.selectors, this.options, { warm: this.session.warm, signal, footer }).catch(explain);
+    await test(this.selectors, this.options, { warm: this.session.warm, signal, footer }).catch(reportError);
     this.pages.end();
     this.isTesting = false;
     if (signal.reason === SUPERSEDED) say(line`\nRestarting the tests.\n`);
@@ -78,14 +78,14 @@ function findFailedTests(names: readonly string[], impl: string): string[] {
 
 function listenToKeys(rerun: Rerunner, all: readonly string[], impl: string): void {
   onKey((name) => {
-    rerun.session.press(name, () => rerun.now());
+    rerun.session.press(name, () => rerun.restart());
     if (name === "m") rerun.showMore();
-    if (name === "a") rerun.now(all);
-    if (name === "return") rerun.now();
+    if (name === "a") rerun.restart(all);
+    if (name === "return") rerun.restart();
     if (name !== "f") return;
     const failed = findFailedTests(all, impl);
     if (failed.length === 0) say(line`No tests failed last time.`);
-    else rerun.now(failed);
+    else rerun.restart(failed);
   });
 }
 
@@ -98,11 +98,11 @@ export function watch(selectors: readonly string[], options: TestOptions): Promi
   );
   const all = tests?.map(fullName) ?? selectors;
   const rerun = new Rerunner(all, { ...options, beyond: false }, folder);
-  onSave(folder, () => rerun.now());
+  onSave(folder, () => rerun.restart());
   if (isMine(selectors) || all.some((name) => name.includes(`/${OWN_PREFIX}`)))
-    onSave(join(projectRoot(), OWN_FOLDER), () => rerun.now(), ownFilesIn);
+    onSave(join(projectRoot(), OWN_FOLDER), () => rerun.restart(), ownFilesIn);
   listenToKeys(rerun, all, folder);
-  rerun.now();
+  rerun.restart();
   return new Promise(() => undefined);
 }
 

@@ -5,7 +5,7 @@
  */
 import { basename } from "node:path";
 import type fc from "fast-check";
-import { explain } from "../../cli/ending";
+import { reportError } from "../../cli/ending";
 import { inScratchFolder } from "../../base/platform/scratch-folder";
 import { EXIT } from "../../run/outcome";
 import { findControlSequences } from "../../base/text/nasty.fixture";
@@ -71,7 +71,7 @@ async function judgeIn<Case>(folder: string, boundary: Boundary<Case>, input: Ca
       await boundary.judge(input, folder);
     } catch (error) {
       // A MachineFault, such as a modified file of the kit, is expected and has its own helpful message.
-      isFault = explain(error) === EXIT.testerError && (error as Error).name !== "MachineFault";
+      isFault = reportError(error) === EXIT.testerError && (error as Error).name !== "MachineFault";
     }
   });
   const [controlSequence] = findControlSequences(output);

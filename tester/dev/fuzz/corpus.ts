@@ -31,7 +31,7 @@ export function readCorpus(): SavedCase[] {
 /**
  * Stores a case that revealed a bug, unless the corpus has one for the same bug. Returns its path, relative to the kit.
  */
-export function keep({ boundary, input }: GeneratedCase, { finding, output = "" }: CaseAnswer): string {
+export function saveToCorpus({ boundary, input }: GeneratedCase, { finding, output = "" }: CaseAnswer): string {
   // Cases for the same bug have the same top stack frame.
   const place = /^\s+at .*$/m.exec(output)?.[0] ?? "";
   const name = createHash("sha256").update(`${finding}${place}`).digest("hex").slice(0, 8);

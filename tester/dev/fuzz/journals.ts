@@ -38,9 +38,9 @@ const [plan] = planLabs(
   { count: 100 },
   { credit: "all" },
 );
-const GROUND: JournalExpectations = { plans: new Map([["g1", plan]]), labs: ["2a", "3a"] };
+const EXPECTATIONS: JournalExpectations = { plans: new Map([["g1", plan]]), labs: ["2a", "3a"] };
 
-const SEARCHED = {
+const SEARCH_HEADER = {
   lab: "2a",
   servers: 3,
   seed: 1,
@@ -53,20 +53,20 @@ const SEARCHED = {
 };
 const LINES = {
   grade: UNITS,
-  explore: [SEARCHED, { edits: "l0-1.3" }, { edits: "e0.1,h1-0.2" }],
+  explore: [SEARCH_HEADER, { edits: "l0-1.3" }, { edits: "e0.1,h1-0.2" }],
 };
 
 /** Checks that a newly added record can be read back, no matter what the file contained before. */
 function checkResumes(whose: JournalCase["whose"], file: string): void {
   if (whose === "grade") {
-    const journal = new GradeJournal(file, GROUND);
+    const journal = new GradeJournal(file, EXPECTATIONS);
     journal.add(UNITS[0]);
-    const { size } = new GradeJournal(file, GROUND);
+    const { size } = new GradeJournal(file, EXPECTATIONS);
     if (size !== journal.size) throw new Error(`read ${size} of ${journal.size} units`);
     return say(line`${size}`);
   }
-  openSearchJournal(file, SEARCHED).add({ edits: "x0.7" });
-  const journal = openSearchJournal(file, SEARCHED);
+  openSearchJournal(file, SEARCH_HEADER).add({ edits: "x0.7" });
+  const journal = openSearchJournal(file, SEARCH_HEADER);
   if (journal.get("x0.7") === undefined) throw new Error("the journal lost a search result");
   say(line`${journal.size}`);
 }

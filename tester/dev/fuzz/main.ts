@@ -18,7 +18,7 @@ import { EXIT } from "../../run/outcome";
 import { CaseGenerator, type GeneratedCase } from "./boundaries";
 import { judge } from "./boundary";
 import { CASES_FD, CaseProcess, type CaseAnswer } from "./case-process";
-import { keep } from "./corpus";
+import { saveToCorpus } from "./corpus";
 
 /** The combined CPU time limit for both runs of a case. Legitimate cases take less than a second. */
 const LIMIT_MS = 20_000;
@@ -71,7 +71,7 @@ async function runCampaign(seed: number, total: number, only: string): Promise<n
 
 function reportFinding(number: number, drawn: GeneratedCase, answer: CaseAnswer): void {
   const what = line`Case ${number}, ${shownLine(drawn.boundary.name)}: ${shown(answer.finding!)}`;
-  sayToStderr(line`${what} (${shownLine(keep(drawn, answer))})`);
+  sayToStderr(line`${what} (${shownLine(saveToCorpus(drawn, answer))})`);
   sayToStderr(shown((answer.output ?? "").slice(-OUTPUT_MAX)));
 }
 

@@ -103,9 +103,9 @@ export class Clients {
     const members = this.demands.owing();
     for (const { id } of awaited) this.assertCanReach(id, members);
     const limitMs = operationWithinMs(cluster, cluster.servers, members);
-    const waiting = (): Clerk[] => awaited.filter(({ open }) => open !== undefined);
-    if (await cluster.until(() => waiting().length === 0, cluster.deadlineMs(limitMs))) return;
-    const late = waiting();
+    const findWaiting = (): Clerk[] => awaited.filter(({ open }) => open !== undefined);
+    if (await cluster.until(() => findWaiting().length === 0, cluster.deadlineMs(limitMs))) return;
+    const late = findWaiting();
     const expected = `an answer to ${late.map((clerk) => clerk.describeLastOperation(cluster)).join(", ")} within ${limitMs} ms`;
     cluster.unmet("operation", [...late.map(({ id }) => id), ...members], expected, this.demands.standing(members), {
       withinMs: limitMs,
@@ -123,10 +123,10 @@ export class Clients {
       return;
     }
     const asked = clerks.map((clerk) => ({ clerk, words: clerk.describeLastOperation(cluster) }));
-    const answeredCalls = (): typeof asked => asked.filter(({ clerk }) => clerk.open === undefined);
-    if (await cluster.untilOver(() => answeredCalls().length > 0, forMs)) {
-      const ids = answeredCalls().map(({ clerk }) => clerk.id);
-      const expected = `no answer to ${answeredCalls()
+    const findAnswered = (): typeof asked => asked.filter(({ clerk }) => clerk.open === undefined);
+    if (await cluster.untilOver(() => findAnswered().length > 0, forMs)) {
+      const ids = findAnswered().map(({ clerk }) => clerk.id);
+      const expected = `no answer to ${findAnswered()
         .map(({ words }) => words)
         .join(", ")}, because no majority can be reached`;
       cluster.unmet("no-answer-without-majority", ids, expected, `an answer after less than ${forMs} ms`);

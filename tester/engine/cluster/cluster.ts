@@ -168,7 +168,7 @@ export class ClusterEngine implements Cluster {
     this.rng = this.randomness.stream("scenario");
     this.dice = this.rng;
     this.waiting = new Waiting(this.sim);
-    this.snapshotter = this.newSnapshotter();
+    this.snapshotter = this.createSnapshotter();
     if (this.differences.forgets !== undefined) this.recoveries = new Recoveries(this, role === "raft");
     const { sim, snapshotter: stateMachine } = this;
     const afterEvent = (): void | Promise<void> => this.waiting.checkConditions();
@@ -214,7 +214,7 @@ export class ClusterEngine implements Cluster {
     this.snapshotter?.inherit(served);
   }
 
-  private newSnapshotter(): Snapshotter | undefined {
+  private createSnapshotter(): Snapshotter | undefined {
     const { snapshotEvery, snapshotBytes } = this.options;
     if (snapshotEvery === undefined) return undefined;
     const host: SnapshotterHost = {
@@ -249,10 +249,10 @@ export class ClusterEngine implements Cluster {
     if (this.options.durable !== undefined) return this.waitUpTo(0, () => false);
     const { bootWithinMs = BOOT_WITHIN_MS } = this.options;
     const rng = this.randomness.stream("boot");
-    const start = this.options.startsBeforeBoot && this.waitUpTo(0, () => false);
+    const immediateWait = this.options.startsBeforeBoot && this.waitUpTo(0, () => false);
     for (const { id } of this.host.servers) this.sim.at(rng.int(0, bootWithinMs * 1_000), () => this.host.boot(id));
     const isUpOrAbsent = ({ id, isUp }: Readonly<Server>): boolean => isUp || this.edits.isAbsent(id);
-    await (start ?? this.waitUpTo(bootWithinMs + this.bootMs, () => this.host.servers.every(isUpOrAbsent)));
+    await (immediateWait ?? this.waitUpTo(bootWithinMs + this.bootMs, () => this.host.servers.every(isUpOrAbsent)));
   }
 
   /** The time limit for a boot, in ms. Simulated boots are instantaneous. */
@@ -357,11 +357,11 @@ export class ClusterEngine implements Cluster {
    * result.
    */
   until(condition: () => boolean, withinMs: number, mark?: string): Promise<boolean> {
-    const note = (isReached: boolean): void => {
+    const onOutcome = (isReached: boolean): void => {
       this.recordOutcome(isReached);
       if (mark !== undefined) this.marks.note(mark, isReached);
     };
-    return this.waiting.until(condition, Math.round(withinMs * 1_000), note);
+    return this.waiting.until(condition, Math.round(withinMs * 1_000), onOutcome);
   }
 
   private recordOutcome(succeeded: boolean): void {
@@ -605,11 +605,11 @@ export class ClusterEngine implements Cluster {
       return answer === undefined ? (server.starting ?? {}) : { answer };
     };
     for (;;) {
-      const own = await this.asEvent(begin);
-      const open = own ?? server.starting;
-      const hasReturned = (): boolean => open === undefined || server.starting !== open;
+      const ownCall = await this.asEvent(begin);
+      const openCall = ownCall ?? server.starting;
+      const hasReturned = (): boolean => openCall === undefined || server.starting !== openCall;
       const isStalled = (): boolean => this.stalls?.servers.includes(id) === true;
-      const isOver = await this.waiting.until(() => hasReturned() || isStalled(), START_WAIT_US);
+      const endedInTime = await this.waiting.until(() => hasReturned() || isStalled(), START_WAIT_US);
       if (isStalled() && !hasReturned()) {
         // The call may last as long as the stall. The server may still accept the command, so deadlines must allow for
         // it.
@@ -617,7 +617,7 @@ export class ClusterEngine implements Cluster {
         return undefined;
       }
       // Stop if this was our own call, or if the wait timed out. Otherwise the earlier call has returned, so try again.
-      if (own !== undefined || !isOver) return this.recordStartResult(id, command, own?.answer);
+      if (ownCall !== undefined || !endedInTime) return this.recordStartResult(id, command, ownCall?.answer);
     }
   }
 
@@ -635,19 +635,19 @@ export class ClusterEngine implements Cluster {
    *
    * @param clientClass the name of one of the service's `otherClients`, to run instead of the ordinary clerk
    */
-  clerk(runs?: string): Promise<Clerk> {
+  clerk(clientClass?: string): Promise<Clerk> {
     const { service } = this.options;
     if (service === undefined) throw new Error("this scenario starts a clerk, but its lab part has no service");
-    const { operations } = runs === undefined ? service : (service.otherClients?.[runs] ?? {});
+    const { operations } = clientClass === undefined ? service : (service.otherClients?.[clientClass] ?? {});
     if (operations === undefined)
-      throw new Error(`this scenario starts a "${runs}", which isn't one of the service's otherClients`);
+      throw new Error(`this scenario starts a "${clientClass}", which isn't one of the service's otherClients`);
     return this.asEvent(
       async () =>
         new Clerk(
-          await this.host.bootClerk(runs),
+          await this.host.bootClerk(clientClass),
           { name: service.name, operations },
           () => this.nowMs,
-          (...args) => (runs === undefined ? this.operate(...args) : this.begin(...args)),
+          (...args) => (clientClass === undefined ? this.operate(...args) : this.begin(...args)),
         ),
     );
   }
@@ -706,11 +706,11 @@ export class ClusterEngine implements Cluster {
   private injectFault(act: (fault: number) => void): void {
     const fault = this.edits.next("fault");
     if (fault === undefined) return;
-    if ((this.groups?.length ?? 1) === 1) this.noteElectableTerms();
+    if ((this.groups?.length ?? 1) === 1) this.recordElectableTerms();
     act(fault);
   }
 
-  private noteElectableTerms(): void {
+  private recordElectableTerms(): void {
     const voters = this.servers.filter((id) => this.remembers(id));
     for (const id of voters) if (this.reachesMajority(id, voters)) this.electableTerms[id] = this.server(id).term;
   }
@@ -837,8 +837,8 @@ export class ClusterEngine implements Cluster {
   }
 
   crashWithin(id: NodeId, plan: CrashPlan): void {
-    const within: CrashPlan = (effects) => (this.canLoseLog(id) ? plan(effects) : undefined);
-    this.injectFault(() => (this.process(id).crashPlan = within));
+    const guardedPlan: CrashPlan = (effects) => (this.canLoseLog(id) ? plan(effects) : undefined);
+    this.injectFault(() => (this.process(id).crashPlan = guardedPlan));
   }
 
   callOffCrashes(): void {

@@ -129,12 +129,12 @@ export class Demands {
     const members = this.owing();
     const withinMs = this.leaderWithinMs();
     const found = await cluster.until(() => cluster.claimant(members) !== undefined, cluster.deadlineMs(withinMs));
-    const whose = members.length < this.voters.committed.size ? ` of ${this.describeMinority(members)}` : "";
+    const ofWhom = members.length < this.voters.committed.size ? ` of ${this.describeMinority(members)}` : "";
     if (!found)
       cluster.unmet(
         "leader",
         members,
-        `a leader${whose} within ${withinMs} ms`,
+        `a leader${ofWhom} within ${withinMs} ms`,
         `none: ${this.describeTerms(members)}`,
         {
           isTie: this.isHalf(members) || undefined,
@@ -173,14 +173,14 @@ export class Demands {
   async keeps(leader: NodeId, forMs: number): Promise<void> {
     const { cluster } = this;
     const { term } = cluster.server(leader);
-    const moved = (): boolean => {
+    const hasLostLeadership = (): boolean => {
       const server = cluster.server(leader);
       return !server.isLeader || server.term !== term;
     };
     // In an edited run, the majority may not be healthy here. `owing` then throws, so the program isn't blamed for an
     // election.
     if (cluster.edits.changesScenario) this.owing();
-    if ((await cluster.untilOver(moved, forMs)) && !this.isWaived("command", "wait")) {
+    if ((await cluster.untilOver(hasLostLeadership, forMs)) && !this.isWaived("command", "wait")) {
       const members = cluster.healthy(this.servers) ?? this.servers;
       const why =
         members.length < this.servers.length
@@ -195,7 +195,7 @@ export class Demands {
    * Returns the healthy servers if they are fewer than a majority by count, and otherwise an empty list. Such servers
    * can be healthy only under a voting rule that lets them act, such as weighted votes.
    */
-  private weightedMajority(): NodeId[] {
+  private findHealthyMinority(): NodeId[] {
     const members = this.cluster.healthy() ?? [];
     return members.length < this.cluster.majority ? members : [];
   }
@@ -217,18 +217,20 @@ export class Demands {
   async noLeader(among: readonly NodeId[], forMs: number): Promise<void> {
     const { cluster } = this;
     // The voting rule lets these few servers elect a leader, so require the opposite: that they do.
-    if (this.weightedMajority().some((id) => among.includes(id))) {
+    if (this.findHealthyMinority().some((id) => among.includes(id))) {
       await this.leader();
       return;
     }
     const leadershipKey = (id: NodeId): string => `${id} ${cluster.server(id).isLeader} ${cluster.server(id).term}`;
-    const before = new Set(among.map(leadershipKey));
-    const elected = (): NodeId | undefined =>
-      among.find((id) => cluster.server(id).isLeader && !before.has(leadershipKey(id)) && !cluster.mayHaveVotes(id));
+    const initialStates = new Set(among.map(leadershipKey));
+    const findNewLeader = (): NodeId | undefined =>
+      among.find(
+        (id) => cluster.server(id).isLeader && !initialStates.has(leadershipKey(id)) && !cluster.mayHaveVotes(id),
+      );
     // If an edit has omitted the fault that cut these servers off, they may legitimately elect a leader.
     const isEnforceable = !cluster.edits.changesScenario || !among.some((id) => cluster.reachesMajority(id));
-    if ((await cluster.untilOver(() => elected() !== undefined, forMs)) && isEnforceable) {
-      const id = elected()!;
+    if ((await cluster.untilOver(() => findNewLeader() !== undefined, forMs)) && isEnforceable) {
+      const id = findNewLeader()!;
       const expected = `no new leader among ${cluster.name(...among)}, because they aren't a majority`;
       cluster.unmet("no-leader-without-majority", [id], expected, this.describeTerms(among));
     }
@@ -254,24 +256,25 @@ export class Demands {
     // Computed once, because the condition below runs after every event.
     const canonicalCommand = canonicalOf(command);
     this.submitted.add(canonicalCommand);
-    const agreed = (): Started | undefined => {
-      const { voters, needed } = this.appliers(members, options);
-      return attempts.find(({ index }) => this.holders(voters, index, canonicalCommand).length >= needed);
+    const findAgreedAttempt = (): Started | undefined => {
+      const { voters, needed } = this.findRequiredAppliers(members, options);
+      return attempts.find(({ index }) => this.filterByApplied(voters, index, canonicalCommand).length >= needed);
     };
     while (leftUs() > 0) {
       const leader = cluster.claimant(members);
       const term = leader === undefined ? undefined : cluster.server(leader).term;
-      const attempt = leader === undefined ? undefined : await this.tryAgainAt(leader, command);
+      const attempt = leader === undefined ? undefined : await this.retryAt(leader, command);
       if (attempt !== undefined) {
         attempts.push(attempt);
         if (attempts.length > 1) this.retries++;
       }
-      const done = (): boolean => agreed() !== undefined || this.mustRetry(members, leader, term, attempt);
-      await cluster.waitUpTo(leftUs() / 1_000, done);
-      const found = agreed();
+      const isWaitOver = (): boolean =>
+        findAgreedAttempt() !== undefined || this.mustRetry(members, leader, term, attempt);
+      await cluster.waitUpTo(leftUs() / 1_000, isWaitOver);
+      const found = findAgreedAttempt();
       if (found !== undefined) return found.index;
     }
-    const { voters, needed } = this.appliers(members, options);
+    const { voters, needed } = this.findRequiredAppliers(members, options);
     return this.failAgreement(voters, command, needed, attempts, limitMs);
   }
 
@@ -279,7 +282,10 @@ export class Demands {
    * Returns which servers must apply a new command, and how many of them. Committing it also settles any pending change
    * of voters, so the answer may change at that point.
    */
-  private appliers(members: readonly NodeId[], { by }: AgreeOptions): { voters: readonly NodeId[]; needed: number } {
+  private findRequiredAppliers(
+    members: readonly NodeId[],
+    { by }: AgreeOptions,
+  ): { voters: readonly NodeId[]; needed: number } {
     const { majority } = this.cluster;
     const voters = this.voters.committed.votersAmong(members);
     return { voters, needed: Math.max(1, by === "majority" ? Math.min(majority, voters.length) : voters.length) };
@@ -294,22 +300,22 @@ export class Demands {
     const { cluster } = this;
     const members = this.owing();
     const limitMs = this.agreeWithinMs(members);
-    const behind = (): NodeId[] => this.votersAmong(members).filter((id) => cluster.server(id).applied < index);
+    const findLagging = (): NodeId[] => this.votersAmong(members).filter((id) => cluster.server(id).applied < index);
     if (this.isWaived("command")) return;
     const highestLeaderTerm = (): number =>
       Math.max(-1, ...members.map((id) => cluster.server(id)).map(({ isLeader, term }) => (isLeader ? term : -1)));
-    const before = highestLeaderTerm();
-    if (await cluster.until(() => behind().length === 0 || isExcused(), cluster.deadlineMs(limitMs))) return;
+    const initialLeaderTerm = highestLeaderTerm();
+    if (await cluster.until(() => findLagging().length === 0 || isExcused(), cluster.deadlineMs(limitMs))) return;
     // The time is up, but a leader that was elected in the meantime gets another chance, here or in the next case.
-    if (cluster.hasService && highestLeaderTerm() > before && this.hasLeaderChanged)
-      return this.appliedAfterElection(index, members, isExcused);
-    if (before >= 0 && highestLeaderTerm() > before) {
+    if (cluster.hasService && highestLeaderTerm() > initialLeaderTerm && this.hasLeaderChanged)
+      return this.requireAppliedAfterElection(index, members, isExcused);
+    if (initialLeaderTerm >= 0 && highestLeaderTerm() > initialLeaderTerm) {
       await this.agree("set post_election");
       return;
     }
     const voters = this.votersAmong(members);
     const expected = `${cluster.name(...voters)} apply everything up to index ${index} within ${limitMs} ms`;
-    cluster.unmet("agreement", behind(), expected, this.describeProgress(voters));
+    cluster.unmet("agreement", findLagging(), expected, this.describeProgress(voters));
   }
 
   /** Whether more than one term has had a leader. Until then, no election can have lost an entry. */
@@ -322,7 +328,7 @@ export class Demands {
    * new leader must replicate an entry only if it has applied that entry itself. The tester can't read a service's
    * snapshot, so any snapshot excuses a follower.
    */
-  private async appliedAfterElection(
+  private async requireAppliedAfterElection(
     index: number,
     members: readonly NodeId[],
     isExcused: () => boolean,
@@ -353,7 +359,7 @@ export class Demands {
    */
   notApplied(commands: readonly unknown[], forMs: number): Promise<void> {
     const forbidden = new Set(commands.map((command) => canonicalOf(command)));
-    return this.noneApplied((_, command) => forbidden.has(command), forMs);
+    return this.requireNoneApplied((_, command) => forbidden.has(command), forMs);
   }
 
   /**
@@ -365,26 +371,32 @@ export class Demands {
     const { cluster } = this;
     const isNoOp = (command: JsonText): boolean =>
       cluster.differences.noOps !== undefined && !cluster.taken.some((each) => canonicalOf(each.command) === command);
-    return this.noneApplied((at, command) => at >= index && !this.submitted.has(command) && !isNoOp(command), forMs);
+    return this.requireNoneApplied(
+      (at, command) => at >= index && !this.submitted.has(command) && !isNoOp(command),
+      forMs,
+    );
   }
 
   /** @param isForbidden gets each applied command as canonical JSON */
-  private async noneApplied(isForbidden: (index: number, command: JsonText) => boolean, forMs: number): Promise<void> {
+  private async requireNoneApplied(
+    isForbidden: (index: number, command: JsonText) => boolean,
+    forMs: number,
+  ): Promise<void> {
     const { cluster } = this;
-    const minority = this.weightedMajority();
+    const minority = this.findHealthyMinority();
     // The voting rule lets these few servers commit, so require the opposite: that they do.
     if (minority.length > 0) {
       await this.agree(`by ${this.describeMinority(minority)}`);
       return;
     }
     const entriesOf = (id: NodeId): [number, JsonText][] => [...cluster.server(id).commands];
-    const found = (): [number, JsonText] | undefined =>
+    const findForbidden = (): [number, JsonText] | undefined =>
       cluster.servers.flatMap(entriesOf).find(([index, command]) => isForbidden(index, canonical(command)));
-    const isApplied = await cluster.untilOver(() => found() !== undefined, forMs);
+    const isApplied = await cluster.untilOver(() => findForbidden() !== undefined, forMs);
     if (!isApplied || this.isWaived("fault", "command", "wait")) return;
-    const [index, command] = found()!;
+    const [index, command] = findForbidden()!;
     const expected = `no server applies ${brief(command)} (index ${index}), because no majority could have stored it`;
-    const servers = this.holders(cluster.servers, index, canonical(command));
+    const servers = this.filterByApplied(cluster.servers, index, canonical(command));
     cluster.unmet("no-commit-without-majority", servers, expected, this.describeProgress(cluster.servers));
   }
 
@@ -407,7 +419,7 @@ export class Demands {
     const { cluster } = this;
     const canonicalCommand = canonicalOf(command);
     const missing = this.votersAmong(this.owing()).filter(
-      (id) => this.holders([id], index, canonicalCommand).length === 0,
+      (id) => this.filterByApplied([id], index, canonicalCommand).length === 0,
     );
     if (missing.length === 0 || this.isWaived("command")) return;
     const got = missing.map((id) => `${cluster.name(id)} has ${cluster.commandAt(id, index) ?? "nothing"} there`);
@@ -473,18 +485,18 @@ export class Demands {
     return this.savedBytes(id, ({ snapshot }) => snapshot);
   }
 
-  private savedBytes(id: NodeId, of: (disk: Disk) => string | undefined): number {
+  private savedBytes(id: NodeId, selectPart: (disk: Disk) => string | undefined): number {
     const { disk, realm } = this.cluster.server(id);
-    return (realm?.sizeOf ?? utf8Bytes)(of(disk) ?? "");
+    return (realm?.sizeOf ?? utf8Bytes)(selectPart(disk) ?? "");
   }
 
   private requireSmall(
     demand: DemandName,
-    of: (disk: Disk) => string | undefined,
+    selectPart: (disk: Disk) => string | undefined,
     limitBytes: number,
     expected: string,
   ): void {
-    const sizeOf = (id: NodeId): number => this.savedBytes(id, of);
+    const sizeOf = (id: NodeId): number => this.savedBytes(id, selectPart);
     const large = this.votersAmong(this.owing()).filter((id) => sizeOf(id) > limitBytes);
     const got = large.map((id) => `${this.cluster.name(id)} has ${sizeOf(id)} bytes`).join(", ");
     if (large.length > 0 && !this.isWaived("fault", "command", "wait"))
@@ -504,7 +516,7 @@ export class Demands {
     return ifAccepted(await this.cluster.start(id, command));
   }
 
-  private async tryAgainAt(id: NodeId, command: unknown): Promise<Started | undefined> {
+  private async retryAt(id: NodeId, command: unknown): Promise<Started | undefined> {
     return ifAccepted(await this.cluster.startAgain(id, command));
   }
 
@@ -548,7 +560,7 @@ export class Demands {
    * Returns the members that have applied a command at this index. @param canonicalCommand the command as canonical
    * JSON
    */
-  private holders(members: readonly NodeId[], index: number, canonicalCommand: JsonText): NodeId[] {
+  private filterByApplied(members: readonly NodeId[], index: number, canonicalCommand: JsonText): NodeId[] {
     return members.filter((id) => this.cluster.hasApplied(id, index, canonicalCommand));
   }
 
@@ -565,22 +577,22 @@ export class Demands {
     const { cluster } = this;
     const whom = needed === members.length ? cluster.name(...members) : `${needed} of ${cluster.name(...members)}`;
     const expected = `${whom} apply ${brief(JSON.stringify(command))} within ${limitMs} ms`;
-    const start = describeAttempts(attempts);
+    const attemptsText = describeAttempts(attempts);
     const canonicalCommand = canonicalOf(command);
     const behind = members.filter(
-      (id) => !attempts.some((a) => this.holders([id], a.index, canonicalCommand).length > 0),
+      (id) => !attempts.some((a) => this.filterByApplied([id], a.index, canonicalCommand).length > 0),
     );
     const isTie = (this.isHalf(members) && behind.length === members.length) || undefined;
-    cluster.unmet("agreement", behind, expected, `${start}; ${this.describeProgress(members)}`, { isTie });
+    cluster.unmet("agreement", behind, expected, `${attemptsText}; ${this.describeProgress(members)}`, { isTie });
     return 0;
   }
 
   private describeTerms(servers: readonly NodeId[]): string {
-    const one = (id: NodeId): string => {
+    const describeServer = (id: NodeId): string => {
       const { term, isLeader, isUp } = this.cluster.server(id);
       return `${this.cluster.name(id)} ${isUp ? `${isLeader ? "leads" : "is in"} term ${term}` : "is down"}`;
     };
-    return servers.map(one).join(", ");
+    return servers.map(describeServer).join(", ");
   }
 
   /** Describes each server's term, leadership and last applied index, for a failure message. */
@@ -589,9 +601,9 @@ export class Demands {
   }
 
   private describeProgress(servers: readonly NodeId[]): string {
-    const one = (id: NodeId): string =>
+    const describeServer = (id: NodeId): string =>
       `${this.cluster.name(id)} applied up to index ${this.cluster.server(id).applied}`;
-    return servers.map(one).join(", ");
+    return servers.map(describeServer).join(", ");
   }
 }
 

@@ -53,7 +53,7 @@ export class Groups {
   async answer(clerks: readonly Clerk[], { by, steps = () => 0 }: AnswerOptions): Promise<void> {
     const waiting = (): Clerk[] => clerks.filter(({ id, open }) => open !== undefined && this.cluster.isUp(id));
     while (waiting().length > 0) {
-      const limitMs = 2 * Math.max(...by.map((name) => this.operationMs(name, clerks)));
+      const limitMs = 2 * Math.max(...by.map((name) => this.computeOperationLimitMs(name, clerks)));
       const before = steps();
       const hasProgressed = (): boolean => steps() !== before || waiting().length === 0;
       if (await this.cluster.until(hasProgressed, this.cluster.deadlineMs(limitMs))) continue;
@@ -71,7 +71,7 @@ export class Groups {
     }
   }
 
-  private operationMs(name: string, clerks: readonly Clerk[]): number {
+  private computeOperationLimitMs(name: string, clerks: readonly Clerk[]): number {
     const { links } = this.cluster.network;
     // The group's healthy majority.
     const members = this.demandsOf(name).owing();

@@ -222,7 +222,7 @@ export class Host implements Nodes {
     return clerk.id;
   }
 
-  private async bootProcess(process: Process, setup: Omit<Boot, "servers" | "dice">, among?: Group): Promise<void> {
+  private async bootProcess(process: Process, setup: Omit<Boot, "servers" | "dice">, ownGroup?: Group): Promise<void> {
     const { randomness, servers, groups, realm, record, sim } = this.options;
     const incarnation = ++process.incarnation;
     process.realm = realm();
@@ -233,7 +233,7 @@ export class Host implements Nodes {
       incarnation,
       ...(setup.role === "clerk" && setup.runs && { runs: setup.runs }),
     });
-    const group = among && { name: among.name, first: among.servers[0], size: among.servers.length };
+    const group = ownGroup && { name: ownGroup.name, first: ownGroup.servers[0], size: ownGroup.servers.length };
     // The seed of the realm's random numbers, which differs for each node and each boot.
     const dice = randomness.entropy(process.id, incarnation);
     const serial = this.servers.reduce((sum, each) => sum + each.incarnation, this.clerks.length);
@@ -413,11 +413,11 @@ export class Host implements Nodes {
   private endTurn(server: Process, realm: Mailbox, event: EventIn): void | Promise<void> {
     const effects = realm.collect();
     // Inspect the realm before performing the effects, because they may end in a crash that discards it.
-    const seen = this.options.inspected && inspect(realm);
+    const inspection = this.options.inspected && inspect(realm);
     if (this.onlySetsTimer(server, effects)) this.effect(server, effects[0]);
-    else if (effects.length > 0) this.perform(server, event, effects);
+    else if (effects.length > 0) this.performEffects(server, event, effects);
     if (this.stalls.isOn) this.stalls.afterTurn(server, event, effects);
-    if (seen !== undefined) this.options.inspected!({ server: server.id, ...seen });
+    if (inspection !== undefined) this.options.inspected!({ server: server.id, ...inspection });
     return this.options.afterEvent();
   }
 
@@ -435,12 +435,12 @@ export class Host implements Nodes {
    * Checks and performs a turn's effects in order. If the node is to crash during this turn, only the effects before
    * the crash happen.
    */
-  private perform(server: Process, event: EventIn, effects: readonly Effect[]): void {
+  private performEffects(server: Process, event: EventIn, effects: readonly Effect[]): void {
     const effectsBeforeCrash = server.crashPlan?.(effects) ?? this.applyCrashEdit(server, effects);
     const count = Math.min(effectsBeforeCrash ?? effects.length, effects.length);
-    const position = this.buildEffectContext(server, event);
+    const context = this.buildEffectContext(server, event);
     for (let i = 0; i < count && !this.stopped; i++) {
-      const violation = findViolation(effects, i, position);
+      const violation = findViolation(effects, i, context);
       this.effect(server, violation === undefined ? effects[i] : misuse(`${FORGED_EFFECT}: it ${violation}`));
     }
     if (effectsBeforeCrash !== undefined && !this.stopped) this.crash(server.id, count, effects.length - count);

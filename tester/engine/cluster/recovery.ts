@@ -68,8 +68,9 @@ export class Recoveries {
     const { cluster } = this;
     const waitEndsAtMs = cluster.nowMs + PRECONDITION_WAIT_MS;
     for (const id of servers) {
-      const isDue = (): boolean => this.remembers(id) || this.helpersOf(id) !== undefined;
-      if (await cluster.until(isDue, Math.max(0, waitEndsAtMs - cluster.nowMs))) await this.requireRecovery(id);
+      const canRecoverOrHas = (): boolean => this.remembers(id) || this.findHelpers(id) !== undefined;
+      if (await cluster.until(canRecoverOrHas, Math.max(0, waitEndsAtMs - cluster.nowMs)))
+        await this.requireRecovery(id);
     }
   }
 
@@ -79,11 +80,9 @@ export class Recoveries {
   private async requireRecovery(id: NodeId): Promise<void> {
     const { cluster } = this;
     const endsAtMs = cluster.nowMs + this.leaderWithinMs;
-    while (!this.remembers(id) && this.helpersOf(id) !== undefined && cluster.nowMs < endsAtMs) {
+    while (!this.remembers(id) && this.findHelpers(id) !== undefined && cluster.nowMs < endsAtMs) {
       const timedOut =
-        this.leadershipKey(id) === undefined
-          ? await this.timesOutWithoutLeader(id)
-          : await this.timesOutUnderLeader(id);
+        this.leadershipKey(id) === undefined ? await this.waitForLeader(id) : await this.waitForCatchUp(id);
       if (timedOut) return;
     }
   }
@@ -94,11 +93,11 @@ export class Recoveries {
   }
 
   /** Requires the other servers to elect a leader, since recovery needs one. Returns true if the election timed out. */
-  private async timesOutWithoutLeader(id: NodeId): Promise<boolean> {
+  private async waitForLeader(id: NodeId): Promise<boolean> {
     const { cluster, leaderWithinMs } = this;
-    const helpers = this.helpersOf(id)!;
+    const helpers = this.findHelpers(id)!;
     const isOver = (): boolean =>
-      this.remembers(id) || this.helpersOf(id)?.join() !== helpers.join() || this.leadershipKey(id) !== undefined;
+      this.remembers(id) || this.findHelpers(id)?.join() !== helpers.join() || this.leadershipKey(id) !== undefined;
     if ((await cluster.until(isOver, cluster.deadlineMs(leaderWithinMs))) || isOver()) return false;
     if (cluster.claimant(cluster.healthy()) === undefined) {
       const got = `none, so ${cluster.name(id)} can't recover`;
@@ -108,7 +107,7 @@ export class Recoveries {
   }
 
   /** Waits for the server to recover under the current leader. Returns true if the wait timed out. */
-  private async timesOutUnderLeader(id: NodeId): Promise<boolean> {
+  private async waitForCatchUp(id: NodeId): Promise<boolean> {
     const { cluster } = this;
     const leadership = this.leadershipKey(id);
     const leader = cluster.claimant(cluster.healthy())!;
@@ -116,11 +115,11 @@ export class Recoveries {
     const isOver = (): boolean => this.remembers(id) || this.leadershipKey(id) !== leadership;
     if (await cluster.until(isOver, PROBE_AFTER_MS)) return false;
     const probe = this.takesCommands ? await cluster.startAgain(leader, cluster.command("set restart_seq")) : undefined;
-    const before = cluster.server(leader).applied;
+    const leaderAppliedAtStart = cluster.server(leader).applied;
     if ((await cluster.until(isOver, cluster.deadlineMs(withinMs))) || isOver()) return false;
     // The time is up. The server must have applied what the leader had applied when the wait began, and also the probe
     // command if the leader has applied it.
-    const requiredIndex = Math.min(cluster.server(leader).applied, Math.max(before, probe?.index ?? 0));
+    const requiredIndex = Math.min(cluster.server(leader).applied, Math.max(leaderAppliedAtStart, probe?.index ?? 0));
     const { applied, appliedBefore, incarnation, disk } = cluster.server(id);
     // The tester can't read a service's snapshot, so it assumes that the snapshot covers all entries applied before the
     // restart.
@@ -138,7 +137,7 @@ export class Recoveries {
    * Returns the helpers of a recovering server: the other healthy servers that have the log. Returns undefined unless
    * they form a majority and can reach this server without loss or delay.
    */
-  private helpersOf(id: NodeId): NodeId[] | undefined {
+  private findHelpers(id: NodeId): NodeId[] | undefined {
     const { network } = this.cluster;
     const { losePpm, longPpm, maxUs, links, answers } = network.profile;
     if (losePpm > 0 || longPpm > 0 || maxUs > reliable.maxUs || (links ?? answers) !== undefined || network.isCatching)
@@ -155,7 +154,7 @@ export class Recoveries {
    */
   private leadershipKey(id: NodeId): string | undefined {
     const { cluster } = this;
-    const helpers = this.helpersOf(id);
+    const helpers = this.findHelpers(id);
     const leader = helpers && cluster.claimant(cluster.healthy());
     if (helpers === undefined || leader === undefined) return undefined;
     const { term } = cluster.server(leader);

@@ -103,18 +103,18 @@ export class Stalls {
   private chooser: StallChooser | undefined;
   /** The number of passes under the current policy, by server and segment. */
   private readonly passes = new Map<string, number>();
-  private readonly current = new Set<Stall>();
+  private readonly activeStalls = new Set<Stall>();
   /**
    * The stall numbers that have been drawn, whether or not a stall followed. A number that comes up again is ignored,
    * so that each number identifies one pass.
    */
-  private readonly used = new Set<number>();
+  private readonly drawnNumbers = new Set<number>();
 
   constructor(private readonly options: StallsOptions) {}
 
   /** The servers that have a stalled thread. */
   get servers(): NodeId[] {
-    return [...this.current].map(({ server }) => server.id);
+    return [...this.activeStalls].map(({ server }) => server.id);
   }
 
   /** Whether the run's edits choose the rounds and the stalls. */
@@ -152,25 +152,25 @@ export class Stalls {
 
   /** Returns the server whose thread a stall holds, if it still does. */
   serverOf(number: number): NodeId | undefined {
-    return [...this.current].find((stall) => stall.number === number)?.server.id;
+    return [...this.activeStalls].find((stall) => stall.number === number)?.server.id;
   }
 
   releaseOne(number: number): void {
-    for (const stall of this.current) if (stall.number === number) this.release(stall);
+    for (const stall of this.activeStalls) if (stall.number === number) this.release(stall);
   }
 
   /** Returns the number of a new stall for the thread that is in this segment, or 0 if the thread may continue. */
   choose(server: Process, segment: CodeSegment): number {
     const drawn = this.draw(server.id, segment);
-    if (segment.endsAtLock) this.lockAt(segment).isTried ||= drawn !== undefined;
-    if (drawn !== undefined) return this.begin({ ...drawn, server, point: segment.point }, segment);
-    for (const stall of this.current)
+    if (segment.endsAtLock) this.getOrAddLock(segment).isTried ||= drawn !== undefined;
+    if (drawn !== undefined) return this.beginStall({ ...drawn, server, point: segment.point }, segment);
+    for (const stall of this.activeStalls)
       // This thread passes the point freely, so it overtakes any thread of its server that is stalled there.
       stall.isDue ||= stall.until === "overtaken" && stall.server === server && stall.point === segment.point;
     return 0;
   }
 
-  private lockAt({ point, isInReplica, describe }: CodeSegment): ReachedLock {
+  private getOrAddLock({ point, isInReplica, describe }: CodeSegment): ReachedLock {
     if (!this.locks.has(point)) this.locks.set(point, { place: describe().place, isInReplica, isTried: false });
     return this.locks.get(point)!;
   }
@@ -191,17 +191,17 @@ export class Stalls {
     const rng = options.rng.restart(policy.draw, segment.key, policy.servers.indexOf(id) * PASSES_MAX + pass);
     const number = this.round + rng.int(1, NUMBERS_PER_ROUND - 1);
     const until = rng.pick(policy.untils);
-    if (this.used.has(number)) return undefined;
-    this.used.add(number);
+    if (this.drawnNumbers.has(number)) return undefined;
+    this.drawnNumbers.add(number);
     // A policy's choice depends on the earlier stalls, so `only` overrules it. The policy still has to see the segment.
     const policyWantsStall = policy.wants(segment, { server: id, pass, rng });
     return (options.only?.includes(number) ?? policyWantsStall) ? { number, until } : undefined;
   }
 
-  private begin(drawn: Omit<Stall, "isNew" | "isDue">, segment: CodeSegment): number {
+  private beginStall(drawn: Omit<Stall, "isNew" | "isDue">, segment: CodeSegment): number {
     const { sim, record } = this.options;
     const stall = { ...drawn, isNew: true, isDue: drawn.until === "idle" };
-    this.current.add(stall);
+    this.activeStalls.add(stall);
     // A stall's number implies its round, so the round's first stall replaces the round's own number in the list.
     if (!isStall(this.played.at(-1)!)) this.played.pop();
     this.played.push(stall.number);
@@ -213,7 +213,7 @@ export class Stalls {
   /** Releases the threads that were waiting for such a turn. */
   afterTurn(server: Process, event: EventIn, effects: readonly Effect[]): void {
     const conditions: Partial<Record<Until, ReleaseCondition>> = RELEASE_CONDITIONS;
-    for (const stall of this.current) {
+    for (const stall of this.activeStalls) {
       if (stall.server !== server) continue;
       if (stall.isDue || (!stall.isNew && conditions[stall.until]?.(event, effects))) this.release(stall);
       stall.isNew = false;
@@ -222,7 +222,7 @@ export class Stalls {
 
   /** Releases all threads, by default the latest first. */
   releaseAll(order?: "earliest first"): void {
-    const all = [...this.current];
+    const all = [...this.activeStalls];
     for (const stall of order === "earliest first" ? all : all.reverse()) this.release(stall);
   }
 
@@ -231,7 +231,7 @@ export class Stalls {
     const { sim, record, turn } = this.options;
     stall.isDue = true;
     sim.after(0, () => {
-      if (stall.server.paused || !this.current.delete(stall)) return;
+      if (stall.server.paused || !this.activeStalls.delete(stall)) return;
       record({ kind: "unstall", server: stall.server.id, stall: stall.number });
       return turn(stall.server, ["unstall", stall.number]);
     });
@@ -239,6 +239,6 @@ export class Stalls {
 
   /** Drops the stalls of a server that has crashed. */
   forget(server: Process): void {
-    for (const stall of this.current) if (stall.server === server) this.current.delete(stall);
+    for (const stall of this.activeStalls) if (stall.server === server) this.activeStalls.delete(stall);
   }
 }

@@ -44,7 +44,7 @@ export class Waiting {
       const waiter = { condition, resolve, note: onResult };
       this.waiters = [...this.waiters, waiter];
       this.sim.after(withinUs, () => {
-        this.end(waiter, false);
+        this.finishWait(waiter, false);
         return this.wake();
       });
     });
@@ -71,7 +71,7 @@ export class Waiting {
 
   /** Checks the conditions after an event. If one holds, the scenario continues before the next event. */
   checkConditions(): void | Promise<void> {
-    for (const waiter of this.waiters) if (waiter.condition()) this.end(waiter, true);
+    for (const waiter of this.waiters) if (waiter.condition()) this.finishWait(waiter, true);
     return this.wake();
   }
 
@@ -82,7 +82,7 @@ export class Waiting {
     return endOfEvent();
   }
 
-  private end(waiter: Waiter, met: boolean): void {
+  private finishWait(waiter: Waiter, met: boolean): void {
     if (!this.waiters.includes(waiter)) return;
     this.waiters = this.waiters.filter((other) => other !== waiter);
     this.woken = true;

@@ -99,12 +99,12 @@ async function campaignWithPreVote(cluster: Cluster, candidateId: NodeId): Promi
 async function askAbsentVoters(cluster: Cluster, candidateId: NodeId): Promise<void> {
   const { network, differences } = engineOf(cluster);
   // Before the lab part on persistence, a correct program saves nothing, so a crashed server must stay down.
-  const remembers = (id: NodeId): boolean =>
+  const hasSavedState = (id: NodeId): boolean =>
     differences.forgets === undefined && Boolean(cluster.server(id).disk.state);
-  const crashed = cluster.except(candidateId).filter((id) => !cluster.isUp(id) && remembers(id));
+  const crashed = cluster.except(candidateId).filter((id) => !cluster.isUp(id) && hasSavedState(id));
   const disconnected = cluster.except(candidateId).filter((id) => network.links.isDisconnected(id));
   if (crashed.length + disconnected.length === 0) return;
-  const rest = cluster.hold({
+  const otherMessages = cluster.hold({
     to: [...new Set([...crashed, ...disconnected])],
     where: ({ from }) => from !== candidateId,
   });
@@ -113,7 +113,7 @@ async function askAbsentVoters(cluster: Cluster, candidateId: NodeId): Promise<v
   await cluster.waitUpTo(CAMPAIGN_WITHIN_MS, () => cluster.server(candidateId).isLeader);
   for (const id of disconnected) cluster.disconnect(id);
   for (const id of crashed) cluster.crash(id);
-  rest.drop();
+  otherMessages.drop();
 }
 
 /** If the server claims to be leader although a later term exists, waits until it learns of that term. */
@@ -151,8 +151,8 @@ export async function committed<T extends Pick<Started, "index">>(
   const engine = engineOf(cluster);
   // Look up which command was accepted at this index, to check that the leader applied that command and not one that
   // replaced it.
-  const atIndex = engine.taken.filter(({ index }) => index === taken?.index);
-  const submitted = atIndex.filter(({ server }) => server === leader).at(-1) ?? atIndex.at(-1);
+  const acceptedAtIndex = engine.taken.filter(({ index }) => index === taken?.index);
+  const submitted = acceptedAtIndex.filter(({ server }) => server === leader).at(-1) ?? acceptedAtIndex.at(-1);
   const isItsCommand = (): boolean =>
     submitted === undefined || engine.hasApplied(leader, submitted.index, canonicalOf(submitted.command));
   return cluster.mark(mark, (await engine.until(isApplied, withinMs)) && isItsCommand()) ? taken : undefined;

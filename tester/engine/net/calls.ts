@@ -134,7 +134,7 @@ export class Calls implements Receiver {
   failUnanswered(nodes: readonly NodeId[]): void {
     for (const call of this.calls)
       if (call && nodes.includes(call.from) && nodes.includes(call.to) && !this.isBeingHandled(call.number))
-        this.settleLater(call, 2 * this.network.profile.maxUs + 1);
+        this.failLater(call, 2 * this.network.profile.maxUs + 1);
   }
 
   answer(request: number, reply: JsonText): void {
@@ -154,7 +154,7 @@ export class Calls implements Receiver {
       // A scenario that delivers every message itself (`Network.keeper`) also decides when the caller notices the
       // crash.
       if (this.network.keeper === undefined)
-        this.settleLater(call, this.network.crashNoticeUs(call.from, call.to, number));
+        this.failLater(call, this.network.crashNoticeUs(call.from, call.to, number));
     }
   }
 
@@ -171,7 +171,7 @@ export class Calls implements Receiver {
     if (call === undefined || copy > 0) return;
     // After a random loss, the RPC fails when the message would have arrived. A dead or disconnected server takes
     // longer to detect.
-    this.settleLater(call, why === "lost" ? 0 : Math.max(0, message.unreachableAtUs - this.sim.nowUs));
+    this.failLater(call, why === "lost" ? 0 : Math.max(0, message.unreachableAtUs - this.sim.nowUs));
   }
 
   held(): void | Promise<void> {
@@ -208,7 +208,7 @@ export class Calls implements Receiver {
   }
 
   /** Fails the call after `delayUs`, or at its deadline if that comes first, unless a reply arrives in the meantime. */
-  private settleLater(call: PendingCall, delayUs: number): void {
+  private failLater(call: PendingCall, delayUs: number): void {
     this.sim.at(Math.min(this.sim.nowUs + delayUs, Math.max(call.deadlineUs, this.sim.nowUs)), () => this.expire(call));
   }
 

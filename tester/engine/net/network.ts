@@ -219,9 +219,9 @@ export class Network {
    * token) can override this for one message: it can lose, delay or duplicate ("double") the message, or exempt it from
    * the profile's random faults. A node's messages to itself are always exempt.
    */
-  private drawMessageFate(from: NodeId, to: NodeId, number: number, usual: NetworkProfile): Fate {
+  private drawMessageFate(from: NodeId, to: NodeId, number: number, baseProfile: NetworkProfile): Fate {
     const edit = from === to ? "exempt" : this.edits.messageEdit(from, to, number);
-    const linkProfile = usual.links?.[`${from}>${to}`] ?? usual;
+    const linkProfile = baseProfile.links?.[`${from}>${to}`] ?? baseProfile;
     const profile = edit === undefined ? linkProfile : reliable;
     const fate = drawFate(profile, this.unreachableMaxUs, this.fates.restart(from, to, number));
     if (fate.lost || fate.delayUs > reliable.maxUs || fate.copyDelayUs !== undefined) this.edits.messageFaults++;

@@ -7,7 +7,7 @@ import { builtPath } from "../../base/outputs";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { constants, createContext, Script } from "node:vm";
-import { endEventNow, own } from "../../base/platform/end-of-event";
+import { endEventNow, setRejectionHandler } from "../../base/platform/end-of-event";
 import { installStackWriter, restoreHostStackWriter, type StackWriter } from "../../base/platform/stack-writer";
 import type { Program } from "./program";
 import { EffectReader } from "./effect-reader";
@@ -143,7 +143,7 @@ export class Realm implements Mailbox {
     const { deliver, rejected, writeStack } = this.entryPoints;
     this.context.isInEvent = true;
     // From now on, unhandled promise rejections are reported to this realm.
-    own(rejected);
+    setRejectionHandler(rejected);
     // The stack writer stays installed until `collect`, because the event's microtasks run after this function returns.
     installStackWriter(writeStack);
     const fields: readonly WireField[] = event;

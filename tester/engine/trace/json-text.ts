@@ -131,7 +131,7 @@ function scanList(close: number, depth: number): boolean {
   // The list is empty. Skip its closing bracket, and return true.
   if (text.charCodeAt(at) === close) return at++ >= 0;
   for (;;) {
-    if (close === CLOSE_OBJECT && !name()) return false;
+    if (close === CLOSE_OBJECT && !scanMemberName()) return false;
     if (!value(depth)) return false;
     skipSpace();
     const unit = text.charCodeAt(at++);
@@ -141,7 +141,7 @@ function scanList(close: number, depth: number): boolean {
 }
 
 /** Reads a member's name and the colon after it. */
-function name(): boolean {
+function scanMemberName(): boolean {
   skipSpace();
   if (!scanString()) return false;
   skipSpace();

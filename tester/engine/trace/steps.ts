@@ -107,11 +107,11 @@ export function isDelivery({ kind }: Step): boolean {
  */
 export function filterSteps(steps: readonly Step[], shouldRetain: (step: Step, at: number) => boolean): Step[] {
   const retained: Step[] = [];
-  const numbers = [0];
+  const newNumbers = [0];
   const removed = new Set<number>();
-  const renumber = (number: number): number => numbers[number] ?? number;
+  const renumber = (number: number): number => newNumbers[number] ?? number;
   for (const [at, step] of steps.entries()) {
-    numbers.push(retained.length + 1);
+    newNumbers.push(retained.length + 1);
     if (!shouldRetain(step, at) || (step.kind === "ask" && step.after.some((number) => removed.has(number))))
       removed.add(at + 1);
     else if (step.kind === "ask") retained.push({ ...step, after: step.after.map(renumber) });

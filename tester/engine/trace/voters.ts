@@ -64,10 +64,10 @@ export class Voters {
   see(event: EventData): void {
     if (!this.mayChange) return;
     if (event.kind === "state") this.terms[event.server] = event.term;
-    else if (event.kind === "start") this.propose(event.server, canonical(event.command));
+    else if (event.kind === "start") this.recordProposal(event.server, canonical(event.command));
     else if (event.kind === "started") this.recordStartResult(event.server, event.isLeader ? event.index : undefined);
     else if (event.kind === "apply" && event.index > this.applied.index)
-      this.commit(event.index, canonical(event.command));
+      this.recordApply(event.index, canonical(event.command));
   }
 
   /** The newest configuration that any server has applied. */
@@ -114,12 +114,12 @@ export class Voters {
     return voters.length > 0 && new Set(this.history[0].majority.votersAmong(voters)).size === voters.length;
   }
 
-  private propose(server: NodeId, command: JsonText): void {
+  private recordProposal(server: NodeId, command: JsonText): void {
     const voters = parseVoterChange(command);
     const proposal = { server, term: this.terms[server] ?? 0, index: Infinity, command };
     const change = voters && { ...proposal, majority: new Majority(voters) };
     this.proposals.push(change ?? proposal);
-    if (change) this.update([...this.changes, change]);
+    if (change) this.setChanges([...this.changes, change]);
   }
 
   /**
@@ -132,10 +132,10 @@ export class Voters {
     if (proposal?.index !== Infinity) return;
     if (index === undefined) this.proposals.splice(place, 1);
     else proposal.index = index;
-    this.update(this.changes.filter((each) => each !== proposal || index !== undefined));
+    this.setChanges(this.changes.filter((each) => each !== proposal || index !== undefined));
   }
 
-  private commit(index: number, command: JsonText): void {
+  private recordApply(index: number, command: JsonText): void {
     // Find a lower bound on the entry's term. A retry may put the same command at the same index in several terms, so
     // take the lowest.
     const terms = this.proposals
@@ -144,10 +144,10 @@ export class Voters {
     this.applied = { index, term: Math.max(this.applied.term, terms.length > 0 ? Math.min(...terms) : 0) };
     const voters = parseVoterChange(command);
     if (voters !== undefined) this.history.push({ index, majority: new Majority(voters) });
-    this.update(this.changes);
+    this.setChanges(this.changes);
   }
 
-  private update(changes: readonly ProposedChange[]): void {
+  private setChanges(changes: readonly ProposedChange[]): void {
     this.changes = changes;
     this.possible = new Configurations([this.committed, ...this.open.map(({ majority }) => majority)]);
   }

@@ -53,7 +53,7 @@ export interface Located {
  */
 class SuspectSearch {
   private readonly violation: Violation;
-  private readonly isCertain: boolean;
+  private readonly hasProvenRule: boolean;
   private readonly isRaft: boolean;
 
   constructor(
@@ -61,29 +61,30 @@ class SuspectSearch {
     private readonly run: Recording,
   ) {
     this.violation = report.run.violation!;
-    this.isCertain = report.failure!.origin?.isCertain === true;
+    this.hasProvenRule = report.failure!.origin?.isCertain === true;
     this.isRaft = protocolIn(run.events).name === "raft";
   }
 
   /** Follows the strongest locator first: a lock, a certain rule, a stack, then facts and guesses, and last the law. */
   locate(): Located {
     const { violation, run } = this;
-    const stuck = this.whereStuck();
+    const stuck = this.locateStuck();
     if (stuck.isLocked) return stuck;
     if (isDeadlock(violation)) return { ...stuck, step: locateDeadlock(run, this.report.failure!.violation) };
     // Once a mistake is proven, the place where the cluster got stuck later would only mislead.
-    const symptom = this.isCertain ? undefined : stuck.step;
-    const diagnosed = this.whereDiagnosed() ?? symptom;
+    const symptom = this.hasProvenRule ? undefined : stuck.step;
+    const diagnosed = this.locateFromDiagnosis() ?? symptom;
     // In a storm of requests, the line that exceeded the budget says little.
-    if (diagnosed !== undefined && (this.isCertain || violation.law === "budget")) return { ...stuck, step: diagnosed };
-    return { ...stuck, step: this.whereThrown() ?? diagnosed ?? this.whereServed() ?? this.whereViolated() };
+    if (diagnosed !== undefined && (this.hasProvenRule || violation.law === "budget"))
+      return { ...stuck, step: diagnosed };
+    return { ...stuck, step: this.locateFromStack() ?? diagnosed ?? this.locateWrongReply() ?? this.locateViolation() };
   }
 
   /** Shows the code behind a service's wrong reply, unless the replicas are known to be at fault. */
-  private whereServed(): Suspect {
+  private locateWrongReply(): Suspect {
     const { run, violation } = this;
     const missedDeadline = run.events.at(violation.n)?.kind === "unmet" && isAboutProgress(violation);
-    if (this.isCertain || missedDeadline || !this.hasClients || isAboutReplicas(run.events, violation))
+    if (this.hasProvenRule || missedDeadline || !this.hasClients || isAboutReplicas(run.events, violation))
       return undefined;
     return showFailingRequest(run, violation, this.report.failure!.origin?.n);
   }
@@ -97,19 +98,19 @@ class SuspectSearch {
    * law together, it suspects nothing, because the last of them need not be at fault. The same goes for Raft's own
    * laws, which break long after the mistake.
    */
-  private whereViolated(): Suspect {
+  private locateViolation(): Suspect {
     const { law, servers: nodes, n } = this.violation;
     const isActing = nodes.length === 1 && this.run.lines.turnAt(n)?.server === nodes[0];
     const lawLocator = this.isRaft ? BY_LAW.get(law) : undefined;
     const isFarFromCause = this.isRaft && isAboutReplicas(this.run.events, this.violation);
-    return this.follow(lawLocator ?? (isActing && !isFarFromCause ? findStatementBehind : undefined), { nodes });
+    return this.runLocator(lawLocator ?? (isActing && !isFarFromCause ? findStatementBehind : undefined), { nodes });
   }
 
   /**
    * Runs a locator. A locator finds the right function far more often than the right line. So the report marks its line
    * with a caret only if the node is blocked there, or if the locator asserts that the step itself is the violation.
    */
-  private follow(
+  private runLocator(
     locator: Locator | undefined,
     { nodes = [], at, ...more }: Omit<Observation, "text">,
     repeats = false,
@@ -131,23 +132,23 @@ class SuspectSearch {
    * Follows the first broken rule of the diagnosis. Unless that rule is proven, a fact about the service takes
    * precedence. A run with stalls follows only a proven rule, and otherwise shows the delayed thread.
    */
-  private whereDiagnosed(): Suspect {
+  private locateFromDiagnosis(): Suspect {
     const { run, diagnosis, failure } = this.report;
-    const isUsed = run.stalls === undefined ? failure!.origin !== undefined : this.isCertain;
-    const broken = isUsed ? this.whereBroken(diagnosis!.broken[0]) : undefined;
-    if (run.stalls !== undefined) return broken ?? this.whereStalled();
-    const fact = this.isCertain ? undefined : this.factsFor(SERVICE_FACT_LOCATORS).at(0);
-    return (fact && this.follow(SERVICE_FACT_LOCATORS[fact.kind], fact)) ?? broken;
+    const isUsed = run.stalls === undefined ? failure!.origin !== undefined : this.hasProvenRule;
+    const broken = isUsed ? this.locateBrokenRule(diagnosis!.broken[0]) : undefined;
+    if (run.stalls !== undefined) return broken ?? this.locateStalledThread();
+    const fact = this.hasProvenRule ? undefined : this.factsFor(SERVICE_FACT_LOCATORS).at(0);
+    return (fact && this.runLocator(SERVICE_FACT_LOCATORS[fact.kind], fact)) ?? broken;
   }
 
   /**
    * Shows where a stall delayed a thread, unless another server certainly broke a rule, which the stall doesn't
    * explain.
    */
-  private whereStalled(): Suspect {
+  private locateStalledThread(): Suspect {
     const { run, diagnosis } = this.report;
     const stall = this.run.events.filter((event) => event.kind === "stall").find(({ n }) => n === run.stallAt);
-    const isElsewhere = this.isCertain && diagnosis!.broken[0].servers[0] !== stall?.server;
+    const isElsewhere = this.hasProvenRule && diagnosis!.broken[0].servers[0] !== stall?.server;
     return stall === undefined || isElsewhere ? undefined : locateStall(this.run, stall);
   }
 
@@ -155,20 +156,20 @@ class SuspectSearch {
    * Runs the locator of a broken rule. The rules of Raft and of services have their own locators. Any other protocol
    * gets the statement behind the finding's event, unless the finding is only a guess about a lack of progress.
    */
-  private whereBroken({ rule, subcase, servers: nodes, n, ranAt = [n], isHint }: Broken): Suspect {
+  private locateBrokenRule({ rule, subcase, servers: nodes, n, ranAt = [n], isHint }: Broken): Suspect {
     const general = isHint && isAboutProgress(this.violation) ? undefined : findStatementBehind;
     const locator = this.isRaft || SERVICE_RULES.some((each) => each === rule) ? BY_RULE.get(rule) : general;
     // `ranAt` lists the events whose code should be shown. If the finding's own event is in the same turn, use that
     // event instead, because it says which of the turn's effects matters.
     const isOwnTurn = this.run.lines.turnAt(ranAt[0]) === this.run.lines.turnAt(n);
-    return this.follow(locator, { subcase, nodes, at: locator === findStatementBehind && isOwnTurn ? [n] : ranAt });
+    return this.runLocator(locator, { subcase, nodes, at: locator === findStatementBehind && isOwnTurn ? [n] : ranAt });
   }
 
   /**
    * Shows where the stack ends. An exception gets no caret, because its line usually only used a bad value from
    * elsewhere.
    */
-  private whereThrown(): Suspect {
+  private locateFromStack(): Suspect {
     const { run, violation } = this;
     const turn = run.lines.turnAt(violation.n);
     const steps = violation.frames.slice(0, FRAMES_MAX).flatMap((frame, depth): AnnotatedStep[] => {
@@ -190,7 +191,7 @@ class SuspectSearch {
    * Explains a lack of progress, from a lock, a stopped reader or the most informative fact. It says only what the
    * recording shows.
    */
-  private whereStuck(): Located {
+  private locateStuck(): Located {
     const { violation, report } = this;
     const locators = this.isRaft ? { ...PROGRESS_LOCATORS, ...OPERATION_LOCATORS } : OPERATION_LOCATORS;
     const facts = this.factsFor(locators);
@@ -198,13 +199,13 @@ class SuspectSearch {
     const fact = facts.find(({ kind }) => kind !== "steps-down" || report.failure!.origin === undefined);
     const nodes = fact?.nodes ?? [];
     const mayBeLocked = fact !== undefined || isDeadlock(violation) || isAboutProgress(violation);
-    const lockHolder = mayBeLocked ? this.whereLocked(nodes) : undefined;
+    const lockHolder = mayBeLocked ? this.locateHeldLock(nodes) : undefined;
     if (lockHolder !== undefined) return { step: lockHolder, stuck: [lockHolder.says!], isLocked: true };
-    const reader = this.whereReaderStopped(nodes);
+    const reader = this.locateStoppedReader(nodes);
     if (reader !== undefined) return reader;
     if (report.run.stalls !== undefined) return {};
     if (fact === undefined) return { stuck: this.describeFirstWaiting() };
-    const step = this.follow(locators[fact.kind], fact, true);
+    const step = this.runLocator(locators[fact.kind], fact, true);
     const textNamingNodes = nodes.length > 0 ? undefined : facts.find((each) => each.nodes)?.text;
     const sentences = [textNamingNodes, fact.text, step?.says].flatMap((text) => text ?? []);
     return { step, stuck: this.withAbsentServers(sentences, nodes.at(0)) };
@@ -213,9 +214,9 @@ class SuspectSearch {
   /**
    * Looks for a service that has stopped reading applied entries, which explains any deadline that its clients miss.
    */
-  private whereReaderStopped(nodes: readonly NodeId[]): Located | undefined {
+  private locateStoppedReader(nodes: readonly NodeId[]): Located | undefined {
     const { run, violation } = this;
-    const isUnmet = run.events.at(violation.n)?.kind === "unmet" && !this.isCertain && this.hasClients;
+    const isUnmet = run.events.at(violation.n)?.kind === "unmet" && !this.hasProvenRule && this.hasClients;
     // A replica that falls behind is held up only by its own service.
     const others = isAboutReplicas(run.events, violation) ? [] : [...Array(run.servers).keys()];
     const servers = [...nodes, ...violation.servers, ...others];
@@ -229,9 +230,9 @@ class SuspectSearch {
    * Looks for a lock that is never released. If a rule was certainly broken, only the servers involved are searched,
    * because a lock on an unrelated server doesn't outrank that rule.
    */
-  private whereLocked(nodes: readonly NodeId[]): Suspect {
+  private locateHeldLock(nodes: readonly NodeId[]): Suspect {
     const { run, violation } = this;
-    const others = this.isCertain ? [] : run.events.flatMap((event) => (event.kind === "boot" ? event.server : []));
+    const others = this.hasProvenRule ? [] : run.events.flatMap((event) => (event.kind === "boot" ? event.server : []));
     return findHeldLock(run, [...nodes, ...violation.servers], others, violation.n);
   }
 

@@ -26,8 +26,10 @@ export function findRestoringWrite(cursor: RunCursor, decoder: Step | undefined)
     .to(decoder)
     .steps(CHANGES)
     .filter(({ position }) => position > decoder!.position);
-  const own = later.filter(({ probe }) => structure.functionAround(probe) === structure.functionAround(later[0].probe));
-  return own.at(own.length >> 1) ?? decoder;
+  const restoringWrites = later.filter(
+    ({ probe }) => structure.functionAround(probe) === structure.functionAround(later[0].probe),
+  );
+  return restoringWrites.at(restoringWrites.length >> 1) ?? decoder;
 }
 
 /** Suspects the code that reads the saved state. */
@@ -44,13 +46,13 @@ export function locateVoteCount(cursor: RunCursor): Suspect {
   // The finding is at the arrival of a vote, so the candidate had its majority and didn't become leader.
   if (cursor.event?.kind === "return") return findWaitAfterMajority(cursor) ?? whyNotHere(cursor, changes("role"));
   // A new leader sends heartbeats at once, so they show where it won if no field holds its role.
-  const won = cursor.lastInTurn(changes("role")) ?? cursor.first(APPENDS);
+  const victory = cursor.lastInTurn(changes("role")) ?? cursor.first(APPENDS);
   const roles = cursor.probesOf(reads("role"));
   const isRoleCheck = (all: Step[]): boolean => all.length <= 2 && all.some(({ probe }) => roles.includes(probe));
   // A condition of an earlier turn ran before the deciding vote arrived.
   const guardsOf = (step: Step | undefined): Step[] => conditionsOf(run, step).filter((test) => test.turn === turn);
   // Skip a condition such as `role === CANDIDATE`, to reach the one that counts the votes.
-  return guardsOf(won).find((test) => !isRoleCheck(readsOf(run, test))) ?? guardsOf(won).at(0);
+  return guardsOf(victory).find((test) => !isRoleCheck(readsOf(run, test))) ?? guardsOf(victory).at(0);
 }
 
 /**

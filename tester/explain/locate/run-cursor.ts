@@ -39,7 +39,7 @@ export type Suspect = AnnotatedStep | undefined;
 export type Locator = (cursor: RunCursor) => Suspect;
 
 export class RunCursor {
-  private found: LoggedTurn | undefined;
+  private located: LoggedTurn | undefined;
 
   constructor(
     readonly run: Recording,
@@ -60,7 +60,7 @@ export class RunCursor {
    * exchange stands in.
    */
   get turn(): LoggedTurn | undefined {
-    return (this.found ??= this.run.lines.turnAt(this.subject.repeats ? this.run.recordedLike(this.n) : this.n));
+    return (this.located ??= this.run.lines.turnAt(this.subject.repeats ? this.run.recordedLike(this.n) : this.n));
   }
 
   /**
@@ -111,8 +111,8 @@ export class RunCursor {
       "server" in event &&
       event.server === (node ?? event.server) &&
       fits(event as EventOf<Kind>);
-    const found = this.run.events.slice(0, this.n + 1).findLast(isMatch);
-    return this.on(found?.server ?? node).at(found?.n);
+    const located = this.run.events.slice(0, this.n + 1).findLast(isMatch);
+    return this.on(located?.server ?? node).at(located?.n);
   }
 
   /** Returns the places in the program that take an action, whether or not they ran. */

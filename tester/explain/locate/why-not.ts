@@ -100,7 +100,7 @@ export function whyNot(cursor: RunCursor, action: Action, activity = activityOf(
   const peer = cursor.subject.nodes.at(1);
   // Winning an election sends heartbeats too, but a leader doesn't wait for another win. So the search for callers
   // stops at the code that makes a leader.
-  const stop = action === APPENDS ? lastWin(cursor)?.probe : undefined;
+  const stop = action === APPENDS ? findLastElectionWin(cursor)?.probe : undefined;
   const chain = callChain(activity, cursor.probesOf(action), stop);
   const blocking = findBlockingStep(activity, chain, peer);
   if (blocking === undefined) return undefined;
@@ -119,15 +119,16 @@ function findSkippedPass({ run }: RunCursor, wait: BlockingStep, targets: readon
   const steps = run.lines
     .stepsOf(wait.turn)
     .filter(({ probe, position }) => position < wait.position && run.structure.around(probe).at(-1) === outerFunction);
-  const woke = steps.findLastIndex(({ probe }) => probe === wait.probe);
-  const pass = woke < 0 ? [] : steps.slice(woke).filter(({ probe }) => probe.line > wait.probe.line);
+  const wakeUpPosition = steps.findLastIndex(({ probe }) => probe === wait.probe);
+  const pass =
+    wakeUpPosition < 0 ? [] : steps.slice(wakeUpPosition).filter(({ probe }) => probe.line > wait.probe.line);
   const test = pass.findLast(({ probe }) => probe.kind === "test");
   if (test === undefined || pass.some(({ probe }) => targets.includes(probe))) return undefined;
   const says = `${wait.says} Just before, the condition at ${formatPlace(test.probe)} was ${test.result}.`;
   return { ...test, kind: "condition", says };
 }
 
-function lastWin(cursor: RunCursor): Step | undefined {
+function findLastElectionWin(cursor: RunCursor): Step | undefined {
   const won = cursor.on().atEnd.back("state", ({ isLeader }) => isLeader);
   return won.lastInTurn(changes("role"));
 }

@@ -32,12 +32,16 @@ export class Acceptor {
    */
   readonly proposed = new Map<number, number>();
 
-  promises(ballot: number, { incarnation, n }: EventInLife): void {
+  recordPromise(ballot: number, { incarnation, n }: EventInLife): void {
     if (ballot > this.promised.ballot) this.promised = { ballot, incarnation, n };
   }
 
-  accepts(ballot: number, proposals: readonly SlotCommand[], details: Omit<Acceptance, "ballot" | "command">): void {
-    this.promises(ballot, details);
+  recordAcceptance(
+    ballot: number,
+    proposals: readonly SlotCommand[],
+    details: Omit<Acceptance, "ballot" | "command">,
+  ): void {
+    this.recordPromise(ballot, details);
     for (const { slot, command } of proposals) {
       if (ballot >= (this.accepted.get(slot)?.ballot ?? 0)) this.accepted.set(slot, { ballot, command, ...details });
     }
@@ -54,10 +58,10 @@ export class Acceptor {
     before: number,
   ): (Acceptance & { slot: number }) | undefined {
     const reported = new Map(accepted.map((each) => [each.slot, each]));
-    const isDecided = new Set(decided.map(({ slot }) => slot));
+    const decidedSlots = new Set(decided.map(({ slot }) => slot));
     const isReported = (slot: number, { ballot, command }: Acceptance): boolean => {
       const known = reported.get(slot);
-      return isDecided.has(slot) || (known !== undefined && (known.ballot >= ballot || known.command === command));
+      return decidedSlots.has(slot) || (known !== undefined && (known.ballot >= ballot || known.command === command));
     };
     const required = [...this.accepted].filter(([slot]) => slot >= from && slot > snapshot).sort(([a], [b]) => a - b);
     const found = required.find(([slot, acceptance]) => acceptance.n < before && !isReported(slot, acceptance));

@@ -50,10 +50,10 @@ interface ObservedPaxosServer {
 }
 
 /**
- * Follows a run and collects the rules that it breaks. An RPC has four events: `send` and `deliver` of the request,
- * then `answer` when the reply is sent, and `return` when it arrives. A `state` event is a change in what getState
- * reports, and its `term` is the ballot. An incarnation is a server's life from one boot to the next crash: a server
- * that contradicts an earlier incarnation has failed to save its state.
+ * Follows a run and collects the rules that it breaks. An RPC has four events: `send` and `onDeliver` of the request,
+ * then `onAnswer` when the reply is sent, and `onReturn` when it arrives. A `onState` event is a change in what
+ * getState reports, and its `term` is the ballot. An incarnation is a server's life from one boot to the next crash: a
+ * server that contradicts an earlier incarnation has failed to save its state.
  */
 export class PaxosWatch {
   readonly findings: Findings<PaxosRuleName>;
@@ -97,15 +97,15 @@ export class PaxosWatch {
       });
     }
     if (kind === "snapshot") this.snapshots.add(event.index);
-    if (kind === "send") this.send(event);
-    if (kind === "deliver") this.deliver(event);
-    if (kind === "answer") this.answer(event);
-    if (kind === "return") this.return(event);
-    if (kind === "state") this.state(event);
-    if (kind === "apply") this.apply(event);
+    if (kind === "send") this.onSend(event);
+    if (kind === "deliver") this.onDeliver(event);
+    if (kind === "answer") this.onAnswer(event);
+    if (kind === "return") this.onReturn(event);
+    if (kind === "state") this.onState(event);
+    if (kind === "apply") this.onApply(event);
   }
 
-  private send(event: EventOf<"send">): void {
+  private onSend(event: EventOf<"send">): void {
     if (event.to >= this.run.servers || !event.method.startsWith("Replica.")) return;
     const request = parseRequest(event);
     if (request === undefined) {
@@ -120,7 +120,7 @@ export class PaxosWatch {
     if (request.kind === "accept") this.onProposals(event, request);
   }
 
-  private deliver({ server, call, n }: EventOf<"deliver">): void {
+  private onDeliver({ server, call, n }: EventOf<"deliver">): void {
     this.calls.get(call)?.arrivals.push(n);
     const request = this.calls.get(call)?.request;
     const observed = this.observed[server];
@@ -136,14 +136,14 @@ export class PaxosWatch {
 
     for (const { slot, command } of proposals) {
       const key = `${ballot} ${slot}`;
-      const before = this.proposals.get(key);
-      if (before !== undefined && before.command !== command) {
-        const first = before.proposer;
-        const what = `proposes ${command} for slot ${slot} with ballot ${ballot}, but ${first === server ? "it" : this.findings.name(first)} had already proposed ${before.command}`;
+      const firstProposal = this.proposals.get(key);
+      if (firstProposal !== undefined && firstProposal.command !== command) {
+        const first = firstProposal.proposer;
+        const what = `proposes ${command} for slot ${slot} with ballot ${ballot}, but ${first === server ? "it" : this.findings.name(first)} had already proposed ${firstProposal.command}`;
         const rule = first === server ? "one-command-for-ballot-and-slot" : "ballots-are-unique";
         this.findings.blame(rule, event, what, { index: slot });
       }
-      if (before !== undefined) continue;
+      if (firstProposal !== undefined) continue;
       this.proposals.set(key, { slot, command, proposer: server, acceptors: new Set() });
       if (candidacy?.ballot === ballot) this.checkFirstProposal(event, candidacy, slot, command);
       acceptor.proposed.set(slot, ballot);
@@ -181,7 +181,7 @@ export class PaxosWatch {
     );
   }
 
-  private answer(event: EventOf<"answer">): void {
+  private onAnswer(event: EventOf<"answer">): void {
     const call = this.calls.get(event.call);
     if (call === undefined) return;
     const reply = parseReply(event.reply);
@@ -195,16 +195,16 @@ export class PaxosWatch {
     const { acceptor, incarnation } = this.observed[event.server];
     if (request.kind === "prepare") {
       if (reply.promise === undefined) return;
-      this.promises(event, call.send.server, { ...request, arrival }, reply.promise);
-      acceptor.promises(request.ballot, { incarnation, n: event.n });
+      this.checkPromise(event, call.send.server, { ...request, arrival }, reply.promise);
+      acceptor.recordPromise(request.ballot, { incarnation, n: event.n });
     } else if (request.kind === "accept" && reply.promised <= request.ballot) {
-      if (acceptor.promised.n < arrival) this.accepts(event, request.ballot, reply);
-      acceptor.accepts(request.ballot, request.proposals, { incarnation, n: event.n, verb: "accepted" });
+      if (acceptor.promised.n < arrival) this.checkAcceptance(event, request.ballot, reply);
+      acceptor.recordAcceptance(request.ballot, request.proposals, { incarnation, n: event.n, verb: "accepted" });
     }
   }
 
   /** Checks a promise: its ballot must be the highest so far, and it must report the accepted commands. */
-  private promises(
+  private checkPromise(
     event: EventOf<"answer">,
     candidate: NodeId,
     { ballot, from, arrival }: PaxosRequest & { kind: "prepare"; arrival: number },
@@ -241,7 +241,7 @@ export class PaxosWatch {
   }
 
   /** Checks an acceptance: its ballot must not be below the one that the server has promised. */
-  private accepts(event: EventOf<"answer">, ballot: number, reply: PaxosReply): void {
+  private checkAcceptance(event: EventOf<"answer">, ballot: number, reply: PaxosReply): void {
     const { server } = event;
     const { acceptor, incarnation } = this.observed[server];
     if (acceptor.promised.ballot <= ballot) return;
@@ -255,7 +255,7 @@ export class PaxosWatch {
     );
   }
 
-  private return(event: EventOf<"return">): void {
+  private onReturn(event: EventOf<"return">): void {
     const call = this.calls.get(event.call);
     if (call?.request.kind === "accept") return this.onAcceptReply(event, call, call.request);
     const promise = call?.answers.find((each) => each.promise !== undefined)?.promise;
@@ -293,7 +293,7 @@ export class PaxosWatch {
     return incarnation === observed.incarnation ? undefined : [n, observed.bootedAt];
   }
 
-  private apply(event: EventOf<"apply">): void {
+  private onApply(event: EventOf<"apply">): void {
     const { server, index: slot } = event;
     const command = canonical(event.command);
     const { leads, decided } = this.observed[server];
@@ -321,7 +321,11 @@ export class PaxosWatch {
     const { needed } = this;
     // If the other servers alone are one short of a majority, the leader must have accepted its own proposal.
     if (others === needed)
-      acceptor.accepts(ballot, [{ slot, command: canonical(event.command) }], { incarnation, n, verb: "decided" });
+      acceptor.recordAcceptance(ballot, [{ slot, command: canonical(event.command) }], {
+        incarnation,
+        n,
+        verb: "decided",
+      });
     if (others >= needed || this.unreadableCount > 0 || this.hasMajority(event)) return;
     this.findings.blame(
       "majority-decides",
@@ -365,7 +369,7 @@ export class PaxosWatch {
     return this.proposalsOf(command).some(({ slot, acceptors }) => slot === index && acceptors.size >= this.needed);
   }
 
-  private state(event: EventOf<"state">): void {
+  private onState(event: EventOf<"state">): void {
     const { server, term, isLeader } = event;
     const observed = this.observed[server];
     const isNew = isLeader && observed.leads !== term;

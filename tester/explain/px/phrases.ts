@@ -17,9 +17,9 @@ const SLOTS_MAX = 3;
 
 export const paxosPhrases: ProtocolPhrases = {
   words: { starts: "prepares ballot", wins: "wins ballot", vote: "promise" },
-  request,
-  reply,
-  choice,
+  request: phraseRequest,
+  reply: phraseReply,
+  choice: describeChoice,
 };
 
 function describeCommand({ command }: SlotCommand): string {
@@ -30,7 +30,7 @@ function describeProposal(each: SlotCommand): string {
   return `${describeCommand(each)} for slot ${each.slot}`;
 }
 
-function request(send: EventOf<"send">): RequestPhrase {
+function phraseRequest(send: EventOf<"send">): RequestPhrase {
   const { ballot: term } = parseFields(send.args);
   if (typeof term !== "number") return { text: methodText(send) };
   if (send.method === "Replica.prepare") return { term, text: `prepare for ballot ${term}`, election: "ask" };
@@ -53,7 +53,7 @@ function describeContent(parsed: PaxosRequest | undefined): string | undefined {
   return `${proposals.length > 1 ? `proposals for ${formatSlots(proposals)}` : `proposal of ${describeProposal(proposals[0])}`}${decidedSuffix}`;
 }
 
-function reply({ reply: json }: EventOf<"answer">, send: EventOf<"send">): ReplyPhrase {
+function phraseReply({ reply: json }: EventOf<"answer">, send: EventOf<"send">): ReplyPhrase {
   const { promise, promised } = parseFields(json);
   if (send.method === "Replica.prepare" && promise) return { isSuccess: true };
   const asked = parseRequest(send);
@@ -82,7 +82,7 @@ function reportedTo({ server, term, n }: EventOf<"state">, run: TraceIndex): Rep
 /**
  * Describes what a leader proposes as it wins, and what it later proposes for the slots that a promise has reported.
  */
-function choice(win: EventOf<"state">, run: TraceIndex): string | undefined {
+function describeChoice(win: EventOf<"state">, run: TraceIndex): string | undefined {
   const reported = reportedTo(win, run);
   const proposals = run.eventsOf("send", win.server).flatMap((send) => {
     const parsed = parseRequest(send);

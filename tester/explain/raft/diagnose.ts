@@ -38,9 +38,9 @@ export function diagnose(
   );
   const broken = rankFindings(found, world, violation);
   // A lack of progress may have several causes, so we report its facts even if one cause is certain.
-  const isCause = broken.some(({ isHint }) => isHint !== true);
+  const hasCertainCause = broken.some(({ isHint }) => isHint !== true);
   const facts =
-    isCause && !isAboutProgress(violation)
+    hasCertainCause && !isAboutProgress(violation)
       ? describeNeedlessElection(world, violation)
       : collectFacts(world, violation, isRenumbered);
   return {
@@ -92,12 +92,12 @@ function canHaveCaused(finding: RaftFinding, { events }: World, violation: Viola
 }
 
 /** Whether a mistake had any effect. A missing save matters only if the server then crashes. */
-function hadEffect({ rule, servers, n, isMissed: isKnown }: RaftFinding, events: readonly TraceEvent[]): boolean {
-  return rule !== "saved-before-answered" || isKnown === true || isMissed(events, servers[0], n);
+function hadEffect({ rule, servers, n, isMissed: isAlreadyLost }: RaftFinding, events: readonly TraceEvent[]): boolean {
+  return rule !== "saved-before-answered" || isAlreadyLost === true || crashesBeforeNextSave(events, servers[0], n);
 }
 
 /** Whether a server crashes after event `n` and before its next save, and so loses its unsaved state. */
-function isMissed(events: readonly TraceEvent[], server: NodeId, n: number): boolean {
+function crashesBeforeNextSave(events: readonly TraceEvent[], server: NodeId, n: number): boolean {
   const isEnd = (event: TraceEvent) => (event.kind === "save" || event.kind === "crash") && event.server === server;
   return events.slice(n + 1).find(isEnd)?.kind === "crash";
 }

@@ -72,22 +72,22 @@ interface TurnEnd extends FieldsInMemory {
 }
 
 export class Memory {
-  private readonly ends: ReadonlyMap<NodeId, readonly TurnEnd[]>;
-  private readonly hasLogs: boolean;
+  private readonly turnEnds: ReadonlyMap<NodeId, readonly TurnEnd[]>;
+  private readonly areLogsConfirmed: boolean;
 
   /** @param states empty if the run wasn't inspected. Then nothing is known. */
   constructor(run: ConfirmedParse, trace: readonly TraceEvent[], states: readonly Inspected[]) {
-    this.ends = groupBy(turnEndsIn(trace, states, run.servers), ({ server }) => server);
-    this.hasLogs = this.ends.size > 0 && this.agreesWithRequests(run);
+    this.turnEnds = groupBy(turnEndsIn(trace, states, run.servers), ({ server }) => server);
+    this.areLogsConfirmed = this.turnEnds.size > 0 && this.agreesWithRequests(run);
   }
 
   /** Returns a server's fields just before it handles an event. Nothing is known before a boot. */
   before({ kind, server, n }: TraceEvent & { server: NodeId }): FieldsInMemory {
-    return kind === "boot" ? {} : this.confirmed(this.endsOf(server)[this.firstFrom(server, n) - 1]);
+    return kind === "boot" ? {} : this.withoutUnconfirmedLog(this.endsOf(server)[this.firstFrom(server, n) - 1]);
   }
 
   after(turn: Turn): FieldsInMemory {
-    return this.confirmed(this.endOf(turn));
+    return this.withoutUnconfirmedLog(this.endOf(turn));
   }
 
   /** Returns the fields recorded after a turn. A turn that ended early (`isCut`) has none. */
@@ -96,7 +96,7 @@ export class Memory {
   }
 
   private endsOf(server: NodeId): readonly TurnEnd[] {
-    return this.ends.get(server) ?? [];
+    return this.turnEnds.get(server) ?? [];
   }
 
   /** Returns the position of a server's first turn that ends at event `n` or later. */
@@ -107,8 +107,8 @@ export class Memory {
   /**
    * Hides the log unless the run confirms how we read its indices. An empty log stays, since it is empty in any format.
    */
-  private confirmed({ votedFor, log }: FieldsInMemory = {}): FieldsInMemory {
-    return { votedFor, log: this.hasLogs || log?.lastIndex === 0 ? log : undefined };
+  private withoutUnconfirmedLog({ votedFor, log }: FieldsInMemory = {}): FieldsInMemory {
+    return { votedFor, log: this.areLogsConfirmed || log?.lastIndex === 0 ? log : undefined };
   }
 
   /**

@@ -40,9 +40,9 @@ const WITHOUT_INDICES: readonly RuleName[] = [
  * ones.
  */
 export function keepReliable(found: readonly RaftFinding[], isRenumbered: boolean): RaftFinding[] {
-  const ofTerms = found.filter(({ rule }) => rule === "one-current-term");
+  const termDisagreements = found.filter(({ rule }) => rule === "one-current-term");
   // If getState and the messages disagree about the term, every other finding may be false.
-  if (ofTerms.length > 0) return ofTerms;
+  if (termDisagreements.length > 0) return termDisagreements;
   const indicesDisagree = isRenumbered || found.some(({ rule }) => rule === "start-keeps-its-word");
   return found.filter(({ rule }) => !indicesDisagree || WITHOUT_INDICES.includes(rule));
 }

@@ -76,14 +76,14 @@ export class ReportedLog {
   }
 
   /** Records that the server rejected an AppendEntries from a current leader. */
-  refuse({ prevLogIndex: prev, prevLogTerm }: AppendRequest): void {
+  recordRejection({ prevLogIndex: prev, prevLogTerm }: AppendRequest): void {
     const own = this.reportedTermAt(prev);
     if (own === prevLogTerm) this.forget();
     else if (own !== undefined) this.uncertainFrom = prev;
   }
 
   /** Records that the server confirmed these entries (Figure 2, AppendEntries 2 to 4). */
-  take({ prevLogIndex: prev, prevLogTerm, entries }: AppendRequest, n: number): void {
+  recordConfirmation({ prevLogIndex: prev, prevLogTerm, entries }: AppendRequest, n: number): void {
     if (this.reportedTermAt(prev) !== prevLogTerm) return this.forget();
     const end = prev + entries.length;
     // The first entry that is new to the log or replaces one, or -1 if the log has them all already.

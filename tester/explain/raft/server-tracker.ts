@@ -95,9 +95,9 @@ class RaftServers extends Servers<ObservedRaftState> {
         return this.state(id, event);
       case "send":
         this.requests.set(event.call, event);
-        return this.send(id, event.method, paperFieldsOf(event.args));
+        return this.onSend(id, event.method, paperFieldsOf(event.args));
       case "answer":
-        return this.answer(id, event);
+        return this.onAnswer(id, event);
       case "started":
         return this.recordStart(id, event);
       case "apply":
@@ -109,7 +109,7 @@ class RaftServers extends Servers<ObservedRaftState> {
         this.bookkeeping[id].hasSnapshot = true;
         return;
       case "save":
-        return this.save(id, event.state);
+        return this.onSave(id, event.state);
       default:
         super.onServerEvent(id, event);
     }
@@ -157,7 +157,7 @@ class RaftServers extends Servers<ObservedRaftState> {
     }
   }
 
-  private send(id: NodeId, method: string, args: Fields): void {
+  private onSend(id: NodeId, method: string, args: Fields): void {
     if (/^Raft\.requestVote$/i.test(method) && args.candidateId === id) {
       this.recordVote(id, args.term, id);
       if (roleIn(this.bookkeeping[id].fields) === undefined && this.states[id].role.value !== "leader") {
@@ -172,7 +172,7 @@ class RaftServers extends Servers<ObservedRaftState> {
       this.recordEntries(id, previous + 1, () => entries.map(entryOf));
   }
 
-  private answer(id: NodeId, { call, reply }: EventOf<"answer">): void {
+  private onAnswer(id: NodeId, { call, reply }: EventOf<"answer">): void {
     const request = this.requests.get(call);
     if (request === undefined) return;
     const replyFields = paperFieldsOf(reply);
@@ -223,7 +223,7 @@ class RaftServers extends Servers<ObservedRaftState> {
   }
 
   /** Infers the vote and the log from a saved state, if it is an object with `votedFor` and `log` fields. */
-  private save(id: NodeId, state: string): void {
+  private onSave(id: NodeId, state: string): void {
     const { fields } = this.bookkeeping[id];
     if ("votedFor" in fields && "log" in fields) return;
     const saved = parseFields(state);
@@ -255,38 +255,41 @@ class RaftServers extends Servers<ObservedRaftState> {
 
   /** Returns the log from the server's own fields, or else from its disk. */
   private inspectedLog(id: NodeId, inspected: Fields): Known<Log> {
-    const book = this.bookkeeping[id];
+    const bookkeeping = this.bookkeeping[id];
     let { log: own } = this.states[id];
     if (Array.isArray(inspected.log)) {
       // A replay records a log as a change: the number of entries that stay, followed by the new ones.
       const [kept, ...later] = inspected.log as [number, ...unknown[]];
-      book.entries = [...book.entries.slice(0, kept), ...later.map(entryOf)];
+      bookkeeping.entries = [...bookkeeping.entries.slice(0, kept), ...later.map(entryOf)];
     }
-    if ("log" in book.fields && ["log", ...SNAPSHOT_INDEX].some((name) => name in inspected)) {
-      const log = this.logOf(id, book.fields, book.entries);
+    if ("log" in bookkeeping.fields && ["log", ...SNAPSHOT_INDEX].some((name) => name in inspected)) {
+      const log = this.logOf(id, bookkeeping.fields, bookkeeping.entries);
       own = log === undefined ? {} : { value: log };
     }
     if (inspected.savedLog !== undefined) {
       const { base, kept, later } = inspected.savedLog as SavedLogChange;
-      book.savedLog = growLog(book.savedLog, base + 1, [...(book.savedLog?.entries.slice(0, kept) ?? []), ...later]);
+      bookkeeping.savedLog = growLog(bookkeeping.savedLog, base + 1, [
+        ...(bookkeeping.savedLog?.entries.slice(0, kept) ?? []),
+        ...later,
+      ]);
     }
     const isOwnUnknown = own.value === undefined || own.isInferred === true;
-    return isOwnUnknown && book.savedLog !== undefined ? markInferred(book.savedLog) : own;
+    return isOwnUnknown && bookkeeping.savedLog !== undefined ? markInferred(bookkeeping.savedLog) : own;
   }
 
   /** Builds a log from entries. Returns undefined if the index of the first entry is unknown. */
   private logOf(id: NodeId, fields: Fields, entries: readonly ObservedEntry[]): Log | undefined {
-    const book = this.bookkeeping[id];
+    const bookkeeping = this.bookkeeping[id];
     const { value: before } = this.states[id].log;
     const index = entries[0]?.index;
     if (index !== undefined && index > 0) return growLog(before, index, entries);
     // A first entry without a term, or with term 0, is a dummy. The first log seen decides.
-    if (entries.length > 0) book.hasDummy ??= !entries[0].term;
-    else book.hasDummy ??= false;
+    if (entries.length > 0) bookkeeping.hasDummy ??= !entries[0].term;
+    else bookkeeping.hasDummy ??= false;
     const name = SNAPSHOT_INDEX.find((each) => integer(fields[each]) !== undefined);
-    if (name === undefined && book.hasSnapshot) return undefined;
+    if (name === undefined && bookkeeping.hasSnapshot) return undefined;
     const covered = name === undefined ? 0 : Math.max(0, fields[name] as number);
-    return growLog(before, covered + 1, entries.slice(book.hasDummy ? 1 : 0));
+    return growLog(before, covered + 1, entries.slice(bookkeeping.hasDummy ? 1 : 0));
   }
 }
 

@@ -55,14 +55,14 @@ function describeServerWait(server: ObservedNode, world: World): ServerWait {
 
 function describeNonLeaderWait(server: ObservedNode, world: World): ServerWait {
   const { id, term } = server;
-  const now = `now in term ${term}, applied up to index ${appliedBy(server)}`;
+  const currentState = `now in term ${term}, applied up to index ${appliedBy(server)}`;
   const bootUs = world.last(id, "boot")?.atUs ?? 0;
-  const leaderMessage = lastAppend(world, id);
+  const leaderMessage = findLastLeaderMessage(world, id);
   const election = lastElection(world, server);
   const led = world.eventsOf("state", id).findLast((state) => state.isLeader);
   if (led !== undefined && led.atUs > Math.max(election?.atUs ?? -1, leaderMessage?.atUs ?? -1)) {
     const text = `led term ${led.term}`;
-    return { server: id, sinceUs: led.atUs, text, background: `has no leader; ${now}` };
+    return { server: id, sinceUs: led.atUs, text, background: `has no leader; ${currentState}` };
   }
   if (election !== undefined && election.atUs > (leaderMessage?.atUs ?? -1)) {
     const currentCandidacy = { text: `is a candidate in term ${term}` };
@@ -73,12 +73,12 @@ function describeNonLeaderWait(server: ObservedNode, world: World): ServerWait {
     return { server: id, sinceUs: election.atUs, ...(election.term === term ? currentCandidacy : pastCandidacy) };
   }
   if (leaderMessage === undefined)
-    return { server: id, sinceUs: bootUs, text: "has not heard from a leader", background: now };
+    return { server: id, sinceUs: bootUs, text: "has not heard from a leader", background: currentState };
   return {
     server: id,
     sinceUs: leaderMessage.atUs,
     text: describeWaitForLeader(server, leaderMessage, world),
-    background: now,
+    background: currentState,
   };
 }
 
@@ -106,7 +106,7 @@ function nameWithAbsence(world: World, id: NodeId, from: NodeId): string {
 }
 
 /** Returns the arrival of the last message from a leader. A message from an older term is no sign of a leader. */
-function lastAppend(world: World, id: NodeId): EventOf<"deliver"> | undefined {
+function findLastLeaderMessage(world: World, id: NodeId): EventOf<"deliver"> | undefined {
   const states = world.eventsOf("state", id);
   const reportedTermBefore = (n: number): number => states.findLast((state) => state.n < n)?.term ?? 0;
   return world.eventsOf("deliver", id).findLast(({ call, n }) => {

@@ -23,7 +23,7 @@ export interface Scene {
   world: World;
   turn: Turn;
   /** The server whose turn it is, in its state just before the effect being examined. */
-  now: ObservedNode;
+  node: ObservedNode;
   /** The server's state when the turn began. */
   before: ServerSummary;
   /** The RPC that started the turn, if the trigger is a `deliver`, a `return` or a `noreply`. */
@@ -103,48 +103,48 @@ export class World extends ConfirmedParse {
   }
 
   server(id: NodeId): ObservedNode {
-    const observedNodes = this.observedNodes.get(id) ?? new ObservedNode(id, this.name(id), this.parsed.savesNothing);
-    this.observedNodes.set(id, observedNodes);
-    return observedNodes;
+    const observed = this.observedNodes.get(id) ?? new ObservedNode(id, this.name(id), this.parsed.savesNothing);
+    this.observedNodes.set(id, observed);
+    return observed;
   }
 
   /** Replays the whole trace for the detectors. Call it only once. */
   show(detectors: readonly Observer[]): void {
     for (const item of this.items) {
-      if (isTurn(item)) this.play(item, detectors);
+      if (isTurn(item)) this.playTurn(item, detectors);
       else if (item.kind === "crash") this.server(item.server).isUp = false;
     }
     for (const each of detectors) each.close?.(this);
   }
 
-  private play(turn: Turn, all: readonly Observer[]): void {
-    const now = this.server(turn.server);
+  private playTurn(turn: Turn, allDetectors: readonly Observer[]): void {
+    const node = this.server(turn.server);
     const { trigger } = turn;
     // The detectors skip a killed server. If it keeps running, that violates one of the tester's laws rather than a
     // rule of Raft.
-    now.isKilled ||= trigger.kind === "kill";
-    const detectors = now.isKilled ? [] : all;
-    if (trigger.kind === "boot") now.boot(trigger);
+    node.isKilled ||= trigger.kind === "kill";
+    const detectors = node.isKilled ? [] : allDetectors;
+    if (trigger.kind === "boot") node.boot(trigger);
     this.voters.see(trigger);
-    const call = this.callOf(trigger);
-    const before = { term: now.term, isLeader: now.isLeader, disk: now.disk };
-    this.recordTrigger(trigger, call, now, before, false);
-    const scene: Scene = { world: this, turn, now, before, call, received: receivedIn(trigger, call) };
+    const call = this.updateCallOf(trigger);
+    const before = { term: node.term, isLeader: node.isLeader, disk: node.disk };
+    this.recordTrigger(trigger, call, node, before, false);
+    const scene: Scene = { world: this, turn, node, before, call, received: receivedIn(trigger, call) };
     for (const each of detectors) each.begin?.(scene);
     for (const waited of turn.waited) this.playQueued(waited, scene, detectors);
     for (const effect of turn.effects) {
       this.voters.see(effect);
       for (const each of detectors) each.effect?.(effect, scene);
-      this.take(effect, now, turn);
+      this.applyEffect(effect, node, turn);
     }
-    this.forgetIfUnanswered(turn, now);
-    this.markPreVotes(turn, now);
-    this.markMisleadingSaves(turn, now);
+    this.forgetIfUnanswered(turn, node);
+    this.markPreVotes(turn, node);
+    this.markMisleadingSaves(turn, node);
     for (const each of detectors) each.end?.(scene);
   }
 
   /** Returns the RPC that a trigger belongs to, and records whether its sender now has the outcome. */
-  private callOf(trigger: Trigger): ObservedCall | undefined {
+  private updateCallOf(trigger: Trigger): ObservedCall | undefined {
     const call = "call" in trigger ? this.calls.get(trigger.call) : undefined;
     if (call !== undefined && trigger.kind !== "deliver") call.isSettled = true;
     if (call !== undefined && trigger.kind === "return") call.isReturned = true;
@@ -153,9 +153,9 @@ export class World extends ConfirmedParse {
 
   /** Processes a trigger that queued up while the server was paused. */
   private playQueued(trigger: Trigger, scene: Scene, detectors: readonly Observer[]): void {
-    const call = this.callOf(trigger);
-    const { now, before, turn } = scene;
-    this.recordTrigger(trigger, call, now, before, true);
+    const call = this.updateCallOf(trigger);
+    const { node, before, turn } = scene;
+    this.recordTrigger(trigger, call, node, before, true);
     const queued = { ...scene, call, received: receivedIn(trigger, call), turn: { ...turn, trigger } };
     for (const each of detectors) each.begin?.(queued);
   }
@@ -163,118 +163,118 @@ export class World extends ConfirmedParse {
   private recordTrigger(
     trigger: Trigger,
     call: ObservedCall | undefined,
-    now: ObservedNode,
+    node: ObservedNode,
     before: ServerSummary,
     isMerged: boolean,
   ): void {
     if (trigger.kind === "snapshot") this.snapshotEnds.set(trigger.snapshot, trigger.index);
-    if (trigger.kind === "snapshot" || receivedIn(trigger, call)?.kind === "install") now.snapshotAt = trigger.n;
+    if (trigger.kind === "snapshot" || receivedIn(trigger, call)?.kind === "install") node.snapshotAt = trigger.n;
     // The reply to a request that we can't read may be a vote.
     if (trigger.kind === "return" && call?.request === undefined && call?.isByLeader === false)
-      now.unreadCandidacy = now.term;
+      node.unreadCandidacy = node.term;
     if (trigger.kind !== "deliver" || call === undefined) return;
     call.delivery = {
       at: trigger,
-      incarnation: now.incarnation,
+      incarnation: node.incarnation,
       before,
       isMerged,
-      isSettled: isSettled(now) && mayBeInMemory(now.disk, this.memory.before(trigger)),
-      isAlone: now.pending.size === 0,
-      number: ++now.requestsReceived,
+      isSettled: isSettled(node) && mayBeInMemory(node.disk, this.memory.before(trigger)),
+      isAlone: node.pending.size === 0,
+      number: ++node.requestsReceived,
     };
-    this.noteUnknowns(call, now);
+    this.noteUnknowns(call, node);
   }
 
   /** Records that a request may have changed the server's state in ways that the trace doesn't show. */
-  private noteUnknowns({ request, send }: ObservedCall, now: ObservedNode): void {
+  private noteUnknowns({ request, send }: ObservedCall, node: ObservedNode): void {
     // A message in the submission's own format may do anything. It may even be a reply sent as a separate message.
-    const isUnknown = mayCarryMore(request) && send.server < this.servers;
-    if (isUnknown) now[now.isLeader ? "unreadAsLeader" : "unreadCandidacy"] = now.term;
-    const isUnread = isUnknown && this.parsed.messages.isSentByLeaders(send.call);
-    if (isUnread) {
-      now.intactUpTo = -1;
-      now.hasUnread = true;
+    const isUnreadable = mayCarryMore(request) && send.server < this.servers;
+    if (isUnreadable) node[node.isLeader ? "unreadAsLeader" : "unreadCandidacy"] = node.term;
+    const isUnreadableLeaderMessage = isUnreadable && this.parsed.messages.isSentByLeaders(send.call);
+    if (isUnreadableLeaderMessage) {
+      node.intactUpTo = -1;
+      node.hasUnread = true;
     }
-    if (isUnread || request?.kind === "install") {
-      now.reportedLog.forget();
-      now.pending.add(send.call);
+    if (isUnreadableLeaderMessage || request?.kind === "install") {
+      node.reportedLog.forget();
+      node.pending.add(send.call);
     }
-    if (request?.kind === "append" || request?.kind === "heartbeat") recordLeaderMessage(request, send.call, now);
+    if (request?.kind === "append" || request?.kind === "heartbeat") recordLeaderMessage(request, send.call, node);
   }
 
-  private take(effect: TraceEvent, now: ObservedNode, turn: Turn): void {
+  private applyEffect(effect: TraceEvent, node: ObservedNode, turn: Turn): void {
     const { trigger } = turn;
     switch (effect.kind) {
       case "send":
-        return this.recordSend(effect, now);
+        return this.recordSend(effect, node);
       case "answer":
-        return this.recordAnswer(effect, now, turn);
+        return this.recordAnswer(effect, node, turn);
       case "started":
-        if (effect.isLeader) now.reportedLog.start();
-        if (effect.isLeader && (now.save?.n ?? 0) < trigger.n) now.unsavedCommand = { index: effect.index, saves: 0 };
+        if (effect.isLeader) node.reportedLog.start();
+        if (effect.isLeader && (node.save?.n ?? 0) < trigger.n) node.unsavedCommand = { index: effect.index, saves: 0 };
         return;
       case "save":
-        return this.recordSave(effect, now);
+        return this.recordSave(effect, node);
       case "state":
-        now.term = effect.term;
-        now.isLeader = effect.isLeader;
-        if (effect.isLeader) now.led.add(effect.term);
+        node.term = effect.term;
+        node.isLeader = effect.isLeader;
+        if (effect.isLeader) node.led.add(effect.term);
         // The trace doesn't show a service's calls to `start`.
-        if (effect.isLeader && this.hasService) now.reportedLog.mayGrowUnseen();
+        if (effect.isLeader && this.hasService) node.reportedLog.mayGrowUnseen();
         return;
       case "apply":
       case "applySnapshot":
-        now.applied = Math.max(now.applied, effect.index);
+        node.applied = Math.max(node.applied, effect.index);
         return;
       default:
         return;
     }
   }
 
-  private recordSend(effect: EventOf<"send">, now: ObservedNode): void {
+  private recordSend(effect: EventOf<"send">, node: ObservedNode): void {
     const request = this.requestOf(effect);
-    if (request?.kind === "append") now.reportedLog.send(request, effect.n);
+    if (request?.kind === "append") node.reportedLog.send(request, effect.n);
     const isByLeader = this.parsed.evidence.at(effect.n).isLeader;
     this.calls.set(effect.call, {
       send: effect,
       request,
       mayBePreVote: false,
       isByLeader,
-      incarnation: now.incarnation,
+      incarnation: node.incarnation,
     });
   }
 
-  private recordAnswer(effect: EventOf<"answer">, now: ObservedNode, turn: Turn): void {
+  private recordAnswer(effect: EventOf<"answer">, node: ObservedNode, turn: Turn): void {
     const call = this.calls.get(effect.call);
     if (call !== undefined && (call.isSettled !== true || this.isOneWay)) {
       const isConsistent = call.answer === undefined || call.answer.reply === effect.reply;
       call.reply = isConsistent ? this.replyOf(effect) : {};
       call.answer = effect;
     }
-    if (call?.request?.kind === "append") this.updateReportedLog(call, effect, now, isOfTurn(turn, effect));
-    this.settle(effect, now);
+    if (call?.request?.kind === "append") this.updateReportedLog(call, effect, node, isOfTurn(turn, effect));
+    this.clearPending(effect, node);
   }
 
-  private recordSave(effect: EventOf<"save">, now: ObservedNode): void {
-    now.disk = this.read(effect.state);
-    now.save = effect;
-    now.hasSaved = true;
+  private recordSave(effect: EventOf<"save">, node: ObservedNode): void {
+    node.disk = this.read(effect.state);
+    node.save = effect;
+    node.hasSaved = true;
     // Wait until the command is on disk, or until the second save: the first may have begun before the command was
     // accepted.
     if (
-      now.unsavedCommand !== undefined &&
-      (++now.unsavedCommand.saves > 1 || lastIndex(now.disk ?? EMPTY_STATE) >= now.unsavedCommand.index)
+      node.unsavedCommand !== undefined &&
+      (++node.unsavedCommand.saves > 1 || lastIndex(node.disk ?? EMPTY_STATE) >= node.unsavedCommand.index)
     )
-      now.unsavedCommand = undefined;
-    this.saves[now.disk === undefined ? "unread" : "read"]++;
-    if (effect.snapshot !== undefined) now.snapshot = effect.snapshot;
+      node.unsavedCommand = undefined;
+    this.saves[node.disk === undefined ? "unread" : "read"]++;
+    if (effect.snapshot !== undefined) node.snapshot = effect.snapshot;
   }
 
   /**
    * Removes a request from `pending`. A success also removes the requests whose entries it covers, as they may get no
    * reply.
    */
-  private settle(answer: EventOf<"answer">, { pending }: ObservedNode): void {
+  private clearPending(answer: EventOf<"answer">, { pending }: ObservedNode): void {
     pending.delete(answer.call);
     const end = endOf(this.requestOf(answer));
     if (end === undefined || pending.size === 0 || this.replyOf(answer).isSuccess !== true) return;
@@ -298,9 +298,9 @@ export class World extends ConfirmedParse {
     const { isSuccess } = this.replyOf(answer);
     if (request?.kind !== "append") return;
     if (isSuccess === false)
-      return (delivery?.before.term ?? 0) > request.term ? undefined : reportedLog.refuse(request);
+      return (delivery?.before.term ?? 0) > request.term ? undefined : reportedLog.recordRejection(request);
     if (isSuccess === true && isAtOnce && delivery !== undefined && delivery.before.term <= request.term)
-      reportedLog.take(request, answer.n);
+      reportedLog.recordConfirmation(request, answer.n);
     else reportedLog.forget();
   }
 
@@ -316,15 +316,15 @@ export class World extends ConfirmedParse {
   }
 
   /** Marks a request as a possible pre-vote if its sender hasn't entered its term by the end of the turn. */
-  private markPreVotes({ effects, isCut }: Turn, now: ObservedNode): void {
+  private markPreVotes({ effects, isCut }: Turn, node: ObservedNode): void {
     for (const effect of effects) {
       if (effect.kind !== "send") continue;
       const call = this.calls.get(effect.call)!;
       const { request } = call;
       if (request === undefined) continue;
-      const term = isCut ? Math.max(now.term, now.disk?.term ?? 0) : now.term;
-      call.mayBePreVote = request.term > term || (request.kind === "vote" && request.candidate !== now.id);
-      if (request.kind === "vote" && !call.mayBePreVote) now.candidateTerms.add(request.term);
+      const term = isCut ? Math.max(node.term, node.disk?.term ?? 0) : node.term;
+      call.mayBePreVote = request.term > term || (request.kind === "vote" && request.candidate !== node.id);
+      if (request.kind === "vote" && !call.mayBePreVote) node.candidateTerms.add(request.term);
     }
   }
 
@@ -359,12 +359,12 @@ function receivedIn({ kind }: Trigger, call: ObservedCall | undefined): RaftRequ
 function recordLeaderMessage(
   request: RaftRequest & { kind: "append" | "heartbeat" },
   call: number,
-  now: ObservedNode,
+  node: ObservedNode,
 ): void {
-  now.hasUnread ||= request.leaderCommit === undefined;
+  node.hasUnread ||= request.leaderCommit === undefined;
   if (request.kind !== "append") return;
   const { prevLogIndex: prev, prevLogTerm } = request;
-  const isMatch = now.disk !== undefined && termOfEntry(now.disk, prev) === prevLogTerm;
-  now.intactUpTo = Math.min(now.intactUpTo, isMatch ? prev : prev - 1);
-  now.pending.add(call);
+  const isMatch = node.disk !== undefined && termOfEntry(node.disk, prev) === prevLogTerm;
+  node.intactUpTo = Math.min(node.intactUpTo, isMatch ? prev : prev - 1);
+  node.pending.add(call);
 }

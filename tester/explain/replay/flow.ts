@@ -144,9 +144,9 @@ export function findChoosingStep(run: Recording, write: Step | undefined): Step 
   // A value that equals one of the statement's reads was copied rather than computed. That includes taking the larger
   // of two values.
   const isComputed = write?.result !== "" && !reads.some(({ result }) => result === write?.result);
-  const isNumber = ({ probe, result }: Step): boolean =>
+  const isNumericVariable = ({ probe, result }: Step): boolean =>
     pathOf(probe).length === 1 && /^\d+$/.test(result) && !write!.probe.text.includes(`[${probe.text}]`);
-  const copied = isComputed ? undefined : reads.findLast(isNumber);
+  const copied = isComputed ? undefined : reads.findLast(isNumericVariable);
   const source = copied && sourceOf(run, copied);
   return source?.probe.kind === "call" ? findChoosingStep(run, { ...source, result: copied!.result }) : write;
 }

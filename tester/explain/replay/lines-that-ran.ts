@@ -179,7 +179,7 @@ export class RunLines {
 
   private listLines(path: readonly Branch[]): RanLine[] {
     const ran = new Set(path);
-    const active = new Set(path.map((branch) => this.structure.functionOf(branch)));
+    const functionsThatRan = new Set(path.map((branch) => this.structure.functionOf(branch)));
     const lines = new Map<string, RanLine>();
     const tested = new Map<RanLine, ConditionOutcome>();
     const add = (branch: Branch, line: number, within: Branch): void => {
@@ -189,13 +189,13 @@ export class RunLines {
       if (lines.has(place) || BARE_LINE.test(text)) return;
       const isHead = line === within.line && within.lines.length > 0 && /[{(]\s*$/.test(text);
       const part = isHead ? "head" : this.statements.has(place) ? undefined : "continuation";
-      const test = this.findTested(place, ran);
+      const test = this.findConditionOutcome(place, ran);
       const { name } = within;
       lines.set(place, { file, line, text, outcome: test?.outcome, within: { line: within.line, name }, part });
       if (test !== undefined) tested.set(lines.get(place)!, test);
     };
     for (const branch of path) {
-      const within = this.listedUnder(branch, active);
+      const within = this.listedUnder(branch, functionsThatRan);
       // Add the condition's line too. After an await, a loop's condition may run in a later turn than the code before
       // the loop.
       const decided = branch.kind === "block" || branch.kind === "no else" ? [branch.decidedAt] : [];
@@ -206,7 +206,7 @@ export class RunLines {
   }
 
   /** Returns the outcome of the condition at `place` (`file:line`), given the branches that ran in the turn. */
-  private findTested(place: string, ran: ReadonlySet<Branch>): ConditionOutcome | undefined {
+  private findConditionOutcome(place: string, ran: ReadonlySet<Branch>): ConditionOutcome | undefined {
     const branches = this.tests.get(place);
     if (branches === undefined) return undefined;
     const [taken, other] = [...branches].sort(
@@ -221,10 +221,10 @@ export class RunLines {
   /**
    * Returns the function to list a branch under. A callback is listed under its enclosing function, if that also ran.
    */
-  private listedUnder(branch: Branch, active: ReadonlySet<Branch>): Branch {
+  private listedUnder(branch: Branch, functionsThatRan: ReadonlySet<Branch>): Branch {
     const own = this.structure.functionOf(branch);
     const outer = own.name === undefined ? this.structure.around(own).at(-1) : undefined;
-    return outer !== undefined && active.has(outer) ? this.listedUnder(outer, active) : own;
+    return outer !== undefined && functionsThatRan.has(outer) ? this.listedUnder(outer, functionsThatRan) : own;
   }
 }
 

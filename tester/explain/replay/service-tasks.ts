@@ -52,7 +52,7 @@ export class ServiceTasks {
   private readonly stretches = new Map<LoggedTurn, Stretch[]>();
   /** After each turn, the range of its node's messages that are unread. */
   private readonly backlogs = new Map<LoggedTurn, { all: readonly Delivery[]; from: number; to: number }>();
-  private readonly receives = new Set<Probe>();
+  private readonly receiveWaits = new Set<Probe>();
   private readonly turns: ReadonlyMap<NodeId, LoggedTurn[]>;
 
   constructor(readonly run: Recording) {
@@ -67,7 +67,7 @@ export class ServiceTasks {
   }
 
   stretchesIn(turn: LoggedTurn): Stretch[] {
-    return getOrInsert(this.stretches, turn, () => this.pairWithDeliveries(turn, this.split(turn)));
+    return getOrInsert(this.stretches, turn, () => this.pairWithDeliveries(turn, this.splitIntoStretches(turn)));
   }
 
   passesIn(turn: LoggedTurn): Stretch[] {
@@ -100,7 +100,7 @@ export class ServiceTasks {
 
   /** Whether a wait is the one at which the apply loop has received its messages. */
   isReceive(probe: Probe): boolean {
-    return this.receives.has(probe);
+    return this.receiveWaits.has(probe);
   }
 
   /** Whether a pass has run to its end, so that a step that it lacks was really left out. */
@@ -177,19 +177,19 @@ export class ServiceTasks {
     const earlier = new Set(turns.slice(0, first).flatMap((turn) => stepsOf(turn).map(({ probe }) => probe)));
     for (const turn of turns.slice(first, first + POLLS_MAX)) {
       const steps = stepsOf(turn);
-      const isOfClient = turn.trigger?.kind === "deliver" && turn.trigger.from >= servers;
-      const from = isOfClient ? steps.findIndex((step) => waitId(step, "+") !== undefined) : 0;
+      const isClientRequest = turn.trigger?.kind === "deliver" && turn.trigger.from >= servers;
+      const from = isClientRequest ? steps.findIndex((step) => waitId(step, "+") !== undefined) : 0;
       const found = steps.slice(from).find(({ probe }) => from >= 0 && probe.kind !== "wait" && !earlier.has(probe));
       if (found !== undefined) return found.probe;
     }
     return undefined;
   }
 
-  private split(turn: LoggedTurn): Stretch[] {
+  private splitIntoStretches(turn: LoggedTurn): Stretch[] {
     const stretches: Stretch[] = [];
     for (const step of turn.probed.startsWith("?") ? [] : this.run.lines.stepsOf(turn)) {
       const before = stretches.at(-1)?.steps.at(-1);
-      if (step.probe === this.head && before !== undefined && waitId(before, "-")) this.receives.add(before.probe);
+      if (step.probe === this.head && before !== undefined && waitId(before, "-")) this.receiveWaits.add(before.probe);
       if (step.probe === this.head) stretches.push({ turn, steps: [], pass: { delivery: undefined } });
       else if (stretches.length === 0 || waitId(step, "-") !== undefined) stretches.push({ turn, steps: [] });
       stretches.at(-1)!.steps.push(step);

@@ -23,21 +23,22 @@ function isClutter({ text }: RanLine): boolean {
 
 /** Returns the branches that hold the steps, that their conditions chose, or that ran inside these without a step. */
 function branchesOf({ code, structure, lines }: Recording, steps: readonly Step[]): Branch[] {
-  const own = new Set<Branch>();
+  const taskBranches = new Set<Branch>();
   for (const { probe, result } of steps) {
     const chosen = probe.kind === "test" ? structure.selectedBy(probe) : [];
     const taken = chosen.filter(({ test }) => `${test!.isTrue}` === result);
-    for (const branch of [...structure.around(probe).slice(0, 1), ...taken]) own.add(branch);
+    for (const branch of [...structure.around(probe).slice(0, 1), ...taken]) taskBranches.add(branch);
   }
   const probed = new Set(structure.probes.map(({ within }) => code.branches![within ?? -1]));
   const ran = new Set([...new Set(steps.map(({ turn }) => turn))].flatMap((turn) => lines.branchesOf(turn)));
   const unprobed = [...ran].filter((each) => each.kind !== "function" && !each.test && !probed.has(each));
   // Of several cases of one statement, the recording doesn't say which was this task's.
   const isOnlyCase = (branch: Branch): boolean =>
-    ![...own, ...unprobed].some((each) => each !== branch && each.kind === "block" && isSibling(each, branch));
-  for (const branch of unprobed) if (own.has(structure.around(branch)[0]) && isOnlyCase(branch)) own.add(branch);
+    ![...taskBranches, ...unprobed].some((each) => each !== branch && each.kind === "block" && isSibling(each, branch));
+  for (const branch of unprobed)
+    if (taskBranches.has(structure.around(branch)[0]) && isOnlyCase(branch)) taskBranches.add(branch);
   // A task may go on in a branch that it entered long ago, such as the function around its loop.
-  return [...own].filter((branch) => ran.has(branch));
+  return [...taskBranches].filter((branch) => ran.has(branch));
 }
 
 function isSibling(a: Branch, b: Branch): boolean {
@@ -99,10 +100,10 @@ export function listBranchLines(
   const isInClutter = (branch: Branch): boolean => CLUTTER.test(run.structure.functionOf(branch).name ?? "");
   // Make up a turn that ran only these branches, in the format that `linesOf` expects: `,3,7`.
   const numbers = branches.flatMap((branch) => (isInClutter(branch) ? [] : `,${run.code.branches!.indexOf(branch)}`));
-  let isInCall = false;
+  let isInClutterCall = false;
   return run.lines.linesOf({ ran: numbers.join(""), frames: [] }).flatMap((line): StepLine[] => {
-    isInCall = isClutter(line) || (isInCall && line.part === "continuation");
-    if (isInCall) return [];
+    isInClutterCall = isClutter(line) || (isInClutterCall && line.part === "continuation");
+    if (isInClutterCall) return [];
     const lineSteps = steps.filter(({ probe }) => probe.file === line.file && probe.line === line.line);
     const values = valuesOf(run, line, lineSteps, hasValues);
     const turns = countTurns(run, line, branches);

@@ -41,15 +41,20 @@ export function explainRun(
   const replicaLevel = { ...found, facts: [...collectStopFacts(events, violation), ...(found.facts ?? [])] };
   if (!events.some(({ kind }) => kind === "invoke")) return replicaLevel;
   const run = new ServiceRun(events);
-  const labelFacts = collectLabelFacts(run, violation);
+  const requestIdFacts = collectLabelFacts(run, violation);
   // If two writes carry the same request ID, that explains whatever a server does with the second.
-  const isMislabeled = labelFacts.some(({ kind }) => kind === "same-label");
-  const broken = replicaLevel.broken.filter(({ isHint }) => !(isHint && isMislabeled));
+  const hasDuplicateRequestId = requestIdFacts.some(({ kind }) => kind === "same-label");
+  const broken = replicaLevel.broken.filter(({ isHint }) => !(isHint && hasDuplicateRequestId));
   const [first] = broken;
-  const isGuessed = SERVICE_RULES.some((rule) => rule === first?.rule);
-  const facts = [...replicaLevel.facts, ...labelFacts, ...(isGuessed ? [] : collectServiceFacts(run, violation))];
+  const blamesService = SERVICE_RULES.some((rule) => rule === first?.rule);
+  const facts = [
+    ...replicaLevel.facts,
+    ...requestIdFacts,
+    ...(blamesService ? [] : collectServiceFacts(run, violation)),
+  ];
   const isReplicaFailure =
-    isAboutReplicas(events, violation) || (first !== undefined && !isGuessed && !LIMIT_DEMANDS.includes(violation.law));
+    isAboutReplicas(events, violation) ||
+    (first !== undefined && !blamesService && !LIMIT_DEMANDS.includes(violation.law));
   if (isReplicaFailure || violation.frames.length > 0) return { ...replicaLevel, broken, facts };
   const story = LIMIT_DEMANDS.includes(violation.law) ? [] : selectKeyEvents(run, violation);
   return { ...replicaLevel, broken, facts, story, isStoryWhole: true };
@@ -57,11 +62,16 @@ export function explainRun(
 
 function selectKeyEvents(run: ServiceRun, violation: Violation): KeyEvent[] {
   const { evidenceAt } = violation;
-  const subject = run.failedOperation(violation);
+  const failedOperation = run.failedOperation(violation);
   // If the law lists its own evidence, that evidence already describes what the clients did.
   const clients =
-    evidenceAt === undefined && subject !== undefined ? describeClientEvents(run, subject, violation) : [];
-  const cited = [...(evidenceAt ?? clients.map(({ n }) => n)), ...(subject === undefined ? [] : [subject.invoke.n])];
+    evidenceAt === undefined && failedOperation !== undefined
+      ? describeClientEvents(run, failedOperation, violation)
+      : [];
+  const cited = [
+    ...(evidenceAt ?? clients.map(({ n }) => n)),
+    ...(failedOperation === undefined ? [] : [failedOperation.invoke.n]),
+  ];
   const faults = describeFaultsSince(run, cited.length === 0 ? 0 : Math.min(...cited), violation);
   return foldRepeats([...clients, ...faults].sort((a, b) => a.n - b.n));
 }
@@ -73,18 +83,25 @@ function lineAt({ n, atUs }: TraceEvent, text: string): KeyEvent {
 /**
  * Describes an operation's last attempts. For a wrong get, adds the write that it missed or saw twice, and any restore.
  */
-function describeClientEvents(run: ServiceRun, subject: ServiceOperation, { writeAt, n }: Violation): KeyEvent[] {
-  const write = run.operations.find(({ invoke }) => invoke.n === writeAt) ?? run.findMissedWrite(subject) ?? subject;
+function describeClientEvents(
+  run: ServiceRun,
+  failedOperation: ServiceOperation,
+  { writeAt, n }: Violation,
+): KeyEvent[] {
+  const write =
+    run.operations.find(({ invoke }) => invoke.n === writeAt) ??
+    run.findMissedWrite(failedOperation) ??
+    failedOperation;
   const { index: word } = new EventDescriber([], run.servers, protocolIn(run.events).words).numbers;
   const entries = write.entries.filter((each) => each.n <= n).filter((_, i, all) => i === 0 || i === all.length - 1);
   const applies = entries.map((at) =>
     lineAt(at, `${run.name(at.server)} applies ${run.describeOperation(write)} at ${word} ${at.index}`),
   );
-  const server = subject.endedBy?.answer.server;
-  const restore = server === undefined || write === subject ? undefined : run.restoreBefore(server, n);
+  const server = failedOperation.endedBy?.answer.server;
+  const restore = server === undefined || write === failedOperation ? undefined : run.restoreBefore(server, n);
   const restores = restore === undefined ? [] : [lineAt(restore, `${run.name(server!)} ${describeRestore(restore)}`)];
-  const ending = write !== subject && applies.length === 0 ? attemptLines(run, write).slice(-1) : [];
-  return [...applies, ...ending, ...restores, ...attemptLines(run, subject)];
+  const ending = write !== failedOperation && applies.length === 0 ? attemptLines(run, write).slice(-1) : [];
+  return [...applies, ...ending, ...restores, ...attemptLines(run, failedOperation)];
 }
 
 /** Describes an operation's last attempts. Attempts with the same request and outcome share a line. */

@@ -20,12 +20,12 @@ export interface FailingRequest {
 }
 
 /** Returns the operation whose result a law cites first. It may have returned before the one that exposed it. */
-function citedOperation(run: ServiceRun, { servers, evidenceAt = [] }: Violation): ServiceOperation | undefined {
+function findCitedOperation(run: ServiceRun, { servers, evidenceAt = [] }: Violation): ServiceOperation | undefined {
   return run.operations.find(({ ok }) => ok !== undefined && evidenceAt.includes(ok.n) && servers.includes(ok.server));
 }
 
 /** Returns the oldest request that a server has left without a reply for long. */
-function waitingTry(run: ServiceRun, server: NodeId | undefined, { atUs }: TraceEvent): Try | undefined {
+function findWaitingTry(run: ServiceRun, server: NodeId | undefined, { atUs }: TraceEvent): Try | undefined {
   const boot = server === undefined ? undefined : run.last(server, "boot");
   const tries = boot ? run.eventsOf("deliver", server, boot.n).flatMap(({ n }) => run.tryAt(n) ?? []) : [];
   return tries.find(({ answer, arrival }) => answer === undefined && atUs - arrival.atUs >= WAITING_US);
@@ -36,24 +36,30 @@ function waitingTry(run: ServiceRun, server: NodeId | undefined, { atUs }: Trace
  * a missed deadline ("unmet") or an exceeded budget ("overrun"), because no single request shows those. `evidenceAt`
  * lists the events that the violated law cites.
  */
-function citedTry(run: ServiceRun, { evidenceAt = [], servers }: Violation, end: TraceEvent): Try | undefined {
-  if (["ok", "unmet", "overrun"].includes(end.kind)) return undefined;
-  if (end.kind === "throw") {
+function findCitedTry(
+  run: ServiceRun,
+  { evidenceAt = [], servers }: Violation,
+  violatingEvent: TraceEvent,
+): Try | undefined {
+  if (["ok", "unmet", "overrun"].includes(violatingEvent.kind)) return undefined;
+  if (violatingEvent.kind === "throw") {
     // A clerk that returns a value of the wrong type has usually passed on a reply.
-    const open = run.operations.findLast(({ invoke, ok }) => invoke.server === end.server && ok === undefined);
+    const open = run.operations.findLast(
+      ({ invoke, ok }) => invoke.server === violatingEvent.server && ok === undefined,
+    );
     return run.tryAt(open?.endedBy?.answer.n);
   }
   // A law may report a request some time after its reply, and then cites its arrival.
   const arrival = evidenceAt.find((at) => run.tryAt(at)?.arrival.n === at);
-  const cited = run.tryAt(arrival) ?? (end.kind === "answer" ? run.tryAt(end.n) : undefined);
-  return cited ?? (evidenceAt.length === 0 ? waitingTry(run, servers.at(0), end) : undefined);
+  const cited = run.tryAt(arrival) ?? (violatingEvent.kind === "answer" ? run.tryAt(violatingEvent.n) : undefined);
+  return cited ?? (evidenceAt.length === 0 ? findWaitingTry(run, servers.at(0), violatingEvent) : undefined);
 }
 
 export function findFailingRequest(run: ServiceRun, violation: Violation): FailingRequest | undefined {
-  const end = run.events.at(violation.n);
-  const cited = end && citedTry(run, violation, end);
-  const isOfResult = end?.kind === "ok";
-  const returned = isOfResult ? citedOperation(run, violation) : undefined;
+  const violatingEvent = run.events.at(violation.n);
+  const cited = violatingEvent && findCitedTry(run, violation, violatingEvent);
+  const isOfResult = violatingEvent?.kind === "ok";
+  const returned = isOfResult ? findCitedOperation(run, violation) : undefined;
   const operation = cited?.operation ?? returned ?? run.failedOperation(violation);
   if (operation === undefined) return undefined;
   const atLeader = operation.tries.findLast(({ isAtLeader }) => isAtLeader);

@@ -83,16 +83,23 @@ class Guesses {
    */
   first(): ServiceHint | undefined {
     const { law, writeAt } = this.violation;
-    const subject = this.run.failedOperation(this.violation);
-    if (subject === undefined || !HISTORY_LAWS.includes(law)) return undefined;
-    if (subject.invoke.op !== "get") return this.findMisreadRefusal(subject) ?? this.findUnappliedWrite(subject);
-    const writes = this.run.operations.filter(({ invoke }) => invoke.key === subject.invoke.key && invoke.value);
+    const failedOperation = this.run.failedOperation(this.violation);
+    if (failedOperation === undefined || !HISTORY_LAWS.includes(law)) return undefined;
+    if (failedOperation.invoke.op !== "get")
+      return this.findMisreadRefusal(failedOperation) ?? this.findUnappliedWrite(failedOperation);
+    const writes = this.run.operations.filter(
+      ({ invoke }) => invoke.key === failedOperation.invoke.key && invoke.value,
+    );
     const named = writes.filter(({ invoke }) => invoke.n === writeAt);
-    const ofWrite = (write: ServiceOperation): ServiceHint | undefined =>
-      this.findRepeatedWrite(write, subject) ??
+    const guessFromWrite = (write: ServiceOperation): ServiceHint | undefined =>
+      this.findRepeatedWrite(write, failedOperation) ??
       this.findUnappliedWrite(write) ??
-      this.findPutThatAppended(write, subject);
-    return this.findMisreadRefusal(subject) ?? firstOf([...named, ...writes], ofWrite) ?? this.findStaleRead(subject);
+      this.findPutThatAppended(write, failedOperation);
+    return (
+      this.findMisreadRefusal(failedOperation) ??
+      firstOf([...named, ...writes], guessFromWrite) ??
+      this.findStaleRead(failedOperation)
+    );
   }
 
   /**
@@ -108,8 +115,9 @@ class Guesses {
     const alike = run.operations.filter((each) => (each.invoke.op === "get") === (invoke.op === "get") && each.ok);
     const usual = alike.filter((each) => each !== operation && each.endedBy?.isAtLeader).map(replyWithoutValue);
     // Leaders have a usual reply only if some of their replies are equal, once the values are removed.
-    const isUnusual = new Set(usual).size < usual.length && !usual.includes(replyWithoutValue(operation));
-    const isSuspect = isUnusual && !SUCCESS.test(replyWithoutValue(operation)) && !run.leadsAfter(endedBy.answer);
+    const differsFromUsualReplies = new Set(usual).size < usual.length && !usual.includes(replyWithoutValue(operation));
+    const isSuspect =
+      differsFromUsualReplies && !SUCCESS.test(replyWithoutValue(operation)) && !run.leadsAfter(endedBy.answer);
     if (!REFUSAL.test(replyWithoutValue(operation)) && !isSuspect) return undefined;
     const { server, reply } = endedBy.answer;
     const what = `${run.name(invoke.server)} stops retrying after ${run.name(server)} replies with ${brief(reply)}`;
@@ -165,18 +173,21 @@ class Guesses {
   }
 
   /**
-   * Returns another write to the same key, if it lies between two entries of this write and the value `seen` suggests
-   * that both were executed. Either a repeated put erased the other write, or a repeated append reappeared after a put.
+   * Returns another write to the same key, if it lies between two entries of this write and the value `readValue`
+   * suggests that both were executed. Either a repeated put erased the other write, or a repeated append reappeared
+   * after a put.
    */
   private findWriteBetween(
     { invoke: { op, key } }: ServiceOperation,
     entries: ServiceOperation["entries"],
-    seen: string,
+    readValue: string,
   ): ServiceOperation | undefined {
     if (entries.length < 2) return undefined;
     return this.run.operations.find(({ invoke, entries: [first] }) => {
       if (invoke.key !== key || !(first?.index > entries[0].index && first.index < entries.at(-1)!.index)) return false;
-      return op === "put" ? !seen.includes(invoke.value!) : invoke.op === "put" && seen.startsWith(invoke.value!);
+      return op === "put"
+        ? !readValue.includes(invoke.value!)
+        : invoke.op === "put" && readValue.startsWith(invoke.value!);
     });
   }
 
@@ -184,10 +195,10 @@ class Guesses {
   private findRepeatedWrite(write: ServiceOperation, { ok, endedBy }: ServiceOperation): ServiceHint | undefined {
     const { run } = this;
     const { op, value, n: begun } = write.invoke;
-    const seen = ok!.value ?? "";
+    const readValue = ok!.value ?? "";
     const entries = write.entries.filter(({ n }) => n < ok!.n);
-    const times = seen.split(value!).length - 1;
-    const other = times === 1 ? this.findWriteBetween(write, entries, seen) : undefined;
+    const times = readValue.split(value!).length - 1;
+    const other = times === 1 ? this.findWriteBetween(write, entries, readValue) : undefined;
     const isTwice = other !== undefined || (times > 1 && op === "append");
     if (!isTwice || !this.isDistinct(write)) return undefined;
     const restore = endedBy && run.restoreBefore(endedBy.answer.server, ok!.n);
@@ -196,7 +207,7 @@ class Guesses {
     return hint(
       rule,
       entries.at(-1) ?? ok!,
-      `${run.describeOperation(write)} ${this.describeRepetition(entries, other, seen)}`,
+      `${run.describeOperation(write)} ${this.describeRepetition(entries, other, readValue)}`,
       "repeated",
     );
   }
@@ -204,7 +215,7 @@ class Guesses {
   private describeRepetition(
     entries: ServiceOperation["entries"],
     other: ServiceOperation | undefined,
-    seen: string,
+    readValue: string,
   ): string {
     if (entries.length < 2) return "takes effect more than once";
     const indices = entries.map(({ index }) => String(index));
@@ -213,7 +224,7 @@ class Guesses {
         ? `${indices.length} indices from ${indices[0]} to ${indices.at(-1)}`
         : `indices ${listed(indices)}`;
     if (other === undefined) return `is in the log at ${places} and takes effect more than once`;
-    return `is in the log at ${places}, before and after ${this.run.describeOperation(other)}, and a get reads ${JSON.stringify(brief(seen))}`;
+    return `is in the log at ${places}, before and after ${this.run.describeOperation(other)}, and a get reads ${JSON.stringify(brief(readValue))}`;
   }
 
   private findPutThatAppended(put: ServiceOperation, { ok }: ServiceOperation): ServiceHint | undefined {

@@ -22,12 +22,12 @@ const SILENCE_US = 8_000_000;
  */
 export function describeStuckOperation(
   run: ServiceRun,
-  subject: ServiceOperation,
+  operation: ServiceOperation,
   violation: Violation,
 ): Record<string, Observation | undefined> {
-  const waits = describeLongestWait(run, subject, violation);
-  const silent = describeSilence(run, subject, violation);
-  return { "request-waits": waits, "client-silent": silent, ...describeServersAsked(run, subject) };
+  const waits = describeLongestWait(run, operation, violation);
+  const silent = describeSilence(run, operation, violation);
+  return { "request-waits": waits, "client-silent": silent, ...describeServersAsked(run, operation) };
 }
 
 /**
@@ -70,13 +70,17 @@ function eventsOf(run: ServiceRun, attempt: RpcAttempt, endN: number): number[] 
 function describeLongestWait(
   run: ServiceRun,
   { invoke, attempts }: ServiceOperation,
-  end: Violation,
+  violation: Violation,
 ): Observation | undefined {
   const waits = attempts.flatMap((attempt) => {
     const { arrival, answer } = attempt;
-    const own = arrival && run.between(arrival.server, arrival.n, answer?.n);
-    if (own === undefined || own.some(({ kind }) => ["crash", "pause", "resume", "kill"].includes(kind))) return [];
-    return { attempt, own, arrival: arrival!, waitUs: (answer ?? end).atUs - arrival!.atUs };
+    const serverEvents = arrival && run.between(arrival.server, arrival.n, answer?.n);
+    if (
+      serverEvents === undefined ||
+      serverEvents.some(({ kind }) => ["crash", "pause", "resume", "kill"].includes(kind))
+    )
+      return [];
+    return { attempt, own: serverEvents, arrival: arrival!, waitUs: (answer ?? violation).atUs - arrival!.atUs };
   });
   const [longest] = waits.sort((a, b) => b.waitUs - a.waitUs);
   if (longest === undefined || longest.waitUs < SLOW_US) return undefined;
@@ -86,7 +90,7 @@ function describeLongestWait(
   const lost = deposed === undefined ? "" : ` It stopped being leader at ${formatSeconds(deposed.atUs)}.`;
   const meanwhile =
     applied === undefined ? lost : ` A matching entry was sent to its applyCh at ${formatSeconds(applied.atUs)}.`;
-  const lastN = attempt.answer === undefined ? end.n : run.turnOf(attempt.answer)!.trigger.n - 1;
+  const lastN = attempt.answer === undefined ? violation.n : run.turnOf(attempt.answer)!.trigger.n - 1;
   return {
     text: `${run.name(arrival.server)} left ${run.name(invoke.server)}'s request unanswered for ${formatSeconds(waitUs)}.${meanwhile}`,
     nodes: [arrival.server],
@@ -110,38 +114,48 @@ function describeServersAsked(
     ok === undefined
       ? `${run.name(clerk)} waits for its ${invoke.op}.`
       : `${run.name(clerk)}'s ${invoke.op} took ${formatSeconds(ok.atUs - invoke.atUs)}.`;
-  const last =
+  const lastAtLeader =
     recent.findLast(({ isAtLeader, answer }) => isAtLeader && answer) ?? recent.findLast((each) => each.isAtLeader);
-  if (last === undefined) {
+  if (lastAtLeader === undefined) {
     const text = `${waits} ${describeFollowersAsked(run, attempts, recent)}`;
     return { "no-leader-asked": { text, nodes: [clerk], at: [recent.at(-1)!.send.n] } };
   }
-  const leader = last.send.to;
-  const request = describeClientRequest(last.send, invoke);
+  const leader = lastAtLeader.send.to;
+  const request = describeClientRequest(lastAtLeader.send, invoke);
   const alike = recent.filter(
-    ({ send }) => send.method === last.send.method && describeClientRequest(send, invoke) === request,
+    ({ send }) => send.method === lastAtLeader.send.method && describeClientRequest(send, invoke) === request,
   );
-  const own = alike.filter(({ send, isAtLeader }) => isAtLeader && send.to === leader);
+  const receivedAsLeader = alike.filter(({ send, isAtLeader }) => isAtLeader && send.to === leader);
   const lastOf = `${run.name(clerk)}'s last`;
   const requestsText =
     alike.length === 1
       ? `${lastOf} ${request} request`
-      : `${own.length} of ${lastOf} ${alike.length} ${request} requests`;
+      : `${receivedAsLeader.length} of ${lastOf} ${alike.length} ${request} requests`;
   const receivedText = `${run.name(leader)} received ${requestsText} as leader`;
-  const successor = run.successorOf(leader, last.arrival!.n);
-  const entries = counted(run.eventsOf("apply", leader, own[0].arrival!.n, ok?.n).length, "entry", "entries");
-  const text = `${waits} ${receivedText}, applied ${entries} meanwhile, and ${describeLastAnswer(own)}.`;
-  const returned = run.eventsOf("return", clerk).find(({ call }) => call === last.send.call);
+  const successor = run.successorOf(leader, lastAtLeader.arrival!.n);
+  const entries = counted(
+    run.eventsOf("apply", leader, receivedAsLeader[0].arrival!.n, ok?.n).length,
+    "entry",
+    "entries",
+  );
+  const text = `${waits} ${receivedText}, applied ${entries} meanwhile, and ${describeLastAnswer(receivedAsLeader)}.`;
+  const returned = run.eventsOf("return", clerk).find(({ call }) => call === lastAtLeader.send.call);
   if (successor !== undefined) {
     const replaced = `${text} ${run.name(successor)} has replaced it as leader.`;
     return { "no-leader-asked": { text: replaced, nodes: [clerk], at: [recent.at(-1)!.send.n] } };
   }
   // The clerk took this reply, so the time went into the tries before it.
-  if (ok !== undefined && last === recent.at(-1) && own.length === 1)
-    return { "no-leader-asked": { text, nodes: [clerk], at: [last.send.n] } };
-  if (returned !== undefined && !isRefusal(run, last, attempts))
+  if (ok !== undefined && lastAtLeader === recent.at(-1) && receivedAsLeader.length === 1)
+    return { "no-leader-asked": { text, nodes: [clerk], at: [lastAtLeader.send.n] } };
+  if (returned !== undefined && !isRefusal(run, lastAtLeader, attempts))
     return { "reply-not-taken": { text, nodes: [clerk], at: [returned.n] } };
-  return { "leader-refuses": { text, nodes: [leader], at: eventsOf(run, last, (last.answer ?? last.arrival!).n) } };
+  return {
+    "leader-refuses": {
+      text,
+      nodes: [leader],
+      at: eventsOf(run, lastAtLeader, (lastAtLeader.answer ?? lastAtLeader.arrival!).n),
+    },
+  };
 }
 
 /** Whether a reply says that it failed, comes after a timeout, or is what the other servers say too. */
@@ -154,16 +168,21 @@ function isRefusal(run: ServiceRun, { answer }: RpcAttempt, others: readonly Rpc
  * Names the followers that got the `recent` requests, and counts back to the last request that went elsewhere. With
  * just one follower, omits "None reached a leader": the test may have forced that.
  */
-function describeFollowersAsked(run: ServiceRun, all: readonly RpcAttempt[], recent: readonly RpcAttempt[]): string {
+function describeFollowersAsked(
+  run: ServiceRun,
+  attempts: readonly RpcAttempt[],
+  recent: readonly RpcAttempt[],
+): string {
   const asked = [...new Set(recent.map(({ send }) => send.to))].sort((a, b) => a - b);
   const from =
-    1 + all.findLastIndex(({ send, isAtLeader }) => !asked.includes(send.to) || (isAtLeader && asked.length > 1));
-  const share = from === 0 ? `All ${all.length} of its` : `The last ${all.length - from} of its ${all.length}`;
+    1 + attempts.findLastIndex(({ send, isAtLeader }) => !asked.includes(send.to) || (isAtLeader && asked.length > 1));
+  const share =
+    from === 0 ? `All ${attempts.length} of its` : `The last ${attempts.length - from} of its ${attempts.length}`;
   const went = `${share} requests went to ${asked.map(run.name).join(", ")}`;
   if (asked.length > 1) return `${went}. None reached a leader.`;
   if (run.isPausedAtEnd(asked[0])) return `${went}.`;
   const applied = run.appliedBy(asked[0], Infinity);
-  return `${went}, which ${applied === undefined ? "" : `has applied up to index ${applied}, and `}${describeLastAnswer(all.slice(from))}.`;
+  return `${went}, which ${applied === undefined ? "" : `has applied up to index ${applied}, and `}${describeLastAnswer(attempts.slice(from))}.`;
 }
 
 function describeLastAnswer(attempts: readonly RpcAttempt[]): string {

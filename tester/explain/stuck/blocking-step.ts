@@ -57,12 +57,16 @@ function findStoppedTimer(
   const setters = timerSetters(structure, chain);
   const timer = describeLastTimer(activity, setters);
   if (timer?.kind !== "lapse") return timer;
-  const isInRound = (setter: Probe): boolean =>
+  const isInTimerCallback = (setter: Probe): boolean =>
     activity.turns.some(
       (turn) => turn.trigger?.kind === "fire" && activity.hasRun(turn, structure.around(setter).at(-1)!),
     );
-  const next = setters.filter(isInRound);
-  return findBlockingWait(activity, next, activity.openWaits()) ?? findBlockingCondition(run, next, turns) ?? timer;
+  const rearmingCalls = setters.filter(isInTimerCallback);
+  return (
+    findBlockingWait(activity, rearmingCalls, activity.openWaits()) ??
+    findBlockingCondition(run, rearmingCalls, turns) ??
+    timer
+  );
 }
 
 /**
@@ -86,9 +90,9 @@ export function findBlockingStep(
     (wait) => holdsUp(wait) && (peer === undefined || !isOtherPeersPause(activity, wait, open, peer)),
   );
   const turns = distinctTurns(activity.turns, peer);
-  const all = levels.flat();
+  const chainProbes = levels.flat();
   const newWaits = waits.filter(({ turn }) => turn.n >= (activity.turns.at(-1)?.n ?? Infinity));
-  const definite = findBlockingWait(activity, [...all, ...timerSetters(structure, all)], newWaits);
+  const definite = findBlockingWait(activity, [...chainProbes, ...timerSetters(structure, chainProbes)], newWaits);
   if (definite?.kind === "wait") return definite;
   // The handler of a reply may send again, but rightly doesn't if all is well. So in a reply's turn, a condition counts
   // as blocking only if it ends a loop.
@@ -97,8 +101,10 @@ export function findBlockingStep(
     turns.flatMap((turn) => findBlockingCondition(run, level, [turn], isReply(turn)) ?? []).at(0);
   const nearest = levels.map((level) => findBlockingWait(activity, level, newWaits) ?? conditionAt(level));
   const found =
-    findStoppedTimer(activity, all, turns) ?? nearest.find(Boolean) ?? findBlockingWait(activity, all, waits);
+    findStoppedTimer(activity, chainProbes, turns) ??
+    nearest.find(Boolean) ??
+    findBlockingWait(activity, chainProbes, waits);
   // A worker that waits for a signal may be rightly idle. It is in the way only if no other wait could be.
   const others = waits.filter(({ probe }) => probe !== found?.probe);
-  return found?.kind === "signal" && findBlockingWait(activity, all, others) !== undefined ? undefined : found;
+  return found?.kind === "signal" && findBlockingWait(activity, chainProbes, others) !== undefined ? undefined : found;
 }

@@ -70,12 +70,12 @@ function findHeldLockOn(run: Recording, node: NodeId, n: number, isSuspect: bool
   const activity = new NodeActivity(run, node, 0, Math.min(n, turn.effects.at(-1)?.n ?? turn.n));
   const later = run.events.slice(activity.to + 1, n + 1).filter((event) => serverOf(event) === node);
   const hasSentMessage = later.some(({ kind }) => kind === "send" || kind === "answer");
-  const isOver = [...activity.eventsSinceBoot, ...later].some(
+  const isNodeGone = [...activity.eventsSinceBoot, ...later].some(
     ({ kind }) => kind === "crash" || (kind === "kill" && !isSuspect),
   );
-  const holds = hasSentMessage || isOver ? [] : findLockHolders(activity);
-  const isUnseen = later.some((each) => each.kind === "pause" || run.lines.turnAt(each.n)?.isLost);
-  const heldUntilUs = run.events[isUnseen ? activity.to : n].atUs;
+  const holds = hasSentMessage || isNodeGone ? [] : findLockHolders(activity);
+  const isRecordingIncomplete = later.some((each) => each.kind === "pause" || run.lines.turnAt(each.n)?.isLost);
+  const heldUntilUs = run.events[isRecordingIncomplete ? activity.to : n].atUs;
   const oldest = holds.find((hold) => {
     const heldUs = heldUntilUs - hold.atUs;
     return endsByItself(activity, lastInChain(hold, holds))
@@ -127,7 +127,7 @@ function describeHolder(activity: NodeActivity, hold: LockHolder): AnnotatedStep
   // The holder may be waiting for a thread that the tester has stalled.
   if (holder === undefined || holder.object === "lock") return undefined;
   const says = `${locked}, and still holds it${holder === waiter ? "" : ` while it waits ${describeWait(holder)}`}.`;
-  const call = holder.object === "channel" ? undefined : callOf(activity, holder.probe, taken);
+  const call = holder.object === "channel" ? undefined : findCallToWait(activity, holder.probe, taken);
   const note = `it ${call === undefined ? "waits" : "calls this"} with ${lock} locked`;
   // The call may be older than the wait that it led to.
   const { turn } = (call && activity.run.lastBefore(endOf(holder.turn), [call])) ?? holder;
@@ -165,7 +165,7 @@ function describeWait({ probe, object }: Wait): string {
  * Returns a call that leads to a wait from the function that took the lock, if there is only one such path. A call in a
  * helper's loop comes first, because it should often have started a thread.
  */
-function callOf(activity: NodeActivity, wait: Probe, taken: Probe): Probe | undefined {
+function findCallToWait(activity: NodeActivity, wait: Probe, taken: Probe): Probe | undefined {
   const { structure } = activity;
   const isInLocker = (probe: Probe): boolean => structure.around(probe).at(-1) === structure.around(taken).at(-1);
   const isInLoop = (probe: Probe): boolean => structure.around(probe).some((each) => structure.isLoop(each));

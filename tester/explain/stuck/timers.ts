@@ -30,20 +30,20 @@ export function timerSetters(structure: ProgramStructure, places: readonly Probe
  * nothing has set it again during the activity's period. Returns undefined if it keeps firing.
  */
 export function describeLastTimer(activity: NodeActivity, setters: readonly Probe[]): BlockingStep | undefined {
-  const set = activity.lastStepAt(setters);
-  if (set === undefined) return undefined;
-  const place = formatPlace(set.probe);
-  const time = activity.run.timeOf(set.turn);
-  const timers = set.turn.effects.filter((event) => event.kind === "arm");
+  const settingStep = activity.lastStepAt(setters);
+  if (settingStep === undefined) return undefined;
+  const place = formatPlace(settingStep.probe);
+  const time = activity.run.timeOf(settingStep.turn);
+  const timers = settingStep.turn.effects.filter((event) => event.kind === "arm");
   const isPending = timers.length === 1 && !activity.eventsSinceBoot.some((each) => endsTimer(each, timers[0].timer));
-  const isIdle = activity.turns.every(({ trigger, n }) => trigger?.kind !== "fire" || n <= activity.from);
-  const isOld = set.turn.n <= activity.from;
-  if (isPending && (isIdle || isOld)) {
+  const hasNoTimerFired = activity.turns.every(({ trigger, n }) => trigger?.kind !== "fire" || n <= activity.from);
+  const wasSetBeforePeriod = settingStep.turn.n <= activity.from;
+  if (isPending && (hasNoTimerFired || wasSetBeforePeriod)) {
     const says = `${activity.name} waits for the ${Math.round(timers[0].delayUs / 1_000)} ms timer that ${place} set at ${time}.`;
-    return { ...set, kind: "timer", says };
+    return { ...settingStep, kind: "timer", says };
   }
-  if (!(set.probe.text === "setInterval" ? isIdle : isOld)) return undefined;
-  return { ...set, kind: "lapse", says: `${activity.name} has set no timer at ${place} since ${time}.` };
+  if (!(settingStep.probe.text === "setInterval" ? hasNoTimerFired : wasSetBeforePeriod)) return undefined;
+  return { ...settingStep, kind: "lapse", says: `${activity.name} has set no timer at ${place} since ${time}.` };
 }
 
 /** Returns the wait that a timer's turn ended, or else the call that set the timer. */
@@ -67,9 +67,11 @@ export function findTimerSource(run: Recording, turn: LoggedTurn | undefined): B
   const callback = lines.branchesOf(turn).at(0);
   const setters = timerSetters(structure, callback?.kind === "function" ? structure.callersOf(callback) : []);
   // The order tells which call set this timer, unless the turn has set some in another way.
-  const set =
+  const settingStep =
     calls.length > 0 && calls.length === arms.length
       ? calls[arms.findIndex((each) => each.timer === timer)]
       : before.lastStepAt(setters);
-  return set && { ...set, kind: "timer", says: `That timer was set at ${formatPlace(set.probe)}.` };
+  return (
+    settingStep && { ...settingStep, kind: "timer", says: `That timer was set at ${formatPlace(settingStep.probe)}.` }
+  );
 }

@@ -62,11 +62,11 @@ export function findBlockingWait(
   const wait =
     long.find((each) => holdsUp(each, [each.probe])) ??
     long.find((each) => holdsUp(each, blockingCallers(activity, each.probe)));
-  return wait && blockingStepAt(activity, firstLike(activity, wait, waits));
+  return wait && blockingStepAt(activity, findFirstSimilarWait(activity, wait, waits));
 }
 
 /** Tasks may pile up behind what holds up the first of them. Returns the period's first one that waits like `wait`. */
-function firstLike(activity: NodeActivity, wait: Wait, waits: readonly Wait[]): Wait {
+function findFirstSimilarWait(activity: NodeActivity, wait: Wait, waits: readonly Wait[]): Wait {
   const object = describeWaitObject(activity, wait);
   const isAlike = (each: Wait): boolean =>
     each.probe === wait.probe && each.turn.n >= activity.from && describeWaitObject(activity, each) === object;

@@ -16,7 +16,7 @@ import {
   type VrMessage,
   type VrReply,
 } from "../../protocols/vr/message";
-import { begins, checkExecution, type Mistake } from "./new-primary";
+import { checkStartedView, checkExecution, type Mistake } from "./new-primary";
 import { ObservedReplica } from "./observed-replica";
 import type { VrRuleName } from "./rule";
 import type { DescribedLog } from "./view-change-logs";
@@ -42,14 +42,14 @@ export class VrWatch {
   /** Views that have had a primary, or whose StartView was sent. */
   private readonly startedViews = new Set([0]);
   /** Whether any backup has sent a PrepareOK that we can read. */
-  private hasAnswers = false;
+  private hasReadablePrepareOk = false;
   /** Whether any message has carried a commit-number in the field that the starter code uses for it. */
   private hasCommitNumbers = false;
 
   /** @param backupsNeeded the number of other replicas needed for a majority: f, out of 2f + 1 replicas */
   constructor(
     private readonly run: Naming,
-    private readonly others: number,
+    private readonly backupsNeeded: number,
   ) {
     this.findings = new Findings(run);
     this.replicas = Array.from({ length: run.servers }, () => new ObservedReplica());
@@ -62,23 +62,23 @@ export class VrWatch {
       case "boot":
         return replica.boot(event);
       case "send":
-        return this.send(event, replica);
+        return this.onSend(event, replica);
       case "resume":
         replica.resumedUs = event.atUs;
         return;
       case "deliver":
-        return this.deliver(event, replica);
+        return this.onDeliver(event, replica);
       case "answer":
-        return this.answer(event, replica);
+        return this.onAnswer(event, replica);
       case "return":
-        return this.return(event, replica);
+        return this.onReturn(event, replica);
       case "start":
         replica.starting = { command: canonical(event.command) };
         return;
       case "started":
         return this.recordStart(event, replica);
       case "apply":
-        return this.apply(event, replica);
+        return this.onApply(event, replica);
       case "applySnapshot":
         replica.applied = event.index;
         return;
@@ -86,7 +86,7 @@ export class VrWatch {
         replica.checkpointed = replica.opNumber;
         return;
       case "state":
-        return this.state(event, replica);
+        return this.onState(event, replica);
       default:
         return;
     }
@@ -98,16 +98,16 @@ export class VrWatch {
 
   // ---- Messages that a replica sends ----
 
-  private send(event: EventOf<"send">, replica: ObservedReplica): void {
+  private onSend(event: EventOf<"send">, replica: ObservedReplica): void {
     const message = parseRequest(event.method, event.args);
     if (message === undefined || event.to >= this.run.servers) return;
     this.calls.set(event.call, { send: event, message, answers: [] });
     const { name, view } = message;
     this.hasCommitNumbers ||= findHighestCommitNumber(event.args) >= 0;
-    replica.sends(message);
+    replica.recordSend(message);
     if (name === "startView" && view !== undefined) {
       if (!this.startedViews.has(view) && message.opNumber !== undefined) {
-        this.reportMistake(event, begins(replica, view, message.opNumber, this.others));
+        this.reportMistake(event, checkStartedView(replica, view, message.opNumber, this.backupsNeeded));
       }
       this.startedViews.add(view);
       replica.opNumber = message.opNumber ?? 0;
@@ -139,12 +139,12 @@ export class VrWatch {
     const { view, opNumber } = message;
     this.checkLogRecipient(event, replica, view);
     const starters = replica.viewChangeSenders.get(view)?.size ?? 0;
-    const isFromBefore = replica.asked.view >= view && replica.asked.incarnation < replica.incarnation;
-    if (starters < this.others && !isFromBefore && !replica.unread.has(view)) {
+    const askedBeforeCrash = replica.asked.view >= view && replica.asked.incarnation < replica.incarnation;
+    if (starters < this.backupsNeeded && !askedBeforeCrash && !replica.unread.has(view)) {
       this.findings.blame(
         "start-view-change-first",
         event,
-        `sends DoViewChange for view ${view} after StartViewChange from ${counted(starters, "other replica")}, but needs ${this.others}`,
+        `sends DoViewChange for view ${view} after StartViewChange from ${counted(starters, "other replica")}, but needs ${this.backupsNeeded}`,
       );
     }
     if (message.lastNormalView !== undefined) this.checkLastNormalView(event, replica, view, message.lastNormalView);
@@ -217,7 +217,7 @@ export class VrWatch {
     );
   }
 
-  private answer(event: EventOf<"answer">, replica: ObservedReplica): void {
+  private onAnswer(event: EventOf<"answer">, replica: ObservedReplica): void {
     const call = this.calls.get(event.call);
     const reply = call && parseReply(event.reply);
     if (call === undefined || reply === undefined) return;
@@ -259,7 +259,7 @@ export class VrWatch {
   }
 
   private checkPrepareOk(event: EventOf<"answer">, replica: ObservedReplica, view: number, opNumber: number): void {
-    this.hasAnswers = true;
+    this.hasReadablePrepareOk = true;
     this.checkNotRecovering(event, replica, `sends PrepareOK in view ${view}`);
     const { asked, incarnation } = replica;
     if (asked.view > view && asked.incarnation < incarnation) {
@@ -288,12 +288,12 @@ export class VrWatch {
 
   // ---- Messages that a replica receives ----
 
-  private deliver(event: EventOf<"deliver">, replica: ObservedReplica): void {
+  private onDeliver(event: EventOf<"deliver">, replica: ObservedReplica): void {
     const call = this.calls.get(event.call);
     replica.forming = 0;
     if (call === undefined) return;
-    const { message, send } = call;
-    replica.committed = Math.max(replica.committed, findHighestCommitNumber(send.args));
+    const { message, send: sendEvent } = call;
+    replica.committed = Math.max(replica.committed, findHighestCommitNumber(sendEvent.args));
     const { name, view } = message;
     if (name === "other") replica.raiseOpNumberBound(message.opNumber);
     if (view === undefined) return;
@@ -309,7 +309,7 @@ export class VrWatch {
     replica.mayBeNormal = true;
   }
 
-  private return(event: EventOf<"return">, replica: ObservedReplica): void {
+  private onReturn(event: EventOf<"return">, replica: ObservedReplica): void {
     const call = this.calls.get(event.call);
     if (call === undefined || call.answers.length === 0) return;
     replica.forming = 0;
@@ -345,7 +345,7 @@ export class VrWatch {
     const upTo = (view: number): number =>
       new Set(recoveryReplies.filter((each) => each.view <= view).map((each) => each.from)).size;
     const isEnough = recoveryReplies.some(
-      (each) => each.view % this.run.servers === each.from && upTo(each.view) > this.others,
+      (each) => each.view % this.run.servers === each.from && upTo(each.view) > this.backupsNeeded,
     );
     if (isEnough || answers.some(({ view }) => view === undefined)) replica.isRecovering = false;
   }
@@ -373,7 +373,7 @@ export class VrWatch {
     replica.opNumber = index;
   }
 
-  private apply(event: EventOf<"apply">, replica: ObservedReplica): void {
+  private onApply(event: EventOf<"apply">, replica: ObservedReplica): void {
     const { index } = event;
     const { isPrimary, view, committed, applied } = replica;
     this.reportMistake(event, checkExecution(replica, index));
@@ -388,17 +388,17 @@ export class VrWatch {
         `executes operation ${index}, but has received no commit-number above ${committed}`,
       );
     }
-    if (!this.hasAnswers || !replica.started.has(canonical(event.command))) return;
+    if (!this.hasReadablePrepareOk || !replica.started.has(canonical(event.command))) return;
     const backups = this.replicas.filter((_, id) => (replica.prepared.get(`${view} ${id}`) ?? 0) >= index).length;
-    if (backups >= this.others) return;
+    if (backups >= this.backupsNeeded) return;
     this.findings.blame(
       "commit-needs-f-backups",
       event,
-      `executes operation ${index} after PrepareOK from ${counted(backups, "backup")} in view ${view}, but needs ${this.others}`,
+      `executes operation ${index} after PrepareOK from ${counted(backups, "backup")} in view ${view}, but needs ${this.backupsNeeded}`,
     );
   }
 
-  private state(event: EventOf<"state">, replica: ObservedReplica): void {
+  private onState(event: EventOf<"state">, replica: ObservedReplica): void {
     const { server, term: view, isLeader } = event;
     if (view !== replica.view || !isLeader) replica.started.clear();
     replica.view = view;
@@ -416,11 +416,11 @@ export class VrWatch {
         `${claim}, but that view's primary is ${this.findings.name(view % this.run.servers)}`,
       );
     const senders = [...(replica.logs.get(view)?.keys() ?? [])].filter((id) => id !== server).length;
-    if (view === 0 || senders >= this.others || replica.unread.has(view)) return;
+    if (view === 0 || senders >= this.backupsNeeded || replica.unread.has(view)) return;
     this.findings.blame(
       "majority-of-logs",
       event,
-      `${claim} after DoViewChange from ${counted(senders, "other replica")}, but needs ${this.others}`,
+      `${claim} after DoViewChange from ${counted(senders, "other replica")}, but needs ${this.backupsNeeded}`,
     );
   }
 }

@@ -16,12 +16,19 @@ export interface Mistake {
  *
  * @param others f, out of 2f + 1 replicas
  */
-export function begins(replica: ObservedReplica, view: number, opNumber: number, others: number): Mistake | undefined {
+export function checkStartedView(
+  replica: ObservedReplica,
+  view: number,
+  opNumber: number,
+  others: number,
+): Mistake | undefined {
   const logs: DescribedLogs = replica.logs.get(view) ?? new Map();
-  const isOlder = [...logs.values()].every((log) => log !== undefined && log.lastNormalView < replica.normalIn);
+  const areReceivedLogsOlder = [...logs.values()].every(
+    (log) => log !== undefined && log.lastNormalView < replica.normalIn,
+  );
   // The primary's own log is from a later view than all that it received, so it must win. But the new log is longer
   // than its own can be.
-  if (isOlder && opNumber > replica.opNumberAtMost) {
+  if (areReceivedLogsOlder && opNumber > replica.opNumberAtMost) {
     const what = `starts view ${view} with a log that ends at ${opNumber}. Its own log is from view ${replica.normalIn}, and only logs from earlier views were that long`;
     return { rule: "best-log-wins", what };
   }

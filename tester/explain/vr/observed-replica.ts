@@ -82,7 +82,7 @@ export class ObservedReplica extends VolatileReplica {
     this.logs.set(view, logs.set(from, isSame ? log : undefined));
   }
 
-  sends({ name, opNumber }: VrMessage): void {
+  recordSend({ name, opNumber }: VrMessage): void {
     // A Recovery that is resent after enough replies have arrived doesn't start a new recovery.
     if (name === "recovery" && this.incarnation > 1) this.isRecovering ??= true;
     if (name === "prepare" && this.starting !== undefined) this.starting.prepared = opNumber;

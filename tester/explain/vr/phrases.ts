@@ -12,9 +12,9 @@ import type { TraceIndex } from "../trace-index";
 
 export const vrPhrases: ProtocolPhrases = {
   words: { starts: "starts a change to view", wins: "becomes primary of view", vote: "doViewChange" },
-  request,
-  reply,
-  choice,
+  request: phraseRequest,
+  reply: phraseReply,
+  choice: describeChoice,
 };
 
 function messageIn({ method, args }: EventOf<"send">): Partial<VrMessage> {
@@ -34,7 +34,7 @@ function logText(opNumber: number): string {
   return opNumber === 0 ? "an empty log" : `a log up to op-number ${opNumber}`;
 }
 
-function request(send: EventOf<"send">): RequestPhrase {
+function phraseRequest(send: EventOf<"send">): RequestPhrase {
   const message = messageIn(send);
   const { name, view: term, opNumber } = message;
   if (term === undefined) return { text: methodText(send) };
@@ -45,7 +45,7 @@ function request(send: EventOf<"send">): RequestPhrase {
   return { term, text: name === "startView" ? `${name}${describeRank(message)}` : methodText(send) };
 }
 
-function reply({ reply: json }: EventOf<"answer">, send: EventOf<"send">): ReplyPhrase {
+function phraseReply({ reply: json }: EventOf<"answer">, send: EventOf<"send">): ReplyPhrase {
   const asked = messageIn(send);
   const { view, opNumber } = parseReply(json) ?? {};
   if (asked.name === undefined || view === undefined) return {};
@@ -60,7 +60,7 @@ function logIn({ args }: EventOf<"send">): string | undefined {
 }
 
 /** Compares the log in the primary's first StartView with those that it had received, unless it has grown since. */
-function choice({ server, term, n }: EventOf<"state">, run: TraceIndex): string | undefined {
+function describeChoice({ server, term, n }: EventOf<"state">, run: TraceIndex): string | undefined {
   const isOfView = (send: EventOf<"send">, name: VrMessage["name"]): boolean =>
     messageIn(send).name === name && messageIn(send).view === term;
   const start = run.eventsOf("send", server).find((send) => isOfView(send, "startView"));

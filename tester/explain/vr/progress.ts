@@ -48,7 +48,7 @@ export class ProgressHints {
     return behind.isRecovering ? this.guessRecovery(behind) : this.guessBackup(behind, primary);
   }
 
-  private at({ n, atUs }: TraceEvent, { id }: ReplicaSinceBoot, rule: VrRuleName, action: string): ProgressHint {
+  private hintAt({ n, atUs }: TraceEvent, { id }: ReplicaSinceBoot, rule: VrRuleName, action: string): ProgressHint {
     return { rule, n, atUs, servers: [id], what: `${this.run.name(id)} ${action}` };
   }
 
@@ -65,7 +65,7 @@ export class ProgressHints {
     const requests = replica.events.filter((event) => event.kind === "send");
     const last = requests.at(-1);
     const restartHint = (suffix: string): ProgressHint =>
-      this.at(replica.boot, replica, "recovery-ends", `restarts${suffix}`);
+      this.hintAt(replica.boot, replica, "recovery-ends", `restarts${suffix}`);
     if (last === undefined) return restartHint(" but never asks for the log");
     if (this.isLongAgo(last)) return restartHint(` but sends no request after ${formatSeconds(last.atUs)}`);
     const calls = new Set(requests.map(({ call }) => call));
@@ -86,7 +86,7 @@ export class ProgressHints {
     if (latest === undefined || !this.isLongAgo(latest.state!) || isStillChangingViews(this.run, this.violation))
       return undefined;
     const action = `stays in view ${latest.state!.term} from this point on`;
-    return this.at(latest.state!, latest, "silence-changes-the-view", action);
+    return this.hintAt(latest.state!, latest, "silence-changes-the-view", action);
   }
 
   /** Explains why the primary hasn't executed an operation that it accepted. */
@@ -100,7 +100,7 @@ export class ProgressHints {
     if (!this.isLongAgo(sent))
       return reachable.map((backup) => this.guessGap(backup, primary, accepted.index)).find((hint) => hint);
     const action = `sends operation ${accepted.index} for the last time, and never executes it`;
-    return this.at(sent, primary, "prepare-sent-again", action);
+    return this.hintAt(sent, primary, "prepare-sent-again", action);
   }
 
   /**
@@ -111,7 +111,7 @@ export class ProgressHints {
     const last = lastAnswer(backup, primary);
     if (last === undefined || this.isLongAgo(last.event) || last.opNumber >= opNumber) return undefined;
     const action = `reports operations only up to ${last.opNumber}, but ${this.run.name(primary.id)} has them up to ${opNumber}`;
-    return this.at(last.event, backup, "state-transfer-catches-up", action);
+    return this.hintAt(last.event, backup, "state-transfer-catches-up", action);
   }
 
   /** Explains why a backup hasn't executed an operation that the primary has. */
@@ -123,7 +123,7 @@ export class ProgressHints {
     if (last !== undefined && !this.isLongAgo(last.event)) {
       const action = `has operation ${index}, which ${this.run.name(primary.id)} has committed, but doesn't execute it`;
       return last.opNumber >= index
-        ? this.at(last.event, backup, "commit-told-to-backups", action)
+        ? this.hintAt(last.event, backup, "commit-told-to-backups", action)
         : this.guessGap(backup, primary, primary.applied);
     }
     if (this.wasSent(backup, executed.command)) return undefined;

@@ -147,25 +147,25 @@ async function buildPlan(
   const { go } = site;
   if (plan.gap !== undefined) throw new KitGap(gapSentence(plan.gap));
   if (plan.problems.length > 0) return { ok: false, problems: plan.problems };
-  const packages = await compilePackages(go, plan.standard);
-  const rewritten = await rewrite(plan, packages, "full", site);
-  const module = await buildOrLoadModule(plan, rewritten, packages, site);
+  const importConfig = await compilePackages(go, plan.standard);
+  const rewritten = await rewrite(plan, importConfig, "full", site);
+  const module = await buildOrLoadModule(plan, rewritten, importConfig, site);
   // The build undoes changes to the course's files, and the student's code may depend on one. So show those warnings
   // with the errors.
   if (Array.isArray(module)) return { ok: false, problems: [...module, ...plan.warnings] };
-  const instrumentedSources = isInstrumented ? await rewrite(plan, packages, "instrumented", site) : undefined;
-  const instrumented = instrumentedSources && (await buildOrLoadModule(plan, instrumentedSources, packages, site));
+  const instrumentedSources = isInstrumented ? await rewrite(plan, importConfig, "instrumented", site) : undefined;
+  const instrumented = instrumentedSources && (await buildOrLoadModule(plan, instrumentedSources, importConfig, site));
   if (Array.isArray(instrumented)) return { ok: false, problems: instrumented };
-  const own = plan.sources.filter(({ text }) => !isSubstitute(text));
+  const studentSources = plan.sources.filter(({ text }) => !isSubstitute(text));
   const inGo = {
     version: go.version,
-    loops: quoteLoops(rewritten, own),
+    loops: quoteLoops(rewritten, studentSources),
     points: rewritten.points,
     skeleton: { title: plan.skeleton.title, parts: plan.skeleton.parts },
     environment,
     instrumented: instrumented && withClockNotes(instrumented.bytes).toString("base64"),
   };
-  const texts = Object.fromEntries(own.map(({ name, text }) => [name, text]));
+  const texts = Object.fromEntries(studentSources.map(({ name, text }) => [name, text]));
   const script = (instrumented === undefined ? module.bytes : withClockNotes(module.bytes)).toString("base64");
   const code = {
     script,
@@ -180,7 +180,7 @@ async function buildPlan(
   const program: GoProgram = {
     ...serving,
     protocol: name,
-    replica: { ...replica, showsAllFields: own.length === plan.sources.length },
+    replica: { ...replica, showsAllFields: studentSources.length === plan.sources.length },
     ...leniencyOf(plan, listsUnchecked),
     ...code,
     ...identityOf(plan),
@@ -201,15 +201,15 @@ function leniencyOf({ skeleton }: GoPlan, listsUnchecked = false): Pick<GoProgra
 async function buildOrLoadModule(
   plan: GoPlan,
   rewritten: Rewritten,
-  packages: string,
+  importConfig: string,
   site: BuildSite,
 ): Promise<BuiltModule | Problem[]> {
   const { go, runner } = site;
   const key = checksumOf([
-    { name: go.version, contents: JSON.stringify([packages, plan.packages, plan.language, rewritten]) },
+    { name: go.version, contents: JSON.stringify([importConfig, plan.packages, plan.language, rewritten]) },
   ]);
   const cachedModule = runner.isOwn ? readCachedModule(key) : undefined;
-  const module = cachedModule ?? (await compileAndLink(plan, rewritten, packages, site));
+  const module = cachedModule ?? (await compileAndLink(plan, rewritten, importConfig, site));
   if (runner.isOwn && cachedModule === undefined && !Array.isArray(module)) cacheModule(key, module);
   return module;
 }
@@ -244,32 +244,32 @@ function identityOf(plan: GoPlan): { files: string[]; hash: string } {
  * Returns the module, or the problems of the first package that fails to compile.
  *
  * @throws KitFault if the errors may not be the student's: the code may need a newer Go, or the kit lacks or broke
- * something
+ *   something
  */
 async function compileAndLink(
   plan: GoPlan,
   rewritten: Rewritten,
-  packages: string,
+  importConfig: string,
   site: BuildSite,
 ): Promise<BuiltModule | Problem[]> {
-  const all = await compileAll(plan, rewritten, packages, site);
-  if (all.length === 0) return linkAndVet(plan, rewritten, packages, site);
-  const newer = [...plan.unknown, ...rewritten.unknown.filter(mayBeNewer)].filter((use) =>
-    all.some((error) => isAbout(error, use)),
+  const allErrors = await compileAll(plan, rewritten, importConfig, site);
+  if (allErrors.length === 0) return linkAndVet(plan, rewritten, importConfig, site);
+  const newerUses = [...plan.unknown, ...rewritten.unknown.filter(mayBeNewer)].filter((use) =>
+    allErrors.some((error) => isAbout(error, use)),
   );
   // An error is certain if a newer Go would report it too.
   const isCertain = (error: Problem): boolean =>
-    error.text !== "too many errors" && !newer.some((use) => isAbout(error, use) || mayFollowFrom(error, use));
-  const errors = findStudentErrors(all.filter(isCertain), rewritten, plan, site.go);
+    error.text !== "too many errors" && !newerUses.some((use) => isAbout(error, use) || mayFollowFrom(error, use));
+  const errors = findStudentErrors(allErrors.filter(isCertain), rewritten, plan, site.go);
   const problems = formatProblems(errors);
   const unknown =
     errors.length === 0
-      ? newer[0]
+      ? newerUses[0]
       : (findNewerSyntax(errors, plan.sources, site.go) ?? findUnknownSyntax(problems, plan.language, site.go));
   if (unknown !== undefined) throw missingFeatureError(unknown, site.go, recordedVersion());
   // Compile once more with only the imports redirected. If the errors disappear, the kit's rewrites caused them.
-  const plain = await rewrite(plan, packages, "plain", site);
-  if ((await compileAll(plan, plain, packages, site)).some(isCertain)) {
+  const plain = await rewrite(plan, importConfig, "plain", site);
+  if ((await compileAll(plan, plain, importConfig, site)).some(isCertain)) {
     checkSkeletonInterface(errors, plan);
     return problems;
   }
@@ -335,8 +335,8 @@ async function compileAll(
 ): Promise<Problem[]> {
   const { scratch, go } = site;
   const sources = sourceFolderOf(site);
-  const own = plan.packages.map(({ path }, i) => `packagefile ${path}=${archiveOf(site, i)}\n`);
-  const list = writeText(join(scratch, "packages"), compiled + own.join(""));
+  const packageLines = plan.packages.map(({ path }, i) => `packagefile ${path}=${archiveOf(site, i)}\n`);
+  const list = writeText(join(scratch, "packages"), compiled + packageLines.join(""));
   // Use the version in go.mod, raised for an instrumented build (one with `branches`), and capped at the installed one.
   const language = `-lang=go1.${Math.min(Math.max(plan.language ?? go.minor, branches ? PROBES_MINOR : 0), go.minor)}`;
   const options = [language, "-complete", "-nolocalimports", "-pack", "-dwarf=false", "-trimpath", sources];
@@ -368,11 +368,16 @@ function writeEmbeddedFiles({ files, embedded = [] }: GoPackage, sources: string
  * Links the compiled packages. If the code is the user's own, `go vet` runs in parallel, and takes less time than the
  * linker.
  */
-async function linkAndVet(plan: GoPlan, rewritten: Rewritten, packages: string, site: BuildSite): Promise<BuiltModule> {
+async function linkAndVet(
+  plan: GoPlan,
+  rewritten: Rewritten,
+  importConfig: string,
+  site: BuildSite,
+): Promise<BuiltModule> {
   // An instrumented copy is used for only one run, so optimizing it (`withDirectJumps`) would cost more than it saves.
   if (rewritten.branches) return { bytes: await linkModule(plan, site), lint: [] };
   const linking = linkModule(plan, site);
-  const vetting = site.runner.isOwn ? vet(plan, rewritten, packages, site) : [];
+  const vetting = site.runner.isOwn ? vet(plan, rewritten, importConfig, site) : [];
   // Windows can't delete the build's folder while either tool still runs.
   await Promise.allSettled([linking, vetting]);
   const [bytes, lint] = await Promise.all([linking, vetting]);

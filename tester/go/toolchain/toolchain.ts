@@ -159,20 +159,24 @@ function isUsable(listing: string): boolean {
  *
  * @returns the import configuration that tells the compiler and the linker where each package is
  */
-export async function compilePackages(tools: Toolchain, standard: readonly string[]): Promise<string> {
-  const key = JSON.stringify([tools, standard]);
+export async function compilePackages(goToolchain: Toolchain, standard: readonly string[]): Promise<string> {
+  const key = JSON.stringify([goToolchain, standard]);
   const known = listings.get(key);
   if (known !== undefined && isUsable(known)) return known;
-  const listing = await listPackages(tools, standard);
+  const listing = await listPackages(goToolchain, standard);
   listings.set(key, listing);
   return listing;
 }
 
-function listPackages(tools: Toolchain, standard: readonly string[]): Promise<string> {
+function listPackages(goToolchain: Toolchain, standard: readonly string[]): Promise<string> {
   const line = `{{if .Export}}packagefile {{.ImportPath}}={{.Export}}{{else if ne .ImportPath "unsafe"}}${FAILED}{{end}}`;
   const options = ["-e", "-deps", "-export", "-trimpath", "-buildvcs=false", "-p=2", "-v", "-f", line];
   const progress = new BuildProgress("its standard library");
-  return go(["list", "-C", join(kitRoot(), GO_INSIDE), ...options, "./...", ...standard], settingsOf(tools), progress);
+  return go(
+    ["list", "-C", join(kitRoot(), GO_INSIDE), ...options, "./...", ...standard],
+    settingsOf(goToolchain),
+    progress,
+  );
 }
 
 /** The adapter runs for milliseconds, so optimizing it would only make a first build longer. */
@@ -184,12 +188,12 @@ let adapter: Promise<string> | undefined;
 /**
  * Returns the path of the adapter. It is built once for each version of its sources and of Go, and saved in Go's cache.
  */
-export function ensureAdapter(tools: Toolchain): Promise<string> {
-  return (adapter ??= buildAdapter(tools).finally(() => (adapter = undefined)));
+export function ensureAdapter(goToolchain: Toolchain): Promise<string> {
+  return (adapter ??= buildAdapter(goToolchain).finally(() => (adapter = undefined)));
 }
 
-async function buildAdapter(chain: Toolchain): Promise<string> {
-  const { version, tools, cache } = chain;
+async function buildAdapter(goToolchain: Toolchain): Promise<string> {
+  const { version, tools, cache } = goToolchain;
   const folder = join(kitRoot(), GO_INSIDE, "adapter");
   const names = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".go"));
   const sources = names.sort().map((name) => ({ name, contents: readFileSync(join(folder, name), "utf8") }));
@@ -201,7 +205,7 @@ async function buildAdapter(chain: Toolchain): Promise<string> {
   const options = ["-trimpath", "-buildvcs=false", UNOPTIMIZED, "-ldflags=-s", "-p=2", "-v", "-o", draft];
   await go(
     ["build", "-C", folder, ...options],
-    { ...settingsOf(chain), GOOS: "", GOARCH: "" },
+    { ...settingsOf(goToolchain), GOOS: "", GOARCH: "" },
     new BuildProgress("raftlab's tools"),
   );
   // Another process may have finished first, and Windows can't replace a running program.

@@ -44,22 +44,22 @@ function simplify(code: Buffer): void {
   const entries = Array.from({ length: reader.number() + 1 }, () => ({ at: reader.at, block: reader.number() }));
   // The blocks that must stay reachable through the table.
   const used = new Set<number>();
-  let ended = 0;
+  let blocksEnded = 0;
   // How many other blocks, such as an `if`, are open at this place.
-  let nested = 0;
+  let innerDepth = 0;
   for (const stretch of reader.rest().toString("latin1").matchAll(STRETCH) as Iterable<(string | undefined)[]>) {
-    const [all, target, label = "", start, afterCall] = stretch;
-    reader.at += all!.length;
+    const [matched, target, label = "", start, afterCall] = stretch;
+    reader.at += matched!.length;
     if (target !== undefined) {
       const { block } = entries[new ByteReader(Buffer.from(target, "latin1")).number()];
       // A backward jump still needs the table. A forward jump gets the label of its target's block instead.
-      if (block < ended) used.add(block);
-      else overwrite(code, reader.at - label.length, nested + block - ended);
-    } else if (start !== undefined) nested++;
-    else if (nested > 0) nested--;
+      if (block < blocksEnded) used.add(block);
+      else overwrite(code, reader.at - label.length, innerDepth + block - blocksEnded);
+    } else if (start !== undefined) innerDepth++;
+    else if (innerDepth > 0) innerDepth--;
     // A goroutine resumes only after a call or, if it recovers from a panic, in the code that leads up to one.
-    else if (afterCall !== undefined) used.add(ended - 1).add(ended++);
-    else ended++;
+    else if (afterCall !== undefined) used.add(blocksEnded - 1).add(blocksEnded++);
+    else blocksEnded++;
   }
   // An unknown instruction ends the matches early, and may hide a use of any entry.
   if (reader.at === code.length) for (const { at, block } of entries) if (!used.has(block)) overwrite(code, at, 0);

@@ -120,8 +120,8 @@ export class GoInspection {
     this.valuesLeft += VALUES_PER_EVENT;
     if (this.valuesLeft < 0) return "";
     try {
-      const { fields, log, all } = this.locateFields();
-      const changed = [...this.changedFields(fields), ...this.changedLog(log), ...this.changedTexts(all)];
+      const { fields, log, all: textFields } = this.locateFields();
+      const changed = [...this.changedFields(fields), ...this.changedLog(log), ...this.changedTexts(textFields)];
       return changed.length === 0 ? "" : `{${changed.join(",")}}`;
     } catch {
       // The submission controls the layout and the memory, so they may be invalid.
@@ -135,12 +135,12 @@ export class GoInspection {
     if (this.cachedLocations?.pointers.every(([at, target]) => this.word(at) === target)) return this.cachedLocations;
     const pointers: FieldLocations["pointers"] = [];
     const raft = { at: this.layout[0], shape: JSON.parse(this.layout[3]) as GoType };
-    const all = this.collectFields(raft, pointers);
+    const candidates = this.collectFields(raft, pointers);
     const fields = this.replica.fields.flatMap((name): NamedValue[] => {
-      const found = all.find(([own]) => own.toLowerCase() === name.toLowerCase());
+      const found = candidates.find(([own]) => own.toLowerCase() === name.toLowerCase());
       return found === undefined ? [] : [[name, found[1]]];
     });
-    const log = all.find(([name, { shape }]) => LOG.test(name) && shape.kind === "slice")?.[1];
+    const log = candidates.find(([name, { shape }]) => LOG.test(name) && shape.kind === "slice")?.[1];
     this.cachedLocations = {
       fields,
       log,
@@ -170,9 +170,12 @@ export class GoInspection {
   }
 
   /** Returns the member `all` of `Inspected.fields`, if a field's text has changed. */
-  private changedTexts(all: readonly TextField[]): string[] {
+  private changedTexts(textFields: readonly TextField[]): string[] {
     const texts = new Map(
-      all.map(({ name, at, shape }) => [name, (shape ? valueText(this.bytes, at, shape) : this.mapText(at)) ?? ""]),
+      textFields.map(({ name, at, shape }) => [
+        name,
+        (shape ? valueText(this.bytes, at, shape) : this.mapText(at)) ?? "",
+      ]),
     );
     for (const [name, text] of this.service.read(this.bytes, [...this.receivers.values()], this.layout?.[0]))
       texts.set(name, text);

@@ -59,7 +59,7 @@ export class InstrumentedCopy implements BootState {
   private isRunning = false;
   private script = new StepScript();
   /** The position in the script's anchors. */
-  private next = 0;
+  private nextAnchor = 0;
   private effects: string[] = [];
   private effectsLeft = EFFECTS_MAX;
   private nowNs = 0;
@@ -101,7 +101,7 @@ export class InstrumentedCopy implements BootState {
   /**
    * Makes a call to the graded instance, and then the same call to the instrumented copy, even if the first one throws.
    */
-  both<Result>(graded: Instance, nowUs: number, call: (instance: Instance) => Result): Result {
+  callBoth<Result>(graded: Instance, nowUs: number, call: (instance: Instance) => Result): Result {
     this.script = new StepScript();
     // The first call starts the runtime.
     if (this.isRunning) this.instance.randomState = graded.randomState;
@@ -127,9 +127,9 @@ export class InstrumentedCopy implements BootState {
 
   /** Gives the program the times of the script. The runtime gets times between those. */
   readClockNs(isAsked: boolean): number {
-    const anchor = this.script.anchors.at(this.next);
+    const anchor = this.script.anchors.at(this.nextAnchor);
     if (anchor === undefined) return ++this.nowNs;
-    if (isAsked && !anchor.isIdle) this.next++;
+    if (isAsked && !anchor.isIdle) this.nextAnchor++;
     this.nowNs = isAsked || anchor.isIdle ? anchor.atNs : Math.min(this.nowNs + 1, anchor.atNs);
     return this.nowNs;
   }
@@ -137,8 +137,8 @@ export class InstrumentedCopy implements BootState {
   /** Skips to the time at which the graded instance next had all its goroutines blocked. */
   idle(): void {
     const { anchors } = this.script;
-    while (this.next < anchors.length && !anchors[this.next].isIdle) this.next++;
-    this.nowNs = anchors.at(this.next++)?.atNs ?? this.nowNs;
+    while (this.nextAnchor < anchors.length && !anchors[this.nextAnchor].isIdle) this.nextAnchor++;
+    this.nowNs = anchors.at(this.nextAnchor++)?.atNs ?? this.nowNs;
   }
 
   sleep(delayNs: number): void {
@@ -173,7 +173,7 @@ export class InstrumentedCopy implements BootState {
   writeLog(): void {}
 
   private replayAndDetectCrash(call: (instance: Instance) => unknown): boolean {
-    this.next = 0;
+    this.nextAnchor = 0;
     this.effects = [];
     this.nowNs = (this.script.firstNs ?? this.nowNs) - 1;
     try {

@@ -124,7 +124,7 @@ class GoRealm implements Mailbox, BootState {
    * because it must come last.
    */
   private effects: WireField[][] = [];
-  private size = 0;
+  private effectCharacters = 0;
   private state: WireField[] | undefined;
   private failure: Effect | undefined;
   /** Why the kit may be the cause if the program crashes now, or "". */
@@ -188,7 +188,7 @@ class GoRealm implements Mailbox, BootState {
     const effects = this.loaded.checker.check(raw, raw.length);
     if (failure !== undefined) effects.push(failure);
     this.effects = [];
-    this.size = 0;
+    this.effectCharacters = 0;
     this.runtimeOutput = "";
     this.line = "";
     this.failure = undefined;
@@ -249,7 +249,8 @@ class GoRealm implements Mailbox, BootState {
   private call<Result>(call: (instance: Instance) => Result): Result | undefined {
     const { instance, instrumented } = this;
     return (
-      instance && (instrumented?.isAbandoned === false ? instrumented.both(instance, this.nowUs, call) : call(instance))
+      instance &&
+      (instrumented?.isAbandoned === false ? instrumented.callBoth(instance, this.nowUs, call) : call(instance))
     );
   }
 
@@ -334,8 +335,8 @@ class GoRealm implements Mailbox, BootState {
   }
 
   private add(fields: WireField[]): void {
-    if (this.effects.length > EFFECT_COUNT_MAX || this.size > EFFECTS_MAX) throw new Flood();
-    for (const field of fields) if (typeof field === "string") this.size += field.length;
+    if (this.effects.length > EFFECT_COUNT_MAX || this.effectCharacters > EFFECTS_MAX) throw new Flood();
+    for (const field of fields) if (typeof field === "string") this.effectCharacters += field.length;
     this.effects.push(fields);
   }
 }

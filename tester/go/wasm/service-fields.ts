@@ -50,7 +50,7 @@ export class ServiceFields {
       // Omit nil, hidden types, and a pointer to a struct that is already listed.
       if (target === undefined || !isShown(target.type) || (target !== field && this.listed.has(target.at))) return [];
       // Only the submission's own structs are split into their fields. Any other value is one line of text.
-      if (target.type.kind !== "struct" || !isOwn(target.type) || depth === DEPTH_MAX)
+      if (target.type.kind !== "struct" || !isSubmissionType(target.type) || depth === DEPTH_MAX)
         return this.isListOfHidden(target.type) ? [] : [[name, this.formatField(field)]];
       this.listed.add(target.at);
       return this.list(name, target, depth + 1);
@@ -169,7 +169,7 @@ export class ServiceFields {
 }
 
 /** Whether a type has no private fields, or has them in one of the submission's packages. */
-function isOwn({ owner }: RuntimeType): boolean {
+function isSubmissionType({ owner }: RuntimeType): boolean {
   return owner === "" || owner.startsWith("submission");
 }
 
@@ -179,7 +179,7 @@ function isAtomic({ owner }: RuntimeType): boolean {
 
 /** Channels, functions, and the private structs of the library and the kit say nothing about a service's state. */
 function isShown(type: RuntimeType): boolean {
-  return type.kind !== "chan" && type.kind !== "func" && (isOwn(type) || isAtomic(type) || isSyncMap(type));
+  return type.kind !== "chan" && type.kind !== "func" && (isSubmissionType(type) || isAtomic(type) || isSyncMap(type));
 }
 
 /** Joins the items that fit, and counts the others. */

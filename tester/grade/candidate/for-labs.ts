@@ -130,11 +130,11 @@ export function chooseForLabs(labs: readonly string[], collectUncached: Collect)
   const submission = chooseStarter(labs, collect);
   if (isSplit(labs, submission, collect))
     return { files: [], ignored: [], notes: [], problem: SPLIT_MESSAGE, fault: SPLIT_MESSAGE, isSplit: true };
-  const built = protocolImplementedIn(labs);
+  const testedProtocol = protocolImplementedIn(labs);
   // A protocol is recorded only if a service is being graded, and it runs on a replica other than Raft.
-  if (!labs.some(runsOnAnyReplica) || built === defaultProtocol() || !isOnOtherReplica(submission.files))
+  if (!labs.some(runsOnAnyReplica) || testedProtocol === defaultProtocol() || !isOnOtherReplica(submission.files))
     return submission;
-  return { ...submission, protocol: built ?? detectProtocol(submission.files) };
+  return { ...submission, protocol: testedProtocol ?? detectProtocol(submission.files) };
 }
 
 /** Collects an upload as the grader does for these lab parts. */

@@ -80,41 +80,52 @@ export function findOtherVersions(
   { isOrdered = false } = {},
 ): OtherVersions {
   const main = mainFileOf(files);
-  const isBlank = hasNoWork(files);
+  const mainHasNoWork = hasNoWork(files);
   // The student handed in a copy of the whole handout, with her work in starter/. Her own tests ran that main file, so
   // it is almost certainly the one she meant.
-  const isInHandout = !isBlank && folder.includes("starter");
-  const top = folder.slice(0, folder.indexOf("starter")).join("/");
-  const isAtTop = (path: Path): boolean => path.slice(0, -1).join("/") === top && isSource(path.at(-1)!);
-  const isBeside = (path: Path): boolean => path.slice(0, -1).join("/") === folder.join("/");
+  const isInHandout = !mainHasNoWork && folder.includes("starter");
+  const handoutRoot = folder.slice(0, folder.indexOf("starter")).join("/");
+  const isSourceInHandoutRoot = (path: Path): boolean =>
+    path.slice(0, -1).join("/") === handoutRoot && isSource(path.at(-1)!);
+  const isInSelectedFolder = (path: Path): boolean => path.slice(0, -1).join("/") === folder.join("/");
   const isImported = (name: string): boolean =>
     files.some(({ text }) => text.includes(`./${name.replace(/\.ts$/, "")}`));
   // For example `raft (1).ts` beside `raft.ts`, unless its name marks it as a draft or the code imports it.
-  const isCopy = (path: Path): boolean => {
+  const isRenamedCopyOfMain = (path: Path): boolean => {
     const name = path.at(-1)!;
-    return isBeside(path) && !isMainFile(name) && isMainFile(originalName(name)) && !isDraft(name) && !isImported(name);
+    return (
+      isInSelectedFolder(path) &&
+      !isMainFile(name) &&
+      isMainFile(originalName(name)) &&
+      !isDraft(name) &&
+      !isImported(name)
+    );
   };
   const isSource = (name: string): boolean => /\.(ts|go)$/.test(foldName(originalName(name))) && !isTestFile(name);
   const mentionsRaft = (path: Path): number => Number(/raft/i.test(path.at(-1)!));
   const selectedPaths = new Set(files.map(({ name }) => [...folder, name].join("/")));
-  const isOutside = (path: Path): boolean =>
-    path.at(-1)!.endsWith(".ts") && !isBeside(path) && !selectedPaths.has(path.join("/")) && !path.some(isDraft);
-  const isUnused = (path: Path): boolean => {
+  const isInOtherFolder = (path: Path): boolean =>
+    path.at(-1)!.endsWith(".ts") &&
+    !isInSelectedFolder(path) &&
+    !selectedPaths.has(path.join("/")) &&
+    !path.some(isDraft);
+  const isUnusedSibling = (path: Path): boolean => {
     const name = path.at(-1)!;
     const isUsed = name.endsWith(".ts") ? isImported(name) : selectedPaths.has(path.join("/"));
-    return !isOrdered && isBeside(path) && isSource(name) && !isMainFile(name) && !isDraft(name) && !isUsed;
+    return !isOrdered && isInSelectedFolder(path) && isSource(name) && !isMainFile(name) && !isDraft(name) && !isUsed;
   };
-  const isSpare = (path: Path): boolean => isUnused(path) || (isInHandout && isAtTop(path));
+  const isSpare = (path: Path): boolean => isUnusedSibling(path) || (isInHandout && isSourceInHandoutRoot(path));
   // A second upload of the main file is a rival even in a copy of the handout. Elsewhere, so are a renamed copy, a
   // source file in another folder, and any source file if the main file has no work in it.
   const isRival = (path: Path): boolean =>
     (isSpare(path) && isUploadedMain(path.at(-1)!)) ||
-    (!isInHandout && (isCopy(path) || (isSource(path.at(-1)!) && (isBlank || isOutside(path)))));
-  const differs = (path: Path): boolean => {
+    (!isInHandout &&
+      (isRenamedCopyOfMain(path) || (isSource(path.at(-1)!) && (mainHasNoWork || isInOtherFolder(path)))));
+  const holdsOtherVersion = (path: Path): boolean => {
     const text = readTextOrEmpty(tree, path);
-    return text !== main?.text && !isUnchangedStarter(text) && (isCopy(path) || declaresRaft(text));
+    return text !== main?.text && !isUnchangedStarter(text) && (isRenamedCopyOfMain(path) || declaresRaft(text));
   };
-  const all = [...surveyFiles(tree).files].sort((a, b) => mentionsRaft(b) - mentionsRaft(a));
-  const rival = all.filter(isRival).slice(0, COMPARED_MAX).find(differs);
-  return rival ? { rival } : { spare: all.filter(isSpare).slice(0, COMPARED_MAX).find(differs) };
+  const raftNamesFirst = [...surveyFiles(tree).files].sort((a, b) => mentionsRaft(b) - mentionsRaft(a));
+  const rival = raftNamesFirst.filter(isRival).slice(0, COMPARED_MAX).find(holdsOtherVersion);
+  return rival ? { rival } : { spare: raftNamesFirst.filter(isSpare).slice(0, COMPARED_MAX).find(holdsOtherVersion) };
 }

@@ -111,7 +111,7 @@ function classifyNonCode(tree: Tree, { files, isComplete }: Survey): Submission[
  * Whether the folder has an entry with a matching name. A folder that can't be listed counts as empty, because this
  * only decides the paths shown in feedback, which must never affect a grade.
  */
-function hasName(tree: Tree, folder: Path, matches: (name: string) => boolean): boolean {
+function hasEntryMatching(tree: Tree, folder: Path, matches: (name: string) => boolean): boolean {
   try {
     return listSorted(tree, folder).some(({ name }) => matches(name));
   } catch {
@@ -126,14 +126,16 @@ function hasName(tree: Tree, folder: Path, matches: (name: string) => boolean): 
 function folderInRepository(tree: Tree, folder: Path, files: readonly SubmittedFile[]): string | undefined {
   if (files.length === 0) return undefined;
   const hasPackages = languageOfFiles(files) !== undefined;
-  const top = [
+  const repositoryDepth = [
     folder.findIndex((name) => foldName(name) === "starter"),
-    folder.findIndex((_, depth) => hasName(tree, folder.slice(0, depth), (name) => REPOSITORY_MARKER.test(name))),
+    folder.findIndex((_, depth) =>
+      hasEntryMatching(tree, folder.slice(0, depth), (name) => REPOSITORY_MARKER.test(name)),
+    ),
     hasPackages ? folder.indexOf("src") : -1,
   ].find((depth) => depth >= 0);
   // Loose files may have been given their package's folder as a prefix, although that folder doesn't exist here.
-  if (hasPackages && (top === undefined || hasName(tree, folder, isMainFile))) return ".";
-  const path = top === undefined ? "starter" : folder.slice(top).join("/");
+  if (hasPackages && (repositoryDepth === undefined || hasEntryMatching(tree, folder, isMainFile))) return ".";
+  const path = repositoryDepth === undefined ? "starter" : folder.slice(repositoryDepth).join("/");
   return path !== "starter" && /^[\p{L}\w][\p{L}\w ./-]{0,99}$/u.test(path) ? path : undefined;
 }
 
@@ -153,7 +155,7 @@ class Collector {
   ) {}
 
   /** Collects the submission at this path. */
-  at(path: UploadPath): Submission {
+  collect(path: UploadPath): Submission {
     if (typeof path !== "string") return this.collectFromTree(new LooseFiles(path), 0);
     const found = lstatSync(pathOnDisk(path), { throwIfNoEntry: false });
     if (found === undefined) throw new Refusal("The path doesn't exist.");
@@ -164,21 +166,23 @@ class Collector {
   }
 
   /** @param nesting the number of archives around the tree */
-  private collectFromTree(tree: Tree, nesting: number, top?: string): Submission {
+  private collectFromTree(tree: Tree, nesting: number, diskPath?: string): Submission {
     try {
-      const own = this.selectFiles(tree, top);
-      if (own.problem !== undefined) return this.collectFromArchives(tree, nesting, own);
-      return this.looksForRivals ? { ...own, doubt: own.doubt ?? this.findRivalInArchives(tree, nesting, own) } : own;
+      const direct = this.selectFiles(tree, diskPath);
+      if (direct.problem !== undefined) return this.collectFromArchives(tree, nesting, direct);
+      return this.looksForRivals
+        ? { ...direct, doubt: direct.doubt ?? this.findRivalInArchives(tree, nesting, direct) }
+        : direct;
     } finally {
       tree.close();
     }
   }
 
-  private selectFiles(tree: Tree, top: string | undefined): Submission {
+  private selectFiles(tree: Tree, diskPath: string | undefined): Submission {
     const restored = new RestoredNames(tree);
     const place = findSourceFolder(restored, this.protocol, serviceFiles());
     const taken = takeFiles(restored, place.folder, interfaceOf(this.protocol).replica.file, serviceFiles());
-    const folder = top !== undefined && place.folder.length > 0 ? join(top, ...place.folder) : top;
+    const folder = diskPath !== undefined && place.folder.length > 0 ? join(diskPath, ...place.folder) : diskPath;
     const { rival, spare }: OtherVersions =
       this.looksForRivals && taken.problem === undefined
         ? findOtherVersions(tree, place.folder, taken.files, { isOrdered: tree instanceof LooseFiles })
@@ -212,22 +216,22 @@ class Collector {
   }
 
   /** Looks for the code in the archives of a tree that has no usable code of its own. */
-  private collectFromArchives(tree: Tree, nesting: number, own: Submission): Submission {
+  private collectFromArchives(tree: Tree, nesting: number, direct: Submission): Submission {
     const survey = surveyFiles(tree);
     // The tree has a main file that was refused. Report that problem, instead of grading an archive in its place.
-    if (survey.files.some((file) => isMainFile(file.at(-1)!))) return own;
+    if (survey.files.some((file) => isMainFile(file.at(-1)!))) return direct;
     const instead = classifyNonCode(tree, survey);
-    const packed = this.unpackArchives(tree, nesting, survey.files);
-    if (packed.length === 0) return { ...own, instead };
+    const archives = this.unpackArchives(tree, nesting, survey.files);
+    if (archives.length === 0) return { ...direct, instead };
     // Several archives are acceptable only if they all hold the same files.
-    if (new Set(packed.map(({ files }) => hashOf(files))).size > 1) {
-      const names = packed.map(({ archive }) => archive).join(", ");
+    if (new Set(archives.map(({ files }) => hashOf(files))).size > 1) {
+      const names = archives.map(({ archive }) => archive).join(", ");
       throw new Refusal(
         `The submission has several archives that may hold its code: ${names}.`,
         "Submit only one of them.",
       );
     }
-    const { archive, ...inner } = packed.find((each) => each.instead === undefined) ?? packed[0];
+    const { archive, ...inner } = archives.find((each) => each.instead === undefined) ?? archives[0];
     return {
       ...inner,
       notes: inner.problem === undefined ? [`The files were read from ${archive}.`, ...inner.notes] : inner.notes,
@@ -242,20 +246,22 @@ class Collector {
    * Looks for a different version of the code in an archive beside the selected files. An archive inside a repository
    * or another archive is ignored as a leftover, unless the selected files contain no work.
    */
-  private findRivalInArchives(tree: Tree, nesting: number, own: Submission): string | undefined {
+  private findRivalInArchives(tree: Tree, nesting: number, direct: Submission): string | undefined {
     const names = tree
       .list([], Infinity)
       .map(({ name }) => name)
       .sort();
     const isRepository =
       names.some((name) => REPOSITORY_MARKER.test(name)) && !names.map(originalName).some(isMainFile);
-    if ((nesting > 0 || isRepository) && !hasNoWork(own.files)) return undefined;
-    const packed = this.unpackArchives(
+    if ((nesting > 0 || isRepository) && !hasNoWork(direct.files)) return undefined;
+    const archives = this.unpackArchives(
       tree,
       nesting,
       names.filter((name) => !isDraft(name) && !name.startsWith(".")).map((name) => [name]),
     );
-    const rival = packed.find(({ files, instead }) => instead === undefined && hashOf(files) !== hashOf(own.files));
+    const rival = archives.find(
+      ({ files, instead }) => instead === undefined && hashOf(files) !== hashOf(direct.files),
+    );
     return rival && describeRival(rival.archive);
   }
 }
@@ -276,7 +282,7 @@ export function collectSubmission(
   protocol: string = defaultProtocol(),
   { looksForRivals = false } = {},
 ): Submission {
-  return catchRefusal(() => new Collector(protocol, looksForRivals).at(path));
+  return catchRefusal(() => new Collector(protocol, looksForRivals).collect(path));
 }
 
 /** Returns why an upload can't be graded if it is its author's only one. */

@@ -15,7 +15,7 @@ import type { Grade, GradesFile } from "../result";
 import { sheetOf } from "../sheet";
 import { studentKey } from "../student";
 import { findCommonGuesses, findNewGuesses, SHARED_MIN } from "./guesses";
-import { describeChangedInputs, describeUnusualInputs, hasNewFiles, teamChanges, whyNoTotal } from "./inputs";
+import { describeChangedInputs, describeUnusualInputs, hasNewFiles, describeTeamChanges, whyNoTotal } from "./inputs";
 import { findSlips } from "./slips";
 import { pairStandings, type Pair, type Standing } from "./standing";
 
@@ -64,28 +64,30 @@ export function buildChangeList(
   const pairs = pairStandings(before, after).filter(({ was, is }) => [was, is].some(isOfInterest));
   // A guess is an uncertain match of a student to a submission or a gradebook row. One that most students share is
   // stated once for the class.
-  const guesses = findCommonGuesses(pairs);
+  const commonGuesses = findCommonGuesses(pairs);
   const all = pairs.flatMap((pair) => {
-    const own = findNewGuesses(pair).filter(({ kind }) => !guesses.has(kind));
-    const change = before === undefined ? firstChange(pair.is!, options) : laterChange(pair, after, options);
-    const notes = [...own.map(({ text }) => text), ...change.notes];
-    return change.isWorthListing || own.length > 0 ? { ...identityOf(pair), inputs: change.inputs, notes } : [];
+    const individualGuesses = findNewGuesses(pair).filter(({ kind }) => !commonGuesses.has(kind));
+    const change = before === undefined ? describeFirstGrade(pair.is!, options) : describeChange(pair, after, options);
+    const notes = [...individualGuesses.map(({ text }) => text), ...change.notes];
+    return change.isWorthListing || individualGuesses.length > 0
+      ? { ...identityOf(pair), inputs: change.inputs, notes }
+      : [];
   });
   // Students whose total changed come first, and each group is sorted by name.
   const sortKeyOf = (each: Change): string =>
     `${Number(before && each.before === each.after)} ${each.who.toLowerCase()}`;
   all.sort((a, b) => (sortKeyOf(a) < sortKeyOf(b) ? -1 : 1));
-  const graded = pairs.filter(({ is }) => is?.grade).length;
-  const { common, changes } = extractCommonClauses(all, graded);
+  const gradedCount = pairs.filter(({ is }) => is?.grade).length;
+  const { common, changes } = extractCommonClauses(all, gradedCount);
   const isFirst = before === undefined;
   return {
     isFirst,
-    heading: isFirst ? "First grading" : headingOf(pairs, changes),
-    shared: [...guesses.values(), ...common.map((clause) => `For everyone with a grade: ${clause}.`)],
+    heading: isFirst ? "First grading" : describeHeading(pairs, changes),
+    shared: [...commonGuesses.values(), ...common.map((clause) => `For everyone with a grade: ${clause}.`)],
     changes: isFirst ? changes.filter(({ inputs, notes }) => inputs.length + notes.length > 0) : changes,
     newTotals: pairs
       .filter((pair) => hasOwnNewTotal(pair) && !isReassigned(pair, after))
-      .map((pair) => ({ ...identityOf(pair), inputs: laterChange(pair, after, options).inputs, notes: [] })),
+      .map((pair) => ({ ...identityOf(pair), inputs: describeChange(pair, after, options).inputs, notes: [] })),
   };
 }
 
@@ -94,7 +96,7 @@ function isOfInterest(standing: Standing | undefined): boolean {
   return standing !== undefined && (standing.isEnrolled || !!standing.grade || !!standing.row?.published);
 }
 
-function headingOf(pairs: readonly Pair[], changes: readonly Change[]): string {
+function describeHeading(pairs: readonly Pair[], changes: readonly Change[]): string {
   const count = pairs.filter(hasNewTotal).length;
   const all = pairs.filter(({ was, is }) => (was?.points ?? is?.points) !== undefined).length;
   return count === 0
@@ -132,15 +134,15 @@ function remarksOf({ row }: Standing, { remarks }: ListOptions): readonly Remark
   return (row && remarks?.get(row.key)) ?? [];
 }
 
-function notesOf(pair: Pair, options: ListOptions): string[] {
+function collectNotes(pair: Pair, options: ListOptions): string[] {
   return [...findSlips(pair), ...remarksOf(pair.is!, options).map(({ text }) => text)];
 }
 
-function firstChange(is: Standing, options: ListOptions): Clauses {
+function describeFirstGrade(is: Standing, options: ListOptions): Clauses {
   const missingReasons = is.points === undefined ? [whyNoTotal(is)] : is.grade?.isAbsent ? ["no submission"] : [];
   return {
     inputs: [...missingReasons, ...describeUnusualInputs(is)],
-    notes: notesOf({ is }, options),
+    notes: collectNotes({ is }, options),
     isWorthListing: true,
   };
 }
@@ -158,12 +160,12 @@ function whyGone({ grade }: Standing, { provenance }: GradesFile): string {
  * Explains how a student's grade differs from the earlier grading, and decides whether the difference deserves a line
  * in the list.
  */
-function laterChange(pair: Pair, after: GradesFile, options: ListOptions): Clauses {
+function describeChange(pair: Pair, after: GradesFile, options: ListOptions): Clauses {
   const { was, is } = pair;
   if (is === undefined) return { inputs: [whyGone(was!, after)], notes: [], isWorthListing: hasNewTotal(pair) };
   const old = was?.grade;
   const now = is.grade;
-  const cells = hasNewTotal(pair) ? [] : cellChanges(was, is);
+  const cells = hasNewTotal(pair) ? [] : describeCellChanges(was, is);
   const remarks = remarksOf(is, options);
   const hasNewCells = !isDeepStrictEqual(cellStateOf(was), cellStateOf(is));
   const isWorthListing = [
@@ -178,12 +180,12 @@ function laterChange(pair: Pair, after: GradesFile, options: ListOptions): Claus
   ].includes(true);
   if (!isWorthListing) return { inputs: [], notes: [], isWorthListing };
   const inputs = [...describeChangedInputs(was, is, options.testsMax ?? TESTS_SHOWN), ...cells];
-  return { inputs, notes: notesOf(pair, options), isWorthListing };
+  return { inputs, notes: collectNotes(pair, options), isWorthListing };
 }
 
 /** Whether the late days or the team changed. A student's page shows both, even if the total stays the same. */
 function hasNewCircumstances(was: Grade | undefined, is: Grade | undefined): boolean {
-  return !!was && !!is && (was.lateness?.days !== is.lateness?.days || teamChanges(was, is).length > 0);
+  return !!was && !!is && (was.lateness?.days !== is.lateness?.days || describeTeamChanges(was, is).length > 0);
 }
 
 /**
@@ -196,7 +198,7 @@ function cellStateOf(standing: Standing | undefined): unknown {
 }
 
 /** A cell can change without the total, as when its column gets another maximum, or an excusal ends. */
-function cellChanges(was: Standing | undefined, { row }: Standing): string[] {
+function describeCellChanges(was: Standing | undefined, { row }: Standing): string[] {
   const old = new Map(Object.entries(was?.row?.published?.cells ?? {}));
   const isReopened = (column: string): boolean =>
     !!was?.row?.closedColumns?.includes(column) &&
@@ -213,17 +215,19 @@ function cellChanges(was: Standing | undefined, { row }: Standing): string[] {
 }
 
 /** Finds the clauses that apply to everyone with a grade, and removes them from the individual changes. */
-function extractCommonClauses(all: readonly Change[], graded: number): { common: string[]; changes: Change[] } {
+function extractCommonClauses(all: readonly Change[], gradedCount: number): { common: string[]; changes: Change[] } {
   const lines = all
     .filter(({ submission }) => submission !== undefined)
     .map(({ inputs, notes }) => [...inputs, ...notes]);
-  const isWholeClass = lines.length === graded && graded >= SHARED_MIN;
+  const isWholeClass = lines.length === gradedCount && gradedCount >= SHARED_MIN;
   const common = isWholeClass
     ? [...new Set(lines[0])].filter((clause) => lines.every((line) => line.includes(clause)))
     : [];
-  const own = (clauses: readonly string[]): string[] => clauses.filter((each) => !common.includes(each));
+  const withoutCommon = (clauses: readonly string[]): string[] => clauses.filter((each) => !common.includes(each));
   const changes = all.map((each) =>
-    each.submission === undefined ? each : { ...each, inputs: own(each.inputs), notes: own(each.notes) },
+    each.submission === undefined
+      ? each
+      : { ...each, inputs: withoutCommon(each.inputs), notes: withoutCommon(each.notes) },
   );
   return { common, changes };
 }

@@ -71,24 +71,25 @@ export function hasNewFiles(was: Grade | undefined, is: Grade | undefined): bool
 export function describeChangedInputs(was: Standing | undefined, is: Standing, testsMax: number): string[] {
   const old = was?.grade;
   const now = is.grade;
-  if (now === undefined) return [whyNoTotal(is), ...(old?.isAbsent ? adjustmentChanges(old.adjustments, []) : [])];
-  const status = is.points === undefined ? [whyNoTotal(is)] : [];
+  if (now === undefined)
+    return [whyNoTotal(is), ...(old?.isAbsent ? describeAdjustmentChanges(old.adjustments, []) : [])];
+  const noTotalReason = is.points === undefined ? [whyNoTotal(is)] : [];
   if (old === undefined)
     return [
       ...(now.isAbsent ? [] : [`submission: ${inQuotes(now.submission)}`]),
       ...describeUnusualInputs(is),
-      ...status,
+      ...noTotalReason,
     ];
   // Changed tests are named only if the files are the same and there is a total. New files explain new results by
   // themselves.
   const tests =
-    hasNewFiles(old, now) || now.isAbsent || status.length > 0 ? [] : describeTestChanges(old, now, testsMax);
+    hasNewFiles(old, now) || now.isAbsent || noTotalReason.length > 0 ? [] : describeTestChanges(old, now, testsMax);
   return [
-    ...fileChanges(old, now),
-    ...lateChanges(was!, is),
-    ...(old.submission === now.submission ? teamChanges(old, now) : []),
-    ...(rowProblemsOf(now).length > 0 ? [] : adjustmentChanges(old.adjustments, now.adjustments)),
-    ...(status.length > 0 ? status : describeLiftedHold(old)),
+    ...describeFileChanges(old, now),
+    ...describeLatenessChanges(was!, is),
+    ...(old.submission === now.submission ? describeTeamChanges(old, now) : []),
+    ...(rowProblemsOf(now).length > 0 ? [] : describeAdjustmentChanges(old.adjustments, now.adjustments)),
+    ...(noTotalReason.length > 0 ? noTotalReason : describeLiftedHold(old)),
     ...(tests.length > 0 ? [`tests: ${tests.join(" ").replace(/\.$/, "")}`] : []),
   ];
 }
@@ -98,20 +99,20 @@ function describeLiftedHold(old: Grade): string[] {
   return whyOpen(old) !== undefined || isOneOfSeveral(old) ? ["no longer open"] : [];
 }
 
-function fileChanges(old: Grade, now: Grade): string[] {
+function describeFileChanges(old: Grade, now: Grade): string[] {
   const name = inQuotes(now.submission);
   if (now.isAbsent) return old.isAbsent ? [] : ["no submission, but an adjustment"];
   if (old.submission === now.submission) return hasNewFiles(old, now) ? ["new files"] : [];
   return [hasNewFiles(old, now) ? `new files in ${name}` : `submission: now ${name}`];
 }
 
-export function teamChanges(old: Grade, now: Grade): string[] {
+export function describeTeamChanges(old: Grade, now: Grade): string[] {
   const [before, after] = [old, now].map(({ students }) => students?.length);
   if (before === undefined || after === undefined || before === after) return [];
   return [after === 1 ? "team: now alone" : `team: now ${after} students`];
 }
 
-function lateChanges(was: Standing, is: Standing): string[] {
+function describeLatenessChanges(was: Standing, is: Standing): string[] {
   const [old, now] = [was, is].map(({ grade }) => ({ percent: 0, ...grade!.lateness }));
   if (old.days === now.days) return old.percent === now.percent ? [] : [`penalty: now ${now.percent}%`];
   const inputs = changedLatenessInputs(was, is);
@@ -136,7 +137,7 @@ function changedLatenessInputs(was: Standing, is: Standing): string[] {
   );
 }
 
-function adjustmentChanges(old: readonly Adjustment[] = [], now: readonly Adjustment[] = []): string[] {
+function describeAdjustmentChanges(old: readonly Adjustment[] = [], now: readonly Adjustment[] = []): string[] {
   return [
     ...subtractAdjustments(now, old).map((each) => `adjustment: ${describeAdjustment(each)}`),
     ...subtractAdjustments(old, now).map((each) => `adjustment removed: ${describeAdjustment(each)}`),

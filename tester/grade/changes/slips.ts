@@ -46,7 +46,7 @@ function findSlipsInNewFiles(was: Grade, is: Grade): string[] {
   const isOlder = (is.uploadOrder ?? Infinity) < (was.uploadOrder ?? 0) || minuteOf(is) < minuteOf(was);
   // Adjustments that were made before the new files arrived may not apply to them. Adding 0 points is harmless, unless
   // it stood for a missing submission.
-  const old = (is.adjustments ?? []).filter(
+  const carriedOver = (is.adjustments ?? []).filter(
     (each) =>
       (each.points !== 0 || each.kind === "total" || was.isAbsent) &&
       was.adjustments?.some((other) => isSameAdjustment(each, other)),
@@ -54,7 +54,7 @@ function findSlipsInNewFiles(was: Grade, is: Grade): string[] {
   return [
     ...(minuteOf(is) === minuteOf(was) ? ["the same time as before"] : []),
     ...(isOlder ? ["an older attempt than before"] : []),
-    ...old.map(
+    ...carriedOver.map(
       (each) =>
         `the adjustment was made for ${was.isAbsent ? "no submission" : "other files"} (${describeAdjustment(each)})`,
     ),

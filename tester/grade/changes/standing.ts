@@ -50,10 +50,10 @@ function collectStandings(file: GradesFile): Standing[] {
     );
     return { grade, points: grade && hasTotal(grade) ? sheetOf(grade).earned : undefined, late, extension };
   };
-  const own = students.filter((row) => !isInOtherShard(row, gradeOf(row)));
+  const rowsInThisShard = students.filter((row) => !isInOtherShard(row, gradeOf(row)));
   const unowned = grades.filter((each) => !each.isAbsent && !each.isForNobody && !owners.has(each.submission));
   return [
-    ...own.map((row) => ({
+    ...rowsInThisShard.map((row) => ({
       label: labelOfRow(row),
       row,
       isEnrolled: isEnrolled(row),
@@ -92,8 +92,8 @@ export function pairStandings(earlier: GradesFile | undefined, file: GradesFile)
   // In a grading without a table of students, a standing is a submission, so it is matched by the submission's name.
   const hadTable = before.some(({ row }) => row);
   const pairs = after.map((is) => {
-    const own = is.row && earlierOf(is.row);
-    return { is, was: own ?? (is.row && hadTable ? undefined : is.grade && unowned.get(is.grade.submission)) };
+    const byStudent = is.row && earlierOf(is.row);
+    return { is, was: byStudent ?? (is.row && hadTable ? undefined : is.grade && unowned.get(is.grade.submission)) };
   });
   const paired = new Set(pairs.map(({ was }) => was));
   const names = new Set(file.grades.map(({ submission }) => submission));

@@ -77,46 +77,51 @@ async function openQueueExecutor(
 
 /** Returns the grades before late penalties and adjustments, or undefined if the command was interrupted. */
 export async function testClass(
-  all: readonly Candidate[],
+  candidates: readonly Candidate[],
   plan: GradingPlan,
   regradeOptions: RegradeOptions,
   executorContext: ExecutorContext,
 ): Promise<Grade[] | undefined> {
   const { signal, listener } = executorContext;
-  const context = prepareGraderContext(all, plan, executorContext.options.out, regradeOptions);
-  const executor = await openExecutor(all, executorContext);
-  const parts = all.filter(({ open }) => open === undefined).length * plan.labs.length;
+  const context = prepareGraderContext(candidates, plan, executorContext.options.out, regradeOptions);
+  const executor = await openExecutor(candidates, executorContext);
+  const totalParts = candidates.filter(({ open }) => open === undefined).length * plan.labs.length;
   const progress = listener.progress("lab parts");
   let count = 0;
   const done: GraderContext["done"] = (unit, isOld) => {
-    progress.update(++count, parts);
-    if (!isOld) listener.graded(unit, count, parts);
+    progress.update(++count, totalParts);
+    if (!isOld) listener.graded(unit, count, totalParts);
   };
-  const before = countReusableParts(all, plan, context);
-  if (before > 0) listener.note(`${before} of ${parts} lab parts were already graded. Continuing from there.`);
-  const graded = await gradeWithPreviews(all, plan, { ...context, ...executor, signal, done }, listener).finally(() => {
-    progress.clear();
-    return executor.close();
-  });
+  const reusableCount = countReusableParts(candidates, plan, context);
+  if (reusableCount > 0)
+    listener.note(`${reusableCount} of ${totalParts} lab parts were already graded. Continuing from there.`);
+  const graded = await gradeWithPreviews(candidates, plan, { ...context, ...executor, signal, done }, listener).finally(
+    () => {
+      progress.clear();
+      return executor.close();
+    },
+  );
   const grades = graded.filter((each) => each !== undefined);
-  if (grades.length === all.length) return grades;
-  listener.note(`Stopped after ${grades.length} of ${all.length} submissions. Run the same command to continue.`);
+  if (grades.length === candidates.length) return grades;
+  listener.note(
+    `Stopped after ${grades.length} of ${candidates.length} submissions. Run the same command to continue.`,
+  );
   return undefined;
 }
 
 async function gradeWithPreviews(
-  all: readonly Candidate[],
+  candidates: readonly Candidate[],
   plan: GradingPlan,
   context: GraderContext,
   listener: Listener,
 ): Promise<readonly (Grade | undefined)[]> {
-  const grades = await gradeAll(all, plan, context);
+  const grades = await gradeAll(candidates, plan, context);
   if (plan.preview === undefined || !grades.every((each) => each !== undefined)) return grades;
   const progress = listener.progress("previews");
-  const total = all.filter(({ open }) => open === undefined).length * plan.preview.length;
+  const total = candidates.filter(({ open }) => open === undefined).length * plan.preview.length;
   let count = 0;
   const done = (): void => progress.update(++count, total);
-  return withPreviews(grades, all, plan, { ...context, done }).finally(() => progress.clear());
+  return withPreviews(grades, candidates, plan, { ...context, done }).finally(() => progress.clear());
 }
 
 /**
@@ -125,14 +130,14 @@ async function gradeWithPreviews(
  * `counts` says whether a saved result may be reused.
  */
 function prepareGraderContext(
-  all: readonly Candidate[],
+  candidates: readonly Candidate[],
   plan: GradingPlan,
   out: string,
   regradeOptions: RegradeOptions,
 ): Pick<GraderContext, "kit" | "journal" | "counts"> {
   const kit = graderKit();
   const labs = [...plan.labs, ...(plan.preview ?? [])];
-  const planned = all.flatMap((candidate) =>
+  const planned = candidates.flatMap((candidate) =>
     labs.map((lab) => ({ candidate, lab: planForSubmission(candidate, lab) })),
   );
   const plans = new Map(planned.map(({ candidate, lab }) => [groundHashOf(kit, lab, candidate), lab]));

@@ -55,21 +55,21 @@ export async function drawTimelines(requested: readonly PlannedTimeline[], conte
   ).flat();
   progress.clear();
   // A run that is too long to draw gets only a small marker file. It counts as handled, but not as drawn.
-  const made = requested.length - missingTimelines(requested, out).length;
-  const drawn = requested.filter(({ file }) => existsSync(join(out, file))).length;
-  if (missing.some(({ isCodeOnly }) => !isCodeOnly)) listener.result(formatSummary(drawn, requested, out));
-  if (drawn < made)
+  const handledCount = requested.length - missingTimelines(requested, out).length;
+  const drawnCount = requested.filter(({ file }) => existsSync(join(out, file))).length;
+  if (missing.some(({ isCodeOnly }) => !isCodeOnly)) listener.result(formatSummary(drawnCount, requested, out));
+  if (drawnCount < handledCount)
     warning(listener).note(
-      `${counted(made - drawn, "run is", "runs are")} too long to draw. A replay with --html draws one.`,
+      `${counted(handledCount - drawnCount, "run is", "runs are")} too long to draw. A replay with --html draws one.`,
     );
-  for (const { wanted: requested, fault } of missed) {
+  for (const { timeline: requested, fault } of missed) {
     const what = `${requested.token} of ${showName(requested.submission)}`;
     if (fault === undefined && !requested.isCodeOnly)
       warning(listener).note(`There is no timeline for ${what}, because the run didn't fail in the same way again.`);
   }
   const faults = new Set(missed.flatMap(({ fault }) => fault ?? []));
   for (const fault of faults) noteLines(`raftlab: ${fault}`, warning(listener));
-  const isComplete = made + missed.length === requested.length && faults.size === 0;
+  const isComplete = handledCount + missed.length === requested.length && faults.size === 0;
   if (!isComplete) warning(listener).note("Stopped before all timelines were drawn. Run the same command to continue.");
   return faults.size > 0 ? EXIT.testerError : isComplete ? EXIT.pass : EXIT.unknown;
 }
@@ -78,11 +78,11 @@ function protocolOf({ token, lab }: PlannedTimeline): string {
   return parseToken(token)!.protocol ?? protocolOfLab(lab);
 }
 
-function formatSummary(drawn: number, requested: readonly PlannedTimeline[], out: string): string {
+function formatSummary(drawnCount: number, requested: readonly PlannedTimeline[], out: string): string {
   const sizeOf = (file: string): number => statSync(join(out, file), { throwIfNoEntry: false })?.size ?? 0;
   const bytes = sumBy(requested, ({ file }) => sizeOf(file));
   const size = (bytes / 1_048_576).toFixed(1);
-  return `${drawn} of ${counted(requested.length, "timeline")} drawn, ${size} MB: ${join(out, "report.html")}`;
+  return `${drawnCount} of ${counted(requested.length, "timeline")} drawn, ${size} MB: ${join(out, "report.html")}`;
 }
 
 interface TimelineContext {
@@ -103,7 +103,7 @@ interface ProgramContext extends TimelineContext {
 }
 
 interface MissedTimeline {
-  wanted: PlannedTimeline;
+  timeline: PlannedTimeline;
   fault?: string;
 }
 
@@ -117,9 +117,9 @@ async function drawTimelinesOfProgram(
   try {
     for (const timeline of timelines) {
       if (context.signal.aborted) break;
-      const made = await makeTimeline(timeline, shared);
+      const outcome = await makeTimeline(timeline, shared);
       onProgress();
-      if (made !== "made" && !context.signal.aborted) missed.push({ wanted: timeline, ...made });
+      if (outcome !== "made" && !context.signal.aborted) missed.push({ timeline, ...outcome });
     }
     return missed;
   } finally {

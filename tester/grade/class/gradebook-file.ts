@@ -68,7 +68,7 @@ export function readGradebookTimes(
   const times = catchTableError(() => new RosterTimes(table, { ...options, isBesideRoster: true }));
   return new Map(
     entries.map(({ person, rows: [row] }) => {
-      const own = times instanceof TableError ? times : catchTableError(() => times.of(row));
+      const own = times instanceof TableError ? times : catchTableError(() => times.readRow(row));
       return [
         signatureOf(person),
         own instanceof TableError ? { extension: "", error: `${file}, ${own.message}.` } : own,

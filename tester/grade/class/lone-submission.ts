@@ -65,11 +65,13 @@ function computeLateness(
     classDueMs = late.dueMs,
     extendedToMs = classDueMs,
   } = readSubmissionTime(options.submitted, late);
-  const [ours, theirs] = [late.dueMs, classDueMs].map((ms) => timeInWords(ms, late.zone));
+  const [graderDeadline, platformDeadline] = [late.dueMs, classDueMs].map((ms) => timeInWords(ms, late.zone));
   // The student reads this too, because an instructor rarely opens the autograder's log.
   const notes = isSameDeadline(late.dueMs, classDueMs)
     ? []
-    : [`Gradescope's due date is ${theirs}, but this grader's deadline is ${ours}. The later one counts.`];
+    : [
+        `Gradescope's due date is ${platformDeadline}, but this grader's deadline is ${graderDeadline}. The later one counts.`,
+      ];
   for (const sentence of [deadlineInWords(options), ...notes]) listener.note(sentence);
   const dueMs = Math.max(late.dueMs, extendedToMs);
   return { lateness: latenessOf({ submittedAtMs, extension: "" }, { ...late, dueMs }), notes };

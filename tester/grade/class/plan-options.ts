@@ -33,17 +33,17 @@ export function buildPlanFromOptions(options: PlanOptions, listener: Listener): 
   const { key, phrase } = loadSalt(salt, listener);
   const count = seeds === "grade" ? undefined : seeds;
   // The platform is to hide results from students for now, and there are hidden seeds or hidden tests to hide.
-  const isWithheld = hiddenTests !== "visible" && (key !== undefined || scenarios.some(({ isHidden }) => isHidden));
+  const hidesResults = hiddenTests !== "visible" && (key !== undefined || scenarios.some(({ isHidden }) => isHidden));
   // Students should still see something. Under older defaults (`routesAgree` is off), a public seed is added to the
   // runs that count. Otherwise Gradescope shows a preview: separate runs of public seeds that earn no points.
-  const runsPublicSeed = isWithheld && !currentCourse().routesAgree;
+  const runsPublicSeed = hidesResults && !currentCourse().routesAgree;
   const labPlans = planInEachScope(() =>
     planLabs(chooseScenarios(labs), { key, phrase, count, runsPublicSeed }, partRulesOf(options)),
   );
   const plan: GradingPlan = { labs: labPlans, runsAll: runAll, salt: key && fingerprintOf(key) };
   noteMissingPublicSeeds(plan, listener);
   if (runsPublicSeed) noteCountedPublicSeed(plan, listener);
-  const hasPreview = isWithheld && !runsPublicSeed && options.format?.includes("gradescope");
+  const hasPreview = hidesResults && !runsPublicSeed && options.format?.includes("gradescope");
   return hasPreview ? { ...plan, preview: planInEachScope(() => planPreview(chooseScenarios(labs))) } : plan;
 }
 

@@ -129,7 +129,7 @@ export class Publication {
         ? changesSinceCompared
         : changesSinceLast;
     this.comparison = compared
-      ? comparisonLines(compared, graded, changesSinceCompared === this.changes ? undefined : changesSinceCompared)
+      ? formatComparison(compared, graded, changesSinceCompared === this.changes ? undefined : changesSinceCompared)
       : [];
     this.history = updateHistory(past.memory?.history, this.changes, graded.grades, todayIn(options.timeZone));
     this.feedback = planFeedbackZip(graded);
@@ -158,7 +158,7 @@ export class Publication {
   /** Reports the changes, backs up the old grades, replaces every output, and removes outdated timelines. */
   write(copies?: SubmissionCopies): void {
     const { timelines, options } = this;
-    const files = this.allFiles(new Set(timelines && findStaleTimelines(timelines, options.out)));
+    const files = this.renderAllFiles(new Set(timelines && findStaleTimelines(timelines, options.out)));
     const edited = this.outputs.replace(files, (outdated) => {
       for (const path of outdated) if (path.startsWith("students/")) this.backUpPage(path);
       copies?.settle(this.backup, this.past.isOfSubmission);
@@ -182,7 +182,7 @@ export class Publication {
   /** Reports the outputs, and writes them again: with links to the timelines that exist now, and with all warnings. */
   finish(): void {
     this.reportOutputs();
-    const files = this.allFiles(new Set());
+    const files = this.renderAllFiles(new Set());
     const { feedback, options } = this;
     const zip = feedback ? [[feedback.zip, buildFeedbackZip(feedback, files, options.out)] as const] : [];
     this.outputs.replace(new Map<string, string | Uint8Array>([...files, ...zip]));
@@ -265,7 +265,7 @@ export class Publication {
   }
 
   /** @param outdated the timelines that no page may use */
-  private allFiles(outdated: ReadonlySet<string>): Map<string, string> {
+  private renderAllFiles(outdated: ReadonlySet<string>): Map<string, string> {
     const { grades, absent, provenance } = this.graded;
     const memory = {
       ...this.memory,
@@ -371,7 +371,7 @@ function describeColumnChange(before: GradesFile | undefined, columns: readonly 
  * @param list the changes since the compared grades, or undefined if they are already printed as the folder's own
  *   changes
  */
-function comparisonLines(before: GradesFile, after: GradesFile, list: ChangeList | undefined): string[] {
+function formatComparison(before: GradesFile, after: GradesFile, list: ChangeList | undefined): string[] {
   const differences =
     before.provenance && after.provenance ? describeDifferences(before.provenance, after.provenance) : [];
   const lines = list === undefined ? [] : formatChangeLines({ ...list, heading: `${list.heading} against --compare` });

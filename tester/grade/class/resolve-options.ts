@@ -167,13 +167,13 @@ function loadSavedOptions(
   const past = readEarlierGrading(out, listener, dropped);
   const compared =
     past.memory === undefined && compare !== undefined ? readEarlierGrading(compare, listener, dropped) : undefined;
-  const saved = compared && inheritOptions(compare!, compared, typed, listener);
-  const earlier = saved === undefined ? past : compared!;
+  const inherited = compared && inheritOptions(compare!, compared, typed, listener);
+  const earlier = inherited === undefined ? past : compared!;
   const requested = withPlatformsDeadline(typed, assignment, earlier);
   return {
     past,
     earlier,
-    savedOptions: new SavedOptions(requested, past, listener, saved ?? refreshInheritedAdjustments(past, typed)),
+    savedOptions: new SavedOptions(requested, past, listener, inherited ?? refreshInheritedAdjustments(past, typed)),
   };
 }
 

@@ -45,15 +45,15 @@ const NO_GRADEBOOK_HINT = "To get a file to import, export the gradebook again a
 /** @returns the exit code @throws UsageError, MachineFault */
 export function adjustClass(typed: AdjustOptions, listener: Listener): number {
   checkOptions(typed);
-  const heldFolder = new LockedFolder(typed.out, listener);
+  const lockedFolder = new LockedFolder(typed.out, listener);
   try {
-    heldFolder.copies.restore();
+    lockedFolder.copies.restore();
     const stored = readGradesFile(typed.out);
     // Use the defaults of the release under which the class was graded.
     const defaults = RELEASES.find((each) => each === (stored.provenance && defaultsOf(stored.provenance)));
     return withDefaults(defaults, () => adjust(typed, listener));
   } finally {
-    heldFolder.release();
+    lockedFolder.release();
   }
 }
 
@@ -148,13 +148,13 @@ function showedHiddenRuns({ provenance }: GradesFile): boolean {
 /** Returns the grades whose pages can stay as they were sent. */
 function findUnchangedGrades(grades: readonly Grade[], before: readonly Grade[]): Grade[] {
   const earlier = indexBy(before, "submission");
-  const factsOf = (grade: Grade): unknown => [hasTotal(grade), grade.students?.map(studentKey)];
+  const pageFactsOf = (grade: Grade): unknown => [hasTotal(grade), grade.students?.map(studentKey)];
   return grades.filter((grade) => {
     const was = earlier.get(grade.submission);
     return (
       was !== undefined &&
       areSameAdjustments(was.adjustments, grade.adjustments) &&
-      isDeepStrictEqual(factsOf(was), factsOf(grade))
+      isDeepStrictEqual(pageFactsOf(was), pageFactsOf(grade))
     );
   });
 }

@@ -106,7 +106,7 @@ class SingleGrading {
   /** Returns the results of the tests. If the machine failed, every lab part is a fault. */
   async grade(options: GradeOneOptions, stop: AbortSignal): Promise<Grade> {
     const signal = AbortSignal.any([stop, this.writeFailure.signal]);
-    const local = new LocalExecutor(this.conditions(options, signal));
+    const local = new LocalExecutor(this.buildConditions(options, signal));
     const draft = new Draft(this.candidate, this.plan);
     this.draft = draft;
     try {
@@ -123,7 +123,7 @@ class SingleGrading {
   /** The preview and the counterexamples come last. If they fail or run out of time, the grade stands. */
   private async runTests(draft: Draft, local: LocalExecutor, signal: AbortSignal): Promise<Grade> {
     const { candidate, plan } = this;
-    let done = 0;
+    let finishedCount = 0;
     const context: GraderContext = {
       kit: graderKit(),
       journal: new GradeJournal(join(this.scratch, "journal.jsonl")),
@@ -135,7 +135,11 @@ class SingleGrading {
       done: (unit) => {
         if (this.draft === undefined) return;
         // Mask the hidden tests, because some platforms show this log to students.
-        this.listener.graded({ ...unit, result: labWithoutHiddenTests(unit.result) }, ++done, plan.labs.length);
+        this.listener.graded(
+          { ...unit, result: labWithoutHiddenTests(unit.result) },
+          ++finishedCount,
+          plan.labs.length,
+        );
         draft.addLab(unit.result);
         this.publishDraft();
       },
@@ -163,7 +167,7 @@ class SingleGrading {
   }
 
   /** The timeout covers all lab parts, so each part gets the remaining time. */
-  private conditions(
+  private buildConditions(
     { jobs, timeoutMs, confined: { confinement } }: GradeOneOptions,
     signal: AbortSignal,
   ): UnitConditions {

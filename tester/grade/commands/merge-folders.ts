@@ -54,14 +54,14 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   const past = readEarlierGrading(out, noListener);
   const log = new NoticeLog(baseListener, past.memory?.remarks);
   const listener = log.about("outcome");
-  const shares = readShardGrades(folders, options);
+  const shardGrades = readShardGrades(folders, options);
   // Sections each know only their own submissions. Rewrite them as shards of one class, so that the rest can treat both
   // alike.
-  const sections = areSections(shares) ? sectionsToShards(shares) : undefined;
-  const merged = mergeShards(folders, sections ?? shares, options, warning(listener));
+  const sections = areSections(shardGrades) ? sectionsToShards(shardGrades) : undefined;
+  const merged = mergeShards(folders, sections ?? shardGrades, options, warning(listener));
   if (folders.some((folder) => realPath(folder) === realPath(out)))
     throw new UsageError(`--out ${out} is one of the folders to merge. Choose a different output folder.`);
-  const shards = shares.map(({ folder }, i) => {
+  const shards = shardGrades.map(({ folder }, i) => {
     const shard = { folder, ...readEarlierGrading(folder, listener) };
     return sections === undefined ? shard : asSection(shard, sections[i]);
   });
@@ -79,24 +79,24 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   const timelines = possibleTimelines(grades, merged.provenance?.kit ?? graderKit(), showHidden);
   const outputs = { ...chooseOutputs(memory, grades, { out, env, showHiddenRuns: showHidden }), book };
   createOutputFolder(out);
-  const heldFolder = new LockedFolder(out, listener);
+  const lockedFolder = new LockedFolder(out, listener);
   try {
     // Read the output folder again now that it is locked.
-    const now = readEarlierGrading(out, listener);
+    const lockedState = readEarlierGrading(out, listener);
     const contents = { graded, timelines, isMerge: true };
-    const publication = new Publication(contents, outputs, now, log);
-    reportReplacedOptions(now.memory?.choices ?? {}, memory.choices, warning(listener));
-    gatherSubmissions(folders, heldFolder.copies.path, grades);
+    const publication = new Publication(contents, outputs, lockedState, log);
+    reportReplacedOptions(lockedState.memory?.choices ?? {}, memory.choices, warning(listener));
+    gatherSubmissions(folders, lockedFolder.copies.path, grades);
     const journal = new GradeJournal(join(out, JOURNAL_FILE));
     for (const folder of folders) journal.importFrom(join(folder, JOURNAL_FILE));
-    publication.write(heldFolder.copies);
+    publication.write(lockedFolder.copies);
     const code = reportGrades(grades, out, listener);
     const unusedAdjustmentsCode = reportUnusedAdjustments(adjustments, grades, warning(listener));
     gatherTimelines(folders, merged, timelines, out);
     publication.finish();
     return worstExitCode([code, unusedAdjustmentsCode, publication.exitCode]);
   } finally {
-    heldFolder.release();
+    lockedFolder.release();
   }
 }
 
@@ -104,15 +104,17 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
  * Adapts a section's folder for merging. Its roster is dropped, because it doesn't list the whole class, so a later
  * grading must name one. A `--match` is dropped if another section grades that submission.
  */
-function asSection(shard: Shard, { folder, ...share }: ShardGrades): Shard {
+function asSection(shard: Shard, { folder, ...sectionGrades }: ShardGrades): Shard {
   const { choices, cautions } = shard.memory!;
-  const submissions = share.provenance!.submissions.map(({ name }) => name);
-  const graded = share.grades.map(({ submission }) => submission);
-  const [gone, foreign] = [submissions, graded].map((names) => new ConfirmedMatches(choices.match).unknownAmong(names));
-  const match = filterMatches(choices.match ?? [], (name) => gone.has(name) || !foreign.has(name));
+  const submissions = sectionGrades.provenance!.submissions.map(({ name }) => name);
+  const graded = sectionGrades.grades.map(({ submission }) => submission);
+  const [unknownToClass, notGradedHere] = [submissions, graded].map((names) =>
+    new ConfirmedMatches(choices.match).unknownAmong(names),
+  );
+  const match = filterMatches(choices.match ?? [], (name) => unknownToClass.has(name) || !notGradedHere.has(name));
   return {
     ...shard,
-    before: { ...shard.before!, ...share },
+    before: { ...shard.before!, ...sectionGrades },
     memory: {
       ...shard.memory!,
       choices: pickChoices({ ...choices, roster: undefined, match: match.length === 0 ? undefined : match }),
@@ -177,11 +179,11 @@ function readShardGrades(folders: readonly string[], { allowMissing = false }: M
 /** @throws UsageError if the folders belong to different classes, or if a shard is missing */
 function mergeShards(
   folders: readonly string[],
-  shares: readonly ShardGrades[],
+  shardGrades: readonly ShardGrades[],
   { allowMissing = false }: MergeOptions,
   listener: Listener,
 ): Merged {
-  const merged = mergeGrades(shares);
+  const merged = mergeGrades(shardGrades);
   if ("conflict" in merged) throw new UsageError(`${merged.conflict}.`);
   const names = formatMissingNames(merged.missing);
   if (names !== "" && !allowMissing)

@@ -27,7 +27,7 @@ import { labName } from "../../report/terminal/test-lines";
 import { isDeepStrictEqual } from "node:util";
 
 /** A finished lab part: its result, its cost, and the hashes of its program. */
-export type Done = Pick<Unit, "result" | "cost" | "program">;
+export type FinishedPart = Pick<Unit, "result" | "cost" | "program">;
 
 export interface GraderContext {
   kit: GraderKit;
@@ -42,7 +42,7 @@ export interface GraderContext {
    * @param earlier results for the same plan, newest first; a result for the same program is reused instead of running
    *   the tests
    */
-  execute(candidate: Candidate, lab: LabPlan, earlier: readonly EarlierResult[]): Promise<Done | undefined>;
+  execute(candidate: Candidate, lab: LabPlan, earlier: readonly EarlierResult[]): Promise<FinishedPart | undefined>;
   signal: AbortSignal;
   /** Called when a lab part is done. */
   done(unit: Unit, isFromJournal: boolean): void;
@@ -88,7 +88,7 @@ export function countReusableParts(
   { labs }: GradingPlan,
   { kit, journal, counts }: Pick<GraderContext, "kit" | "journal" | "counts">,
 ): number {
-  const known = candidates.flatMap((candidate) => {
+  const saved = candidates.flatMap((candidate) => {
     if (candidate.open !== undefined) return [];
     const key = { submission: candidate.name, submissionHash: candidate.hash };
     return labs.flatMap((lab) => {
@@ -96,7 +96,7 @@ export function countReusableParts(
       return journal.get({ ...key, groundHash, lab: lab.lab }) ?? [];
     });
   });
-  return known.filter(({ submission, result }) => counts(submission, result)).length;
+  return saved.filter(({ submission, result }) => counts(submission, result)).length;
 }
 
 class SubmissionGrader {
@@ -157,20 +157,20 @@ class SubmissionGrader {
     const settled = this.resultWithoutRunning(lab);
     if (settled !== undefined) return settled;
     const groundHash = groundHashOf(kit, lab, this.candidate);
-    const known = journal.get({ submission, submissionHash, groundHash, lab: lab.lab });
+    const saved = journal.get({ submission, submissionHash, groundHash, lab: lab.lab });
 
     // An unreadable submission has the same hash as an empty one. So after a fault, reuse a result only if its tests
     // ran.
-    const isOfTheseFiles = fault === undefined || known?.result.status === "graded";
-    if (known !== undefined && isOfTheseFiles && counts(submission, known.result)) {
-      const unit = await this.refreshMessages(known, lab);
+    const isOfTheseFiles = fault === undefined || saved?.result.status === "graded";
+    if (saved !== undefined && isOfTheseFiles && counts(submission, saved.result)) {
+      const unit = await this.refreshMessages(saved, lab);
       if (unit !== undefined) onDone(unit, true);
       return unit?.result;
     }
     if (signal.aborted) return undefined;
     const graded =
       fault === undefined
-        ? await this.context.execute(this.candidate, lab, this.earlier(groundHash))
+        ? await this.context.execute(this.candidate, lab, this.findEarlierResults(groundHash))
         : faultedUnit(lab, fault);
     if (graded === undefined) return undefined;
     const unit = journal.add({ submission, submissionHash, groundHash, explanations: kit.explanations, ...graded });
@@ -180,7 +180,7 @@ class SubmissionGrader {
   }
 
   /** Returns the earlier results to reuse if the submission turns out to compile to the same program, newest first. */
-  private earlier(groundHash: string): EarlierResult[] {
+  private findEarlierResults(groundHash: string): EarlierResult[] {
     const { journal, counts, kit } = this.context;
     const { name, hash } = this.candidate;
     const samePlan = journal.all().filter((unit) => unit.groundHash === groundHash && unit.program !== undefined);
@@ -194,17 +194,17 @@ class SubmissionGrader {
   }
 
   /** Updates a stored result's messages to this kit's wording, and keeps its points. Returns undefined if canceled. */
-  private async refreshMessages(known: Unit, lab: LabPlan): Promise<Unit | undefined> {
+  private async refreshMessages(saved: Unit, lab: LabPlan): Promise<Unit | undefined> {
     const { journal, kit, signal } = this.context;
-    const failing = planFailingRuns(known.result, lab);
-    const isCurrent = known.explanations === kit.explanations || failing.tests.length === 0;
-    if (isCurrent || this.candidate.fault !== undefined) return known;
+    const failing = planFailingRuns(saved.result, lab);
+    const isCurrent = saved.explanations === kit.explanations || failing.tests.length === 0;
+    if (isCurrent || this.candidate.fault !== undefined) return saved;
     if (signal.aborted) return undefined;
     const again = await this.context.execute(this.candidate, failing, []);
     if (again === undefined) return undefined;
     // If the rerun has no verdict, keep the old messages. The next command will retry.
-    if (!isLabGraded(again.result)) return known;
-    return journal.add({ ...known, explanations: kit.explanations, result: withMessages(known.result, again.result) });
+    if (!isLabGraded(again.result)) return saved;
+    return journal.add({ ...saved, explanations: kit.explanations, result: withMessages(saved.result, again.result) });
   }
 }
 
@@ -237,10 +237,10 @@ export async function verifyByRegrading(
   { execute }: Pick<GraderContext, "execute">,
   signal: AbortSignal,
 ): Promise<ChangedPart[]> {
-  const known = indexBy(grades, "submission");
+  const saved = indexBy(grades, "submission");
   const differences: ChangedPart[] = [];
   for (const candidate of sample) {
-    for (const before of known.get(candidate.name)!.labs) {
+    for (const before of saved.get(candidate.name)!.labs) {
       const lab = plan.labs.find((each) => each.lab === before.lab)!;
       // A lab part that wasn't run or ended in a fault has no grade to compare.
       if (before.status === "not-run" || before.status === "fault" || signal.aborted) continue;

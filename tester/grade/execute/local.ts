@@ -15,7 +15,7 @@ import { hasSpareMemory } from "../../run/limits";
 import type { Program } from "../../engine/runtime/program";
 import { testsToShrink } from "../counterexamples";
 import { addCounterexample } from "./add-counterexample";
-import type { Done } from "./grader";
+import type { FinishedPart } from "./grader";
 import type { Candidate } from "../candidate/candidate";
 import type { LabPlan } from "../plan";
 import type { LabGrade } from "../result";
@@ -63,12 +63,16 @@ export class LocalExecutor {
    * @returns undefined if it was canceled
    * @throws MachineFault if any control run fails
    */
-  async execute(candidate: Candidate, lab: LabPlan, earlier: readonly EarlierResult[] = []): Promise<Done | undefined> {
+  async execute(
+    candidate: Candidate,
+    lab: LabPlan,
+    earlier: readonly EarlierResult[] = [],
+  ): Promise<FinishedPart | undefined> {
     await this.check(dirname(candidate.impl));
-    const done = await this.grade(candidate, lab, earlier);
+    const unitRun = await this.grade(candidate, lab, earlier);
     // A control run for another lab part may have failed in the meantime.
     await this.check(dirname(candidate.impl));
-    return done;
+    return unitRun;
   }
 
   /**
@@ -78,9 +82,9 @@ export class LocalExecutor {
   async withCounterexample(candidate: Candidate, lab: LabPlan, result: LabGrade): Promise<LabGrade> {
     const tests = testsToShrink(result);
     if (tests.length === 0) return result;
-    const gated = await this.compileOrReject(candidate, lab);
-    return "program" in gated
-      ? (await addCounterexample(result, tests, gated.program, this.conditions)).result
+    const gateResult = await this.compileOrReject(candidate, lab);
+    return "program" in gateResult
+      ? (await addCounterexample(result, tests, gateResult.program, this.conditions)).result
       : result;
   }
 
@@ -92,15 +96,15 @@ export class LocalExecutor {
     candidate: Candidate,
     lab: LabPlan,
     earlier: readonly EarlierResult[],
-  ): Promise<Done | undefined> {
-    const gated = await this.compileOrReject(candidate, lab);
+  ): Promise<FinishedPart | undefined> {
+    const gateResult = await this.compileOrReject(candidate, lab);
     if (this.conditions.signal.aborted) return undefined;
-    if (!("program" in gated)) return { result: gated, cost: NO_COST };
-    const reuse = findReusableResult(gated.program, lab, earlier);
-    if (reuse === undefined) return this.run(candidate, gated.program, lab);
+    if (!("program" in gateResult)) return { result: gateResult, cost: NO_COST };
+    const reuse = findReusableResult(gateResult.program, lab, earlier);
+    if (reuse === undefined) return this.run(candidate, gateResult.program, lab);
     const { kept, rest } = reuse;
     if (rest.tests.length === 0) return { ...kept, cost: NO_COST };
-    const rerun = await this.run(candidate, gated.program, rest);
+    const rerun = await this.run(candidate, gateResult.program, rest);
     return rerun && { ...mergeRerunTests(lab, kept, rerun), cost: rerun.cost };
   }
 
@@ -108,21 +112,21 @@ export class LocalExecutor {
    * Runs a lab part's tests, and then searches for a counterexample. If the machine may have caused a failure, a
    * control run must pass before the result counts.
    */
-  private async run({ impl, hash }: Candidate, program: Program, lab: LabPlan): Promise<Done | undefined> {
-    const done = await runUnit({ impl, hash }, program, lab, this.conditions, this.children);
-    if (done?.controlReason !== undefined)
-      await this.controlsFor(detectLanguage(impl)).recheck(done.controlReason, dirname(impl));
-    if (done === undefined) return undefined;
+  private async run({ impl, hash }: Candidate, program: Program, lab: LabPlan): Promise<FinishedPart | undefined> {
+    const unitRun = await runUnit({ impl, hash }, program, lab, this.conditions, this.children);
+    if (unitRun?.controlReason !== undefined)
+      await this.controlsFor(detectLanguage(impl)).recheck(unitRun.controlReason, dirname(impl));
+    if (unitRun === undefined) return undefined;
     const beganAtMs = performance.now();
-    const tests = lab.isPreview ? [] : (lab.toShrink ?? testsToShrink(done.result));
-    const { result, cpuMs } = await addCounterexample(done.result, tests, program, this.conditions);
+    const tests = lab.isPreview ? [] : (lab.toShrink ?? testsToShrink(unitRun.result));
+    const { result, cpuMs } = await addCounterexample(unitRun.result, tests, program, this.conditions);
     // After a cancellation, the control run may not have finished, so the result can't be trusted.
     if (this.conditions.signal.aborted) return undefined;
-    const wallMs = done.cost.wallMs + performance.now() - beganAtMs;
+    const wallMs = unitRun.cost.wallMs + performance.now() - beganAtMs;
     return {
       result,
-      cost: { ...done.cost, cpuMs: done.cost.cpuMs + cpuMs, wallMs },
-      program: programIdentityOf(done, program),
+      cost: { ...unitRun.cost, cpuMs: unitRun.cost.cpuMs + cpuMs, wallMs },
+      program: programIdentityOf(unitRun, program),
     };
   }
 
@@ -132,11 +136,11 @@ export class LocalExecutor {
   private async compileOrReject(candidate: Candidate, lab: LabPlan): Promise<{ program: Program } | LabGrade> {
     if (candidate.problem !== undefined) return makeUngraded(lab, "rejected", candidate.problem);
     try {
-      const gated = await this.gate(candidate, labPart(lab.lab).role, lab.protocol ?? protocolOfLab(lab.lab));
-      if ("problems" in gated)
-        return makeUngraded(lab, "rejected", "The code has errors, so no test was run.", gated.problems);
-      const whyUnsupported = whyProtocolIsUngradable(lab.protocol) ?? whyUntestableInLab(gated.program, lab.lab);
-      return whyUnsupported === undefined ? gated : unsupportedGrade(lab, whyUnsupported);
+      const gateResult = await this.gate(candidate, labPart(lab.lab).role, lab.protocol ?? protocolOfLab(lab.lab));
+      if ("problems" in gateResult)
+        return makeUngraded(lab, "rejected", "The code has errors, so no test was run.", gateResult.problems);
+      const whyUnsupported = whyProtocolIsUngradable(lab.protocol) ?? whyUntestableInLab(gateResult.program, lab.lab);
+      return whyUnsupported === undefined ? gateResult : unsupportedGrade(lab, whyUnsupported);
     } catch (error) {
       return error instanceof KitGap ? unsupportedGrade(lab, error.message) : faultGrade(lab, describeFault(error));
     }
@@ -162,9 +166,12 @@ export class LocalExecutor {
 
   private async compileWithControlRun({ impl, hash }: Candidate, role: Role, protocol: string): Promise<GateResult> {
     const { confinement, signal } = this.conditions;
-    const gated = await gate(impl, role, confinement, { protocol, checksum: hash, signal, checker: this.checker });
-    if ("problems" in gated)
-      await this.controlsFor(detectLanguage(impl)).recheck(controlReasonForProblems(gated.problems), dirname(impl));
-    return gated;
+    const gateResult = await gate(impl, role, confinement, { protocol, checksum: hash, signal, checker: this.checker });
+    if ("problems" in gateResult)
+      await this.controlsFor(detectLanguage(impl)).recheck(
+        controlReasonForProblems(gateResult.problems),
+        dirname(impl),
+      );
+    return gateResult;
   }
 }

@@ -64,31 +64,31 @@ export async function repeatSampleOfRuns(
   results: readonly ScenarioResult[],
   plan: LabPlan,
   key: string,
-  fresh: FreshRuns,
+  runInFreshProcess: FreshRuns,
 ): Promise<Repetition> {
   const runs = results.flatMap((result) => result.runs.filter(isComparable));
   let cpuMs = 0;
   const unfinished = new Set<string>();
-  const repeat = async (chosen: readonly RunOutcome[]): Promise<RunOutcome[]> => {
+  const findDiffering = async (chosen: readonly RunOutcome[]): Promise<RunOutcome[]> => {
     if (chosen.length === 0) return [];
-    const again = await fresh(chosen.map(requestOf));
+    const again = await runInFreshProcess(chosen.map(requestOf));
     cpuMs += sumBy(again, (run) => run.cpuMs);
     for (const run of chosen.filter((_, i) => !isComparable(again[i]))) unfinished.add(run.scenario);
     return chosen.filter(({ traceHash }, i) => isComparable(again[i]) && again[i].traceHash !== traceHash);
   };
-  const found: RunOutcome[] = [];
+  const confirmed: RunOutcome[] = [];
   const isPlanned = planSample(plan, key);
   const planned = runs.filter(({ scenario, seed }) => isPlanned(scenario, seed));
   // A planned seed doesn't run if an earlier one has ended its test.
   const sample = [...new Set([...planned, ...pickSample(runs, plan, key)])].slice(0, REPEATED_RUNS);
   // One difference could be the machine's fault, so confirm it in a second fresh process.
-  for (const run of await repeat(sample)) found.push(...(await repeat([run])));
-  if (found.length > 0) {
-    const others = results.filter(({ scenario }) => found.every((run) => run.scenario !== scenario));
+  for (const run of await findDiffering(sample)) confirmed.push(...(await findDiffering([run])));
+  if (confirmed.length > 0) {
+    const others = results.filter(({ scenario }) => confirmed.every((run) => run.scenario !== scenario));
     const last = others.flatMap(({ scenario }) => runs.filter((run) => run.scenario === scenario).slice(-1));
-    for (const run of last.filter((each) => !sample.includes(each))) found.push(...(await repeat([run])));
+    for (const run of last.filter((each) => !sample.includes(each))) confirmed.push(...(await findDiffering([run])));
   }
-  return { otherwise: indexBy(found, "scenario"), unfinished, cpuMs };
+  return { otherwise: indexBy(confirmed, "scenario"), unfinished, cpuMs };
 }
 
 function requestOf({ lab, scenario, seed, edits }: RunOutcome): RunRequest {

@@ -52,27 +52,27 @@ export function findReusableResult(
   const hasSameSources = (each: SavedResult): boolean => each.program!.sources === program.hash;
   // With different sources, a result is unusable if a passing run printed a source position (`logsLines`), which may
   // have moved.
-  const fitting = earlier.filter(
+  const sameProgram = earlier.filter(
     (each) => each.program?.compiled === compiled && (hasSameSources(each) || !each.program.logsLines),
   );
   // An exact result can be reused whole, with its failure messages. From any other, only the tests that passed without
   // warnings are reused.
-  const exact = fitting.find((each) => each.isOwn && each.hasCurrentMessages && hasSameSources(each));
-  const found = exact ?? fitting.at(0);
+  const exact = sameProgram.find((each) => each.isOwn && each.hasCurrentMessages && hasSameSources(each));
+  const found = exact ?? sameProgram.at(0);
   if (found === undefined) return undefined;
   const { result } = found;
   // Spare seeds depend on all tests of a lab part, so the failed ones can't run again by themselves.
   const hasSpares =
     lab.safetyCap === "scale" && result.tests.some(({ verdict, points }) => verdict !== "pass" && points > 0);
   if (hasSpares && found !== exact) return undefined;
-  const known = new Set(
+  const reusableTests = new Set(
     result.tests
       .filter(({ verdict, warnings }) => found === exact || (verdict === "pass" && warnings === undefined))
       .map(({ scenario }) => scenario),
   );
   return {
     kept: { result, program: { ...found.program!, sources: program.hash } },
-    rest: { ...lab, tests: lab.tests.filter(({ name }) => !known.has(name)) },
+    rest: { ...lab, tests: lab.tests.filter(({ name }) => !reusableTests.has(name)) },
   };
 }
 

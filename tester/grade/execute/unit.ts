@@ -66,7 +66,7 @@ export interface UnitRun {
  */
 export async function runUnit(
   { impl, hash }: Pick<Candidate, "impl" | "hash">,
-  gated: Program,
+  program: Program,
   lab: LabPlan,
   conditions: UnitConditions,
   children: WaitingChildren,
@@ -80,14 +80,18 @@ export async function runUnit(
    */
   let isQuick = true;
   for (let attempts = 1; ; attempts++) {
-    const needsHash = isQuick ? planSample(lab, hashCompiledProgram(gated)) : undefined;
-    const { suite, isMixed, repetition } = await children.use(hash, gated, async (runner, repeater) => {
+    const needsHash = isQuick ? planSample(lab, hashCompiledProgram(program)) : undefined;
+    const { suite, isMixed, repetition } = await children.use(hash, program, async (runner, repeater) => {
       runner.isShared &&= isQuick;
       const endsAfter = (): boolean => runner.isMixed;
-      const ran = await runOnce({ impl, gated, runner, needsHash, endsAfter }, lab, conditions);
-      const suite = await withFirstTraces(ran, lab, runner);
+      const firstResult = await runTestsWithTimeout(
+        { impl, gated: program, runner, needsHash, endsAfter },
+        lab,
+        conditions,
+      );
+      const suite = await withFirstTraces(firstResult, lab, runner);
       const { isMixed } = runner;
-      const repetition = isMixed ? NOT_REPEATED : await checkRepeatability(suite, gated, lab, conditions, repeater);
+      const repetition = isMixed ? NOT_REPEATED : await checkRepeatability(suite, program, lab, conditions, repeater);
       return { suite, isMixed, repetition };
     });
     if (conditions.signal.aborted) return undefined;
@@ -101,7 +105,10 @@ export async function runUnit(
       attempts--;
       continue;
     }
-    const result = withBuildNotes(withholdIfInDoubt(await buildLabGrade(suite, lab, repetition), lab, gated), gated);
+    const result = withBuildNotes(
+      withholdIfInDoubt(await buildLabGrade(suite, lab, repetition), lab, program),
+      program,
+    );
     const controlReason =
       controlReasonForTests(suite.scenarios) ?? (repetition.otherwise.size > 0 ? "other" : undefined);
     const logsLines = runs.find((run) => run.verdict === "pass" && run.logsLines)?.logsLines;
@@ -109,7 +116,7 @@ export async function runUnit(
   }
 }
 
-async function runOnce(
+async function runTestsWithTimeout(
   submission: Required<Pick<SuiteOptions, "impl" | "gated" | "runner" | "needsHash" | "endsAfter">>,
   lab: LabPlan,
   conditions: UnitConditions,
@@ -144,15 +151,15 @@ function isRepeatable({ otherwise, unfinished }: Repetition): boolean {
 /** Repeats a few runs in another process. Any machine error is recorded in `suite.fault`. */
 async function checkRepeatability(
   suite: SuiteResult,
-  gated: Program,
+  program: Program,
   lab: LabPlan,
   { confinement, signal }: UnitConditions,
   repeater: SpareChildren,
 ): Promise<Repetition> {
   if (suite.fault !== undefined || signal.aborted) return NOT_REPEATED;
   try {
-    const fresh = createFreshRuns(gated, confinement, signal, repeater);
-    const repetition = await repeatSampleOfRuns(suite.scenarios, lab, hashCompiledProgram(gated), fresh);
+    const fresh = createFreshRuns(program, confinement, signal, repeater);
+    const repetition = await repeatSampleOfRuns(suite.scenarios, lab, hashCompiledProgram(program), fresh);
     // A program that depends on its process's history must not get to warm up this one too.
     if (!isRepeatable(repetition)) repeater.dismiss();
     return repetition;

@@ -61,22 +61,22 @@ export class WaitingChildren {
   }
 
   close(): void {
-    for (const submissionHash of [...this.waiting.keys()]) this.end(submissionHash);
+    for (const submissionHash of [...this.waiting.keys()]) this.closeChildrenOf(submissionHash);
   }
 
   private storeIdle(submissionHash: string, children: Children): void {
     // Another lab part may have left idle children for this submission in the meantime. Keep only one set.
-    this.end(submissionHash);
+    this.closeChildrenOf(submissionHash);
     if (!hasSpareMemory(this.confinement.limits)) children.repeater.dismiss();
     this.waiting.set(submissionHash, children);
   }
 
   private closeSurplus(): void {
     for (const longestIdle of this.waiting.keys())
-      if (this.waiting.size + this.inUse > this.peakInUse) this.end(longestIdle);
+      if (this.waiting.size + this.inUse > this.peakInUse) this.closeChildrenOf(longestIdle);
   }
 
-  private end(submissionHash: string): void {
+  private closeChildrenOf(submissionHash: string): void {
     const children = this.waiting.get(submissionHash);
     children?.runners.close();
     children?.repeater.close();

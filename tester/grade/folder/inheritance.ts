@@ -28,7 +28,7 @@ export function inheritOptions(
     listener.note(`${folder} is the folder of ${describeParts(parts)}, so no deadline or adjustment is taken from it.`);
     return undefined;
   }
-  const current = typed.forget?.includes("adjustments")
+  const adjustments = typed.forget?.includes("adjustments")
     ? adjustmentsOf(before.grades)
     : readCurrentAdjustments(
         { folder, before, memory },
@@ -37,7 +37,7 @@ export function inheritOptions(
       );
   // The old gradebook export may be gone, or may be the next lab's by now, so it isn't inherited. The option that names
   // its student column is inherited only if this command gives a gradebook.
-  const matching = typed.gradebook === undefined ? [] : (["gradebookStudent"] as const);
+  const gradebookOptions = typed.gradebook === undefined ? [] : (["gradebookStudent"] as const);
   const { roster, gradebook } = memory.choices;
   if (typed.gradebook === undefined && gradebook && !roster && !typed.roster)
     warning(listener).note(
@@ -46,7 +46,7 @@ export function inheritOptions(
   const choices = pickChoices(memory.choices, [
     ...optionsWithTrait("rule"),
     ...optionsWithTrait("inherited"),
-    ...matching,
+    ...gradebookOptions,
   ]);
   // `unnamed` lists the file options, such as --roster, whose paths an old version didn't record. Without a deadline,
   // such a roster can't change a total, so the instructor needn't name it again.
@@ -60,7 +60,7 @@ export function inheritOptions(
       salt: memory.salt,
       unnamed,
       fitted: memory.fitted,
-      carried: current,
+      carried: adjustments,
       carriedFrom: relative(typed.out, folder),
     },
   };
@@ -78,10 +78,10 @@ export function refreshInheritedAdjustments(
   if (typed.forget?.includes("adjustments")) return undefined;
   if (compare === undefined || memory?.carriedFrom !== relative(out, compare)) return undefined;
   const other = readEarlierGrading(compare, noListener);
-  const current = inheritOptions(compare, other, typed, noListener)?.memory?.carried;
-  if (current === undefined || before === undefined) return undefined;
+  const adjustments = inheritOptions(compare, other, typed, noListener)?.memory?.carried;
+  if (adjustments === undefined || before === undefined) return undefined;
   const carried = withCurrentSubmissionNames(
-    current,
+    adjustments,
     other.before!.students ?? [],
     buildClassList(before, submissionsOfOtherShards(before)),
   );

@@ -63,12 +63,12 @@ export class SavedOptions<T extends TypedOptions> {
     private readonly typed: T,
     private readonly past: EarlierGrading,
     private readonly listener: Listener,
-    private readonly saved: FolderOptions = { folder: typed.out, memory: past.memory },
+    private readonly source: FolderOptions = { folder: typed.out, memory: past.memory },
   ) {
     this.forgotten = typed.forget ?? [];
 
     this.remembered =
-      saved.memory === undefined ? {} : withShortPaths(reusedChoices(saved.memory, typed, this.forgotten));
+      source.memory === undefined ? {} : withShortPaths(reusedChoices(source.memory, typed, this.forgotten));
     this.checkFiles();
     this.zoneName = typed.timeZone ?? this.remembered.timeZone ?? machineZoneName();
     this.zone = zoneNamed(this.zoneName);
@@ -89,7 +89,7 @@ export class SavedOptions<T extends TypedOptions> {
   check(plan: GradingPlan): void {
     this.checkSalt(plan);
     this.checkUnrecordedFiles();
-    if (this.remembered.due !== undefined && this.saved.memory!.choices.timeZone === undefined && !this.typed.timeZone)
+    if (this.remembered.due !== undefined && this.source.memory!.choices.timeZone === undefined && !this.typed.timeZone)
       warning(this.listener).note(
         `The old grades don't record their time zone. If it wasn't ${this.zoneName}, use --time-zone.`,
       );
@@ -107,10 +107,10 @@ export class SavedOptions<T extends TypedOptions> {
     const given = { fingerprint, isTyped: typed.salt !== undefined, isPartialRegrade: typed.only !== undefined };
     // An old folder used a salt but didn't record which. Accept the given one, unless its seeds show that it is
     // another.
-    const mayBeSame =
+    const mayBeSameSalt =
       past.memory.salt === UNKNOWN_SALT && past.before !== undefined && !hasOtherHiddenSeeds(past.before, plan);
     const objection =
-      isForgotten || (mayBeSame && fingerprint !== undefined) ? undefined : saltObjection(past.memory.salt, given);
+      isForgotten || (mayBeSameSalt && fingerprint !== undefined) ? undefined : saltObjection(past.memory.salt, given);
     if (objection !== undefined) throw new UsageError(`${typed.out} ${objection}`);
     if (fingerprint === undefined && !isForgotten && past.before !== undefined && areHiddenSeedsUnknown(past.before))
       this.listener.note(
@@ -127,8 +127,8 @@ export class SavedOptions<T extends TypedOptions> {
    * Warns if the folder that --compare names was graded with a salt. A salt is never stored, so it can't be inherited.
    */
   private warnOfMissingSalt(fingerprint: string | undefined): void {
-    if (this.saved.memory?.salt === undefined || fingerprint !== undefined) return;
-    const folder = this.saved.folder;
+    if (this.source.memory?.salt === undefined || fingerprint !== undefined) return;
+    const folder = this.source.folder;
     warning(this.listener).note(
       `${folder} was graded with a salt. Without it, totals may change: set RAFTLAB_SALT or use --salt.`,
     );
@@ -136,9 +136,9 @@ export class SavedOptions<T extends TypedOptions> {
 
   /** Returns the options that the folder should remember from this command. */
   memory(salt: string | undefined, dueMs: number | undefined): RememberedOptions {
-    const named = { ...this.remembered, ...pickChoices(this.typed), ...mergeMatches([this.remembered, this.typed]) };
+    const explicit = { ...this.remembered, ...pickChoices(this.typed), ...mergeMatches([this.remembered, this.typed]) };
     const all = pinDeadline(
-      { ...pickChoices(this.options, optionsWithTrait("setting")), ...named },
+      { ...pickChoices(this.options, optionsWithTrait("setting")), ...explicit },
       dueMs,
       this.zone,
       this.zoneName,
@@ -146,10 +146,10 @@ export class SavedOptions<T extends TypedOptions> {
     // A bug hunt's key file already names its lab part, so don't store --labs.
     const choices = pickChoices(all.hunt === undefined ? all : { ...all, labs: undefined });
     const fromSettings = optionsWithTrait("setting").filter(
-      (name) => name in choices && (named[name] === undefined || this.isSavedFromSettings(name)),
+      (name) => name in choices && (explicit[name] === undefined || this.isSavedFromSettings(name)),
     );
-    const adjustmentsMemory = this.forgotten.includes("adjustments") ? undefined : this.saved.memory;
-    const writtenDue = this.remembered.due === undefined ? this.options.due : this.saved.memory!.writtenDue;
+    const adjustmentsMemory = this.forgotten.includes("adjustments") ? undefined : this.source.memory;
+    const writtenDue = this.remembered.due === undefined ? this.options.due : this.source.memory!.writtenDue;
     return {
       choices,
       fromSettings,
@@ -157,7 +157,7 @@ export class SavedOptions<T extends TypedOptions> {
       salt,
       carried: adjustmentsMemory?.carried,
       carriedFrom: adjustmentsMemory?.carriedFrom,
-      fitted: this.saved.memory?.fitted,
+      fitted: this.source.memory?.fitted,
     };
   }
 
@@ -171,7 +171,7 @@ export class SavedOptions<T extends TypedOptions> {
    * order reinterprets the saved deadline. @throws UsageError
    */
   private resolveConflicts(): void {
-    const { typed, remembered, saved } = this;
+    const { typed, remembered, source } = this;
     if (remembered.hunt !== undefined && typed.labs !== undefined)
       warning(this.listener).note(
         "--labs has no effect, because the saved --hunt names the lab part. To use it, add --forget hunt.",
@@ -180,22 +180,22 @@ export class SavedOptions<T extends TypedOptions> {
     remembered.match = filterMatches(remembered.match ?? [], (submission) => corrected.of(submission) === undefined);
     if (remembered.match.length === 0) delete remembered.match;
     if (remembered.due === undefined) return;
-    const { choices, writtenDue } = saved.memory!;
+    const { choices, writtenDue } = source.memory!;
     const { timeZone = this.zoneName, dateOrder = typed.dateOrder } = choices;
     if (timeZone === this.zoneName && dateOrder === (typed.dateOrder ?? dateOrder)) return;
     if (writtenDue === undefined)
       throw new UsageError(
-        `${saved.folder} has the deadline ${remembered.due}, which another time zone or date order may change: pass --due again.`,
+        `${source.folder} has the deadline ${remembered.due}, which another time zone or date order may change: pass --due again.`,
       );
     remembered.due = writtenDue;
   }
 
   private isSavedFromSettings(name: ChoiceName): boolean {
-    return this.remembered[name] !== undefined && this.saved.memory!.fromSettings.includes(name);
+    return this.remembered[name] !== undefined && this.source.memory!.fromSettings.includes(name);
   }
 
   private checkUnrecordedFiles(): void {
-    const name = this.saved.memory?.unnamed?.find(
+    const name = this.source.memory?.unnamed?.find(
       (each) => this.typed[each] === undefined && !this.forgotten.includes(each),
     );
     if (name !== undefined) throw this.missingFileError(name, ", but the file wasn't recorded");
@@ -211,7 +211,7 @@ export class SavedOptions<T extends TypedOptions> {
 
   private missingFileError(name: string, how: string): UsageError {
     return new UsageError(
-      `${this.saved.folder} was graded with --${name}${how}: pass --${name} again, or add --forget ${name} to grade without it.`,
+      `${this.source.folder} was graded with --${name}${how}: pass --${name} again, or add --forget ${name} to grade without it.`,
     );
   }
 
@@ -221,7 +221,7 @@ export class SavedOptions<T extends TypedOptions> {
     );
     if (words.length > 0)
       this.listener.note(
-        `Reusing the options saved in ${this.saved.folder} (--forget clears them): ${words.join(" ")}`,
+        `Reusing the options saved in ${this.source.folder} (--forget clears them): ${words.join(" ")}`,
       );
   }
 

@@ -58,9 +58,9 @@ export class ColumnCells {
    */
   isWithdrawn(row: Row, { published }: StudentRow): boolean {
     const points = published?.points ?? [];
-    const lost = points.filter(({ state }) => state === "withdrawn");
-    if (this.isEmpty(row)) return lost.length > 0 && lost.length === points.length;
-    return lost.some(({ value }) => value === this.points.currentPointsAt(row));
+    const withdrawnPoints = points.filter(({ state }) => state === "withdrawn");
+    if (this.isEmpty(row)) return withdrawnPoints.length > 0 && withdrawnPoints.length === points.length;
+    return withdrawnPoints.some(({ value }) => value === this.points.currentPointsAt(row));
   }
 
   clearCell(): CellChange {
@@ -122,10 +122,10 @@ export class ColumnCells {
     value: number,
     { published }: StudentRow,
   ): Pick<CellChange, "note" | "isUrgent"> {
-    const earlier = this.points.currentPointsAt(row);
+    const exportedPoints = this.points.currentPointsAt(row);
     const text = this.textAt(row);
     const isEmpty = this.isEmpty(row);
-    if (earlier === value) return {};
+    if (exportedPoints === value) return {};
     // Some platforms may not import a 0 as a grade. `whenZero` is the platform's warning about that.
     if (this.gradeColumn.whenZero !== undefined && value === 0)
       return {
@@ -133,7 +133,7 @@ export class ColumnCells {
         isUrgent: !isEmpty,
       };
     // The cell is empty or has points that this folder wrote, so nobody's manual grade is overwritten.
-    if (isEmpty || published?.points.some((each) => each.value === earlier))
+    if (isEmpty || published?.points.some((each) => each.value === exportedPoints))
       return { note: this.gradeColumn.whenChanged?.(row) };
     return { note: `the import replaces the platform's ${text}`, isUrgent: true };
   }

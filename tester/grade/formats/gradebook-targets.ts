@@ -55,7 +55,7 @@ function candidatesIn(table: Table): readonly Column[] {
 }
 
 /** Returns the column that the instructor named, or else the only assignment. @throws TableError */
-export function singleColumn(table: Table, requestedColumn: string | undefined): Column | undefined {
+export function findSingleColumn(table: Table, requestedColumn: string | undefined): Column | undefined {
   const candidates = candidatesIn(table);
   if (requestedColumn === undefined) return candidates.length === 1 ? candidates[0] : undefined;
   const namesFor = ({ name }: Column): string[] => [name, ...(parseCanvasAssignment(name) ?? [])];
@@ -72,14 +72,14 @@ export function singleColumn(table: Table, requestedColumn: string | undefined):
  */
 function columnsByPart(columns: readonly Column[], graded: readonly string[]): Column[] {
   const names = labNamesFor(graded);
-  const own = columns.flatMap((column) => {
+  const labColumns = columns.flatMap((column) => {
     const parts = partsNamedBy(column, graded);
     const isLab =
       names.meaningOf(column) === undefined && /^(.*(\blab|raft)|\W*\d)/i.test(normalizeTitle(column, graded));
     return isLab && parts.length > 0 && parts.every((part) => graded.includes(part)) ? [{ column, parts }] : [];
   });
-  const isClear = graded.every((part) => own.filter(({ parts }) => parts.includes(part)).length === 1);
-  return isClear ? own.map(({ column }) => column) : [];
+  const isClear = graded.every((part) => labColumns.filter(({ parts }) => parts.includes(part)).length === 1);
+  return isClear ? labColumns.map(({ column }) => column) : [];
 }
 
 /**
@@ -93,14 +93,14 @@ export function chooseTargetColumns(
   graded: readonly string[],
   requestedColumn: string | undefined,
 ): Target[] {
-  const single = singleColumn(table, requestedColumn);
+  const single = findSingleColumn(table, requestedColumn);
   const objection = single && whyColumnTakesNoGrades(single, student);
   if (objection !== undefined)
     throw new TableError(`its column ${inQuotes(single!.name)} ${objection}: choose another column to fill in`);
   if (single !== undefined) return [targetForSingleColumn(single, graded, requestedColumn !== undefined)];
   const allowed = table.columns.filter((column) => whyColumnTakesNoGrades(column, student) === undefined);
-  const pools = [candidatesIn(table), allowed.filter(hasSuffix), allowed];
-  const likely = pools.find(({ length }) => length > 0) ?? [];
+  const columnListsByLikelihood = [candidatesIn(table), allowed.filter(hasSuffix), allowed];
+  const likely = columnListsByLikelihood.find(({ length }) => length > 0) ?? [];
   const found = requestedColumn === undefined ? columnsByPart(likely, graded) : [];
   if (found.length > 0) return found.map((column) => targetForNamedParts(column, graded));
   const list = namesOf(likely);
@@ -139,7 +139,7 @@ function targetForSingleColumn(column: Column, graded: readonly string[], isChos
   const name = inQuotes(column.name);
   const named = partsNamedBy(column, graded);
   const parts = graded.filter((part) => named.includes(part));
-  const check = askToCheckColumn(column, graded);
+  const checkNote = askToCheckColumn(column, graded);
   const title = normalizeTitle(column, graded);
   const namesLetter = /\d[a-z](?![a-z])/i.test(title);
   // A title such as `Raft Part 1` is for only some of the graded parts, but doesn't say which.
@@ -151,7 +151,7 @@ function targetForSingleColumn(column: Column, graded: readonly string[], isChos
   // words.
   if (parts.length > 0) {
     const isGuess = named.length > parts.length || (!isChosen && hasExtraWords(column, graded));
-    return { column, parts, notes: [...describeUnplacedParts(column, parts, graded), ...(isGuess ? [check] : [])] };
+    return { column, parts, notes: [...describeUnplacedParts(column, parts, graded), ...(isGuess ? [checkNote] : [])] };
   }
   // The title names only lab parts that aren't being graded, such as `Lab 3A` when 2A is.
   if (named.some((lab) => isInUse(lab, graded)) && namesLetter && !isChosen)
@@ -161,7 +161,7 @@ function targetForSingleColumn(column: Column, graded: readonly string[], isChos
   return {
     column,
     parts: graded,
-    notes: graded.length > 0 && mayBeOtherAssignment(column, graded, isChosen) ? [check] : [],
+    notes: graded.length > 0 && mayBeOtherAssignment(column, graded, isChosen) ? [checkNote] : [],
   };
 }
 
@@ -208,10 +208,10 @@ export function withoutExcusedShare(grade: Grade, excused: readonly string[]): G
 function gradeForParts(grade: Grade, parts: readonly string[]): Grade {
   const adjustments = grade.adjustments?.flatMap((each) => {
     const sharing = partsSharing(each, grade);
-    const mine = sharing.filter((lab) => parts.includes(lab));
-    if (mine.length === sharing.length) return each;
-    if (mine.length === 0) return [];
-    return { ...each, points: each.points * (pointsOf(grade, mine) / (pointsOf(grade, sharing) || 1)) };
+    const requestedParts = sharing.filter((lab) => parts.includes(lab));
+    if (requestedParts.length === sharing.length) return each;
+    if (requestedParts.length === 0) return [];
+    return { ...each, points: each.points * (pointsOf(grade, requestedParts) / (pointsOf(grade, sharing) || 1)) };
   });
   return { ...grade, labs: grade.labs.filter(({ lab }) => parts.includes(lab)), adjustments };
 }
@@ -234,10 +234,11 @@ export function sheetForParts(grade: Grade, parts: readonly string[]): { grade: 
   if (balances.every(({ points }) => points >= 0)) return { grade: own, sheet: sheetOf(own) };
   // Some part is below 0. Shrink every positive part by the same factor, so that the columns still add up to the total,
   // and record the difference as one more adjustment.
-  const credits = balances.filter(({ points }) => points > 0);
-  const creditOf = (all: typeof credits): number => sumBy(all, ({ points }) => points);
-  const remainingShare = Math.max(0, creditOf(balances)) / (creditOf(credits) || 1);
-  const points = remainingShare * creditOf(credits.filter(({ lab }) => parts.includes(lab))) - balanceOf(grade, parts);
+  const positiveBalances = balances.filter(({ points }) => points > 0);
+  const sumPoints = (all: typeof positiveBalances): number => sumBy(all, ({ points }) => points);
+  const remainingShare = Math.max(0, sumPoints(balances)) / (sumPoints(positiveBalances) || 1);
+  const points =
+    remainingShare * sumPoints(positiveBalances.filter(({ lab }) => parts.includes(lab))) - balanceOf(grade, parts);
   const settled = {
     ...own,
     adjustments: [...own.adjustments!, { kind: "add" as const, points, reason: OVERFLOW_REASON }],

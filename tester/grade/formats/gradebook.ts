@@ -25,7 +25,7 @@ import { makeEnrollmentCheck, labelOfRow, rowsBySubmission } from "../students/t
 import type { StudentRow } from "../students/row";
 import { ColumnCells, NO_CHANGE, type CellChange } from "./gradebook-cells";
 import { columnsBeside, parseGradebookNumber } from "./gradebook-column";
-import { sheetForParts, singleColumn, chooseTargetColumns, withoutExcusedShare } from "./gradebook-targets";
+import { sheetForParts, findSingleColumn, chooseTargetColumns, withoutExcusedShare } from "./gradebook-targets";
 
 export interface GradebookOptions {
   /** The graded lab parts. */
@@ -151,22 +151,23 @@ function decideCells(
   const gradeOf = gradeFinder(grades);
   return entries.map((entry) => {
     const student = rows.get(signatureOf(entry.person))!;
-    const found = gradeOf(student);
-    const counts = found && hasTotal(found) && (isEnrolled(student) || isGradedOffRoster(student, found, options));
-    const grade = counts ? withoutExcusedShare(found, excusedParts(entry, targetColumns)) : undefined;
-    const changeOf = (cells: ColumnCells, row: Row): CellChange => {
-      if (isInOtherShard(student, found)) return NO_CHANGE;
+    const ownGrade = gradeOf(student);
+    const shouldGetPoints =
+      ownGrade && hasTotal(ownGrade) && (isEnrolled(student) || isGradedOffRoster(student, ownGrade, options));
+    const grade = shouldGetPoints ? withoutExcusedShare(ownGrade, excusedParts(entry, targetColumns)) : undefined;
+    const decideCell = (cells: ColumnCells, row: Row): CellChange => {
+      if (isInOtherShard(student, ownGrade)) return NO_CHANGE;
       if (grade !== undefined) return cells.filled(row, grade, student);
       // She has no grade, and no earlier points need erasing. The cell stays, with at most a note.
       if (!cells.isWithdrawn(row, student))
-        return isEnrolled(student) ? cells.leaveCell(row) : found ? OFF_ROSTER : NO_CHANGE;
+        return isEnrolled(student) ? cells.leaveCell(row) : ownGrade ? OFF_ROSTER : NO_CHANGE;
       // Her earlier points were withdrawn. Empty the cell, unless that has already been done or she isn't on the
       // roster. In those cases, only remind the instructor.
-      const isErased = wasEmptied(student) && cells.isEmpty(row);
-      return isErased || !isEnrolled(student) ? cells.withdrawn(row) : cells.clearCell();
+      const isAlreadyErased = wasEmptied(student) && cells.isEmpty(row);
+      return isAlreadyErased || !isEnrolled(student) ? cells.withdrawn(row) : cells.clearCell();
     };
     const changes = entry.rows.flatMap((row) =>
-      targetColumns.map((cells) => ({ ...changeOf(cells, row), row, column: cells.target.column })),
+      targetColumns.map((cells) => ({ ...decideCell(cells, row), row, column: cells.target.column })),
     );
     return { student, entry, grade, changes };
   });
@@ -234,7 +235,7 @@ function withPublishedCells({ student, grade, changes }: Decision): StudentRow {
 function describeUnplacedGrades({ grades, students }: GradedClass): string[] {
   const owners = rowsBySubmission(students);
   const gradeOf = gradeFinder(grades);
-  const strays = grades.filter(
+  const unownedGrades = grades.filter(
     (grade) => !grade.isAbsent && !grade.isForNobody && hasTotal(grade) && !owners.has(grade.submission),
   );
   const isEnrolled = makeEnrollmentCheck(students);
@@ -245,7 +246,7 @@ function describeUnplacedGrades({ grades, students }: GradedClass): string[] {
   return [
     ...listUnder(
       "These submissions match no student in the gradebook",
-      quotedList(strays.map((each) => each.submission)),
+      quotedList(unownedGrades.map((each) => each.submission)),
     ),
     ...(missing.length === 0
       ? []
@@ -307,7 +308,7 @@ export function readOlderCells(
   { table, entries }: Gradebook,
   requestedColumn: string | undefined,
 ): OlderRecords["written"] {
-  const column = singleColumn(table, requestedColumn);
+  const column = findSingleColumn(table, requestedColumn);
   return new Map(
     entries.map((entry) => {
       const text = column === undefined ? "" : table.peek(entry.rows[0], column);

@@ -54,17 +54,17 @@ export function formatGradescope(
   const isWithheld = visibility !== "visible";
   const tests = sheet.parts.flatMap((part, i) => {
     const items = numberItems(partItems(part, grade.labs[i], grade.folder), i);
-    if (!isWithheld) return items.map(([number, item]) => scoreItem(number, item, part, visibility));
+    if (!isWithheld) return items.map(([number, item]) => toGradescopeTest(number, item, part, visibility));
     if (!options.showsPreview) return items.flatMap((each) => splitTest(each, part, visibility, options));
     const publicTests = numberItems(previewItems(grade.preview ?? [], part.lab), i).flatMap(([number, item]) =>
       publicSeedsTest(number, item),
     );
-    return [...publicTests, ...items.map(([number, item]) => scoreDelayedItem(number, item, part, visibility))];
+    return [...publicTests, ...items.map(([number, item]) => toDelayedTest(number, item, part, visibility))];
   });
   return formatJsonFile({
     score: isWithheld ? undefined : sheet.earned,
     execution_time: executionSeconds && Math.round(executionSeconds),
-    output: summary(grade, sheet, visibility),
+    output: formatSummary(grade, sheet, visibility),
     output_format: "text",
     visibility: "visible",
     tests: isWithheld ? [...tests, ...totalTest(grade, sheet, tests, visibility)] : tests,
@@ -96,7 +96,7 @@ interface GradescopeTest {
   score: number;
 }
 
-function scoreItem(
+function toGradescopeTest(
   number: string,
   item: ScoreItem,
   { weight }: LabSheet,
@@ -127,9 +127,9 @@ function hasPublicCounterpart({ isHiddenTest, earned }: ScoreItem): boolean {
  * Returns the test whose points students see only later. It is numbered and named to follow the item's test for the
  * public seeds.
  */
-function scoreDelayedItem(number: string, item: ScoreItem, part: LabSheet, visibility: Visibility): GradescopeTest {
-  if (!hasPublicCounterpart(item)) return scoreItem(number, item, part, visibility);
-  return { ...scoreItem(`${number}.2`, item, part, visibility), name: `${item.name} (all seeds)` };
+function toDelayedTest(number: string, item: ScoreItem, part: LabSheet, visibility: Visibility): GradescopeTest {
+  if (!hasPublicCounterpart(item)) return toGradescopeTest(number, item, part, visibility);
+  return { ...toGradescopeTest(`${number}.2`, item, part, visibility), name: `${item.name} (all seeds)` };
 }
 
 /**
@@ -142,9 +142,9 @@ function splitTest(
   visibility: Visibility,
   { hidden }: GradescopeOptions,
 ): GradescopeTest[] {
-  if (!hasPublicCounterpart(item)) return [scoreDelayedItem(number, item, part, visibility)];
-  if (hidden === undefined && item.status !== "not-run") return [scoreItem(number, item, part, "visible")];
-  return [...publicSeedsTest(number, item), scoreDelayedItem(number, item, part, visibility)];
+  if (!hasPublicCounterpart(item)) return [toDelayedTest(number, item, part, visibility)];
+  if (hidden === undefined && item.status !== "not-run") return [toGradescopeTest(number, item, part, "visible")];
+  return [...publicSeedsTest(number, item), toDelayedTest(number, item, part, visibility)];
 }
 
 function publicSeedsTest(number: string, { name, lab, open }: ScoreItem): GradescopeTest[] {
@@ -172,7 +172,7 @@ function totalTest(
   ];
 }
 
-function summary(grade: Grade, sheet: GradeSheet, visibility: Visibility): Shown {
+function formatSummary(grade: Grade, sheet: GradeSheet, visibility: Visibility): Shown {
   const notes = escapeDeep(grade.notes);
   if (sheet.certainty !== "final")
     return paragraph([

@@ -191,7 +191,7 @@ function labItem(grade: Displayed<LabGrade>): ScoreItem {
   const { lab, status, points, because = shown(""), problems } = grade;
   const message =
     status === "fault"
-      ? paragraph([line`Not graded: ${because}`, ...whatNext(grade)])
+      ? paragraph([line`Not graded: ${because}`, ...describeNextStep(grade)])
       : paragraph([because, ...problems.map(problemLine)]);
   const result = { status: LAB_STATUS[status as keyof typeof LAB_STATUS], message };
   // Don't show early that a lab part wasn't run: that could reveal that its prerequisite failed on hidden seeds.
@@ -199,7 +199,7 @@ function labItem(grade: Displayed<LabGrade>): ScoreItem {
   return { lab, key: line`lab`, name: labTitle(lab), earned: 0, points, ...result, open };
 }
 
-function whatNext({ isOpen, isUnsupported }: Displayed<LabGrade>): Shown[] {
+function describeNextStep({ isOpen, isUnsupported }: Displayed<LabGrade>): Shown[] {
   if (isOpen) return [];
   return isUnsupported
     ? [line`Grading it again won't help. The instructor decides how it is graded.`]

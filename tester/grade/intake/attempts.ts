@@ -44,13 +44,14 @@ function restoreOriginalNames(uploads: readonly { file: string; path: string }[]
   const isNeeded = (file: string): boolean => imported.has(stemOf(file)) || isEntryFile(`${stemOf(file)}.ts`);
   const withoutVersion = (file: string): string => file.replace(version, "");
   return files.map((file) => {
-    const plain = withoutVersion(file);
+    const unversioned = withoutVersion(file);
     // If "./log" and "./log-2" are both imported and `log-2-1.ts` exists, that file is the real `log-2.ts`, and the
     // upload named `log-2.ts` is a re-upload of `log.ts`.
     const isOriginalName =
-      isNeeded(file) && !(isNeeded(plain) && files.some((other) => other !== file && withoutVersion(other) === file));
+      isNeeded(file) &&
+      !(isNeeded(unversioned) && files.some((other) => other !== file && withoutVersion(other) === file));
     // Remove the suffix only if the name without it is needed, or was uploaded too.
-    return !isOriginalName && (isNeeded(plain) || files.includes(plain)) ? plain : file;
+    return !isOriginalName && (isNeeded(unversioned) || files.includes(unversioned)) ? unversioned : file;
   });
 }
 
@@ -80,8 +81,8 @@ function newestFiles(uploads: readonly DownloadEntry[]): readonly DownloadEntry[
   // Of two files with the same order number, neither is newer, so each keeps its name.
   const byOrder = groupBy(uploads, ({ order }) => order);
   const names = restoreOriginalNames(uploads, version).map((name, i, all) => {
-    const twins = byOrder.get(uploads[i].order)!.filter((each) => all[uploads.indexOf(each)] === name);
-    return twins.length > 1 ? uploads[i].file : name;
+    const sameNameAndOrder = byOrder.get(uploads[i].order)!.filter((each) => all[uploads.indexOf(each)] === name);
+    return sameNameAndOrder.length > 1 ? uploads[i].file : name;
   });
   const newest = new Map(uploads.map((entry, i) => [foldName(names[i]), { ...entry, file: names[i] }]));
   return [...newest.values()].sort((a, b) => a.order - b.order);
@@ -110,11 +111,11 @@ function findNewerMainFile(
       return false;
     const text = readTextOrEmpty(tree, [file]);
     // For example `raft (2).txt`: the main file's name with another extension.
-    const isVersion = /^raft[-\d ()]*\.(?!ts$)/i.test(file) && !isDocument(file);
+    const isRenamedMainFile = /^raft[-\d ()]*\.(?!ts$)/i.test(file) && !isDocument(file);
     // In a language with packages, the Raft may be declared in another file than the main one. That file isn't a second
     // version.
     const isHelper = languageOfFile(file) !== undefined && !isMainFile(file) && !declaresRaft(mainText);
-    return text !== mainText && (isVersion || (declaresRaft(text) && !isHelper));
+    return text !== mainText && (isRenamedMainFile || (declaresRaft(text) && !isHelper));
   });
   return rival && `${showName(rival.file)} may be a newer version of ${showName(main.file)}.`;
 }
@@ -132,11 +133,14 @@ function readLooseAttempt(uploads: readonly DownloadEntry[], labs: readonly stri
  * attempt until a folder or an archive that may hold code is uploaded.
  */
 export function groupIntoAttempts(entries: readonly DownloadEntry[], labs: readonly string[]): Attempt[] {
-  const wholes = entries.filter(({ isWhole }) => isWhole).map((entry) => readWholeAttempt(entry, labs));
-  const ends = wholes.filter(({ contents }) => contents.instead !== "documents");
+  const wholeAttempts = entries.filter(({ isWhole }) => isWhole).map((entry) => readWholeAttempt(entry, labs));
+  const attemptsWithCode = wholeAttempts.filter(({ contents }) => contents.instead !== "documents");
   const loose = entries.filter(({ isWhole }) => !isWhole).sort((a, b) => a.order - b.order);
-  const groups = groupBy(loose, ({ attempt, order }) => attempt ?? ends.filter((end) => end.order < order).length);
-  return [...wholes, ...[...groups.values()].map((uploads) => readLooseAttempt(uploads, labs))].sort(
+  const groups = groupBy(
+    loose,
+    ({ attempt, order }) => attempt ?? attemptsWithCode.filter((end) => end.order < order).length,
+  );
+  return [...wholeAttempts, ...[...groups.values()].map((uploads) => readLooseAttempt(uploads, labs))].sort(
     (a, b) => b.order - a.order,
   );
 }

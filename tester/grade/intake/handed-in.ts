@@ -76,22 +76,22 @@ export function buildInventory(
   const rows = entries.flatMap(({ name, dismissal }): LedgerRow[] =>
     dismissal === undefined ? [] : [{ entry: name, state: "not a submission", submission: "", reason: dismissal }],
   );
-  const owners = groupBy(
+  const entriesByOwner = groupBy(
     entries.filter(({ dismissal }) => dismissal === undefined),
     accountOf,
   );
-  const start = sharedPrefix([...owners.values()].map(([{ owner }]) => owner));
+  const namePrefix = sharedPrefix([...entriesByOwner.values()].map(([{ owner }]) => owner));
   const submissions: HandedIn[] = [];
-  for (const own of owners.values()) {
-    const discarded = findDiscarded(own, isForNobody);
+  for (const ownEntries of entriesByOwner.values()) {
+    const discarded = findDiscarded(ownEntries, isForNobody);
     const choice = chooseAttempt(
-      own.filter((entry) => !discarded.includes(entry)),
+      ownEntries.filter((entry) => !discarded.includes(entry)),
       labs,
     );
-    const submission = buildSubmission(choice, start);
+    const submission = buildSubmission(choice, namePrefix);
     submissions.push({
       ...submission,
-      ...earlierNamesIn(own, submission),
+      ...earlierNamesIn(ownEntries, submission),
       discarded: discarded.flatMap(namesOfAttempt),
     });
     const ownRows = [...choice.rows, ...discarded.map(({ name }) => ({ entry: name, ...DISCARDED }))];
@@ -181,7 +181,7 @@ export function someNames(names: readonly string[]): string {
 export function reportLeftOut({ rows, submissions, warnings }: Inventory, listener: Listener): void {
   warnOfAll("The download's zip has unusual entries:", warnings, listener);
   const discarded = new Set(submissions.flatMap((each) => each.discarded ?? []));
-  const entries = (entryState: LedgerRow["state"]): string =>
+  const namesWithState = (entryState: LedgerRow["state"]): string =>
     someNames(
       rows
         .filter(({ entry, state }) => state === entryState && !isHousekeeping(entry) && !discarded.has(entry))
@@ -190,9 +190,9 @@ export function reportLeftOut({ rows, submissions, warnings }: Inventory, listen
   reportList(
     warning(listener).note,
     "These entries were ignored, because they have no uploaded code",
-    entries("not a submission"),
+    namesWithState("not a submission"),
   );
-  reportList(listener.note, "These entries were replaced by a newer or identical attempt", entries("replaced"));
+  reportList(listener.note, "These entries were replaced by a newer or identical attempt", namesWithState("replaced"));
   const spares = submissions.flatMap(({ name, spareNote }) => (spareNote ? `${showName(name)}: ${spareNote}` : []));
   warnOfAll("These submissions have more than one Raft:", spares, listener);
   const unlisted = groupBy(submissions, ({ name }) => platformOfNumbered(name)?.manifest!.numbered!.listedIn);

@@ -31,8 +31,9 @@ import { addClaim, type Unclaimed } from "../students/match/unclaimed";
  */
 function loginIn(folder: string, start: string): string {
   const name = folder.replace(/-(main|master)$| ?\(\d+\)$/, "");
-  const cuts = [...name.matchAll(/[-_]/g)].map(({ index }) => index);
-  const cut = cuts.filter((at) => name.slice(0, at) === start || isAssignmentName(name.slice(0, at))).at(-1) ?? -1;
+  const separators = [...name.matchAll(/[-_]/g)].map(({ index }) => index);
+  const cut =
+    separators.filter((at) => name.slice(0, at) === start || isAssignmentName(name.slice(0, at))).at(-1) ?? -1;
   return name.slice(cut + 1).toLowerCase();
 }
 
@@ -76,12 +77,12 @@ class InnerDownloads {
    * If the entry is a download, returns the message for the instructor, the submissions that it may replace, and its
    * students.
    */
-  at(entry: HandedIn): { reason: string; rivals: HandedIn[]; students: Enrolled[] } | undefined {
+  inspect(entry: HandedIn): { reason: string; rivals: HandedIn[]; students: Enrolled[] } | undefined {
     const { name, path, start } = entry;
-    const known = this.uploadsOf(entry, (folder) => this.isStudentFolder(folder, entry));
+    const known = this.listUploadsIn(entry, (folder) => this.isStudentFolder(folder, entry));
     // In a folder with a name such as `late`, any subfolder that may be named after a student counts, even if it
     // matches nobody.
-    const uploads = known.length === 0 && isCollection(name) ? this.uploadsOf(entry, mayNameStudent) : known;
+    const uploads = known.length === 0 && isCollection(name) ? this.listUploadsIn(entry, mayNameStudent) : known;
     if (typeof path !== "string" || uploads.length === 0) return undefined;
     const students = uploads.flatMap((upload) => this.teams.withTeammates(this.authorsOf({ start, ...upload })));
     const rivals = this.all.filter(
@@ -100,7 +101,7 @@ class InnerDownloads {
   findForeignFolders(entry: HandedIn): string[] {
     const mayBeAnotherStudent = (folder: string): boolean =>
       mayNameStudent(folder) && !folder.toLowerCase().includes(loginIn(entry.name, entry.start ?? ""));
-    const owners = this.uploadsOf(entry, mayBeAnotherStudent).map(({ owner }) => owner);
+    const owners = this.listUploadsIn(entry, mayBeAnotherStudent).map(({ owner }) => owner);
     return owners.every(mayBeAnotherStudent) ? owners.map((owner) => `${entry.name}/${owner}`) : [];
   }
 
@@ -110,7 +111,7 @@ class InnerDownloads {
   }
 
   /** An entry with a known author is never a download. */
-  private uploadsOf(entry: HandedIn, isStudentFolder: (name: string) => boolean): InnerUpload[] {
+  private listUploadsIn(entry: HandedIn, isStudentFolder: (name: string) => boolean): InnerUpload[] {
     const { path } = entry;
     if (typeof path !== "string" || this.hasAuthor(entry)) return [];
     return listInnerUploads(path, { roster: this.roster?.directory, isStudentFolder });
@@ -150,7 +151,7 @@ export function findInnerDownloads(
   const found: Unclaimed = { submissions: new Map(), students: new Map() };
   const downloads = new InnerDownloads(all, roster);
   for (const each of all) {
-    const download = downloads.at(each);
+    const download = downloads.inspect(each);
     if (download === undefined) continue;
     for (const { name } of [each, ...download.rivals]) found.submissions.set(name, download.reason);
     for (const student of download.students) addClaim(found, student, each.name, download.reason);

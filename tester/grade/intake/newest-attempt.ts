@@ -44,15 +44,17 @@ function findFileLeftBehind(
 ): string | undefined {
   if (mainFileOf(files) === undefined && mainFileOf(older.files) !== undefined) return mainFileOf(older.files)!.name;
 
-  const own = createLookup(files);
-  const earlier = createLookup(older.files);
+  const newestFiles = createLookup(files);
+  const olderFiles = createLookup(older.files);
   const imported = files.flatMap(({ name, text }) =>
     findRelativeSpecifiers(text).flatMap((each) => resolveRelativePath(name, each) ?? []),
   );
   const services = older.files.map(({ name }) => name).filter(isEntryFile);
-  const lacking = [...imported, ...services].filter((each) => findImportedFile(each, "code", own).files.length === 0);
+  const lacking = [...imported, ...services].filter(
+    (each) => findImportedFile(each, "code", newestFiles).files.length === 0,
+  );
   const isArchive = entries.some(({ name }) => archiveEnding(name) !== undefined);
-  const neededFile = lacking.flatMap((each) => findImportedFile(each, "code", earlier).files).at(0);
+  const neededFile = lacking.flatMap((each) => findImportedFile(each, "code", olderFiles).files).at(0);
   return neededFile ?? (isArchive ? undefined : missingFromPackage(files, older.files));
 }
 
@@ -122,9 +124,9 @@ function findTies(newest: Attempt, others: readonly Attempt[]): Attempt[] {
  * can't be graded.
  */
 export function chooseAttempt(entries: readonly DownloadEntry[], labs: readonly string[]): ChosenAttempt {
-  const all = groupIntoAttempts(entries, labs);
+  const attempts = groupIntoAttempts(entries, labs);
   // Attempts that hold only documents, such as a report, are passed over, unless there is nothing else.
-  const [attempt = all[0], ...older] = all.filter(({ contents }) => contents.instead !== "documents");
+  const [attempt = attempts[0], ...older] = attempts.filter(({ contents }) => contents.instead !== "documents");
   const ties = findTies(attempt, older);
 
   const { problem } = attempt.entries[0];
@@ -136,14 +138,15 @@ export function chooseAttempt(entries: readonly DownloadEntry[], labs: readonly 
       ? `${namesOf([attempt, ...ties])}: Nothing says which is newer. To settle this, keep only the attempt that counts.`
       : (problem ?? whyUngradable(attempt, older)));
   const rowOf = (entry: DownloadEntry): Omit<LedgerRow, "entry" | "submission"> => {
-    const own = all.find((each) => each.entries.some(({ name }) => name === entry.name));
+    const attemptOfEntry = attempts.find((each) => each.entries.some(({ name }) => name === entry.name));
     if (unpackProblem !== undefined && entry.skipped.length > 0) return { state: "open", reason: unpackProblem };
-    const isAllThereIs =
-      own === attempt && (attempt.contents.instead === "documents" || attempt.entries.every(isLooseDocument));
-    if (!isAllThereIs && (isLooseDocument(entry) || own?.contents.instead === "documents"))
+    const isDocumentsOnlySubmission =
+      attemptOfEntry === attempt &&
+      (attempt.contents.instead === "documents" || attempt.entries.every(isLooseDocument));
+    if (!isDocumentsOnlySubmission && (isLooseDocument(entry) || attemptOfEntry?.contents.instead === "documents"))
       return { state: "not a submission", reason: "It has no code." };
     if (open !== undefined) return { state: "open", reason: open };
-    return own === attempt
+    return attemptOfEntry === attempt
       ? { state: "graded", reason: "" }
       : { state: "replaced", reason: `The grade is for ${namesOf([attempt])}.` };
   };

@@ -74,12 +74,12 @@ export function planTimelines(
       if (choice === "none") return first ? [codeOnly(planTimeline(grade, lab, first, kit, "students"))] : [];
       // The instructor also gets the first failure if it is hidden, unless its run is long and a public one is drawn
       // anyway.
-      const isExtra = (test: TestGrade): boolean =>
+      const isForInstructorOnly = (test: TestGrade): boolean =>
         test === withTrace[0] &&
         !publicTests.includes(test) &&
         (publicTests.length === 0 || test.failure!.violation.n < LONG_EVENTS);
       const chosen = withTrace.filter(
-        (test) => choice === "all" || test === first || test === costliest || isExtra(test),
+        (test) => choice === "all" || test === first || test === costliest || isForInstructorOnly(test),
       );
       return chosen.map((test) =>
         planTimeline(grade, lab, test, kit, publicTests.includes(test) ? "students" : "instructor"),
@@ -168,9 +168,9 @@ const TIMELINE_NAME = /^[a-z0-9-]+-\d+\.(html|code)(\.new)?$/;
 export function findStaleTimelines(all: readonly PlannedTimeline[], folder: string): string[] {
   const known = new Set(all.map(({ file }) => join(folder, file)));
   const current = new Set(all.flatMap((each) => pathsOf(each, folder).map((path) => `${path} ${each.key}`)));
-  const within = (path: string): string[] => listFolder(path).map((name) => join(path, name));
-  const pages = PAGE_FOLDERS.flatMap((name) => within(join(folder, name)));
-  const files = pages.flatMap((page) => within(join(page, TIMELINES)));
+  const listPaths = (path: string): string[] => listFolder(path).map((name) => join(path, name));
+  const pages = PAGE_FOLDERS.flatMap((name) => listPaths(join(folder, name)));
+  const files = pages.flatMap((page) => listPaths(join(page, TIMELINES)));
   return files.filter((file) => {
     if (!TIMELINE_NAME.test(basename(file))) return false;
     const key = readKey(file);

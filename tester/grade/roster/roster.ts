@@ -87,14 +87,15 @@ export class Roster {
   constructor(source: TableSource, options: RosterOptions = {}) {
     // An unquoted separator shifts a row's later cells. Such a row becomes a problem of its student instead of an error
     // for the whole table.
-    const shifted = new Map<number, RowError>();
-    const table = rosterTable(new Table(source, [], shifted));
+    const shiftedRowErrors = new Map<number, RowError>();
+    const table = rosterTable(new Table(source, [], shiftedRowErrors));
     if (options.labs !== undefined && !options.isIndividual)
       new LabNames(options.labs).selectColumnsForGradedLabs(table);
     const times = new RosterTimes(table, options);
     const isStaff = (row: Row): boolean => STAFF.test(table.value(row, "role"));
     const all = table.rows.filter((row) => !isStaff(row)).flatMap((row) => parseStudentRow(table, row, times));
-    for (const { row, student } of all) if (shifted.has(row.number)) student.problem = shifted.get(row.number)!.message;
+    for (const { row, student } of all)
+      if (shiftedRowErrors.has(row.number)) student.problem = shiftedRowErrors.get(row.number)!.message;
     const comments = findCommentRows(all);
     const studentRows = all.filter((each) => !comments.includes(each));
     if (studentRows.length === 0) throw new TableError("it has no students in it");
@@ -117,7 +118,7 @@ export class Roster {
       ...times.zoneNotes,
     ];
     this.cautions = [
-      ...listUnder("Left out as comments", quotedList(comments.map(markedHandleOf))),
+      ...listUnder("Left out as comments", quotedList(comments.map(commentedHandleOf))),
       ...describeOwnerlessCells(table),
       ...times.cautions,
     ];
@@ -135,7 +136,7 @@ function rosterTable(table: Table): Table {
 }
 
 /** Returns a row's first cell if that is an id or a login with a leading `#`, and otherwise "". */
-function markedHandleOf({ row, student }: RosterRow): string {
+function commentedHandleOf({ row, student }: RosterRow): string {
   return student.handles.find((handle) => handle.startsWith("#") && handle === row.cells[0]?.text.trim()) ?? "";
 }
 
@@ -144,7 +145,7 @@ function markedHandleOf({ row, student }: RosterRow): string {
  * Brightspace writes it in every row.
  */
 function findCommentRows(all: readonly RosterRow[]): RosterRow[] {
-  const marked = all.filter(markedHandleOf);
+  const marked = all.filter(commentedHandleOf);
   return 2 * marked.length <= all.length ? marked : [];
 }
 
@@ -181,8 +182,11 @@ function parseStudentRow(table: Table, row: Row, times: RosterTimes): RosterRow[
       throw table.errorAt(row, orphanTime, "is in a row without a student: add a name, an id or a login");
     return [];
   }
-  const isMerged = (text: string): boolean => /[\r\n]/.test(text) && text.includes(table.sheet.layout.separator);
-  const merged = table.columns.find((column) => column.meaning !== undefined && isMerged(table.peek(row, column)));
+  const spansSeveralRows = (text: string): boolean =>
+    /[\r\n]/.test(text) && text.includes(table.sheet.layout.separator);
+  const merged = table.columns.find(
+    (column) => column.meaning !== undefined && spansSeveralRows(table.peek(row, column)),
+  );
   if (merged !== undefined) throw table.errorAt(row, merged, "spans several rows: look for a missing quotation mark");
   const commit = /^[0-9a-f]{7,}$/.exec(table.value(row, "commit").toLowerCase())?.[0];
   return [
@@ -201,7 +205,7 @@ function parseStudentRow(table: Table, row: Row, times: RosterTimes): RosterRow[
 /** Returns a row's times and dialect. */
 export function readTimesAndDialect(table: Table, row: Row, times: RosterTimes): Times & Pick<Enrolled, "dialect"> {
   return readSkippingBadCells(row, (each) => ({
-    ...times.of(each),
+    ...times.readRow(each),
     dialect: table.value(each, "dialect").toLowerCase(),
   }));
 }

@@ -108,31 +108,33 @@ function joinClass(
 ): { held: ReturnType<typeof buildInventory>; table: ClassTable | undefined } {
   const { roster, book, options, labs, newMatches = [], students: stored = [] } = ledgerOptions;
   const sources = { roster: roster?.students, entries: book?.entries, stored };
-  const first = joinStudents(sources);
-  const unlinked = listing === NO_LISTING ? undefined : buildClassTable(withoutDeparted(first.rows), listing);
+  const firstJoin = joinStudents(sources);
+  const provisionalTable =
+    listing === NO_LISTING ? undefined : buildClassTable(withoutDeparted(firstJoin.rows), listing);
   const matches = new ConfirmedMatches(options.match);
   const isForNobody = (name: string): boolean => matches.of(name) === "";
-  const found = buildInventory(download, { roster: unlinked?.directory, labs, isForNobody });
-  const inventory = unlinked && ledgerOptions.last ? withReopened(found, unlinked, ledgerOptions.last) : found;
+  const found = buildInventory(download, { roster: provisionalTable?.directory, labs, isForNobody });
+  const inventory =
+    provisionalTable && ledgerOptions.last ? withReopened(found, provisionalTable, ledgerOptions.last) : found;
   reportLeftOut(inventory, listener);
   const names = inventory.submissions.map(({ name }) => name);
-  const typed = new ConfirmedMatches(newMatches);
-  typed.checkSubmissions(
+  const newlyTypedMatches = new ConfirmedMatches(newMatches);
+  newlyTypedMatches.checkSubmissions(
     matchableNames(inventory.submissions),
     new Set(stored.flatMap(({ published }) => published?.submission ?? [])),
   );
   // Without a list of students, --match can only discard an attempt.
-  if (unlinked === undefined) {
+  if (provisionalTable === undefined) {
     const discarded = inventory.submissions.flatMap((each) => each.discarded ?? []);
     if (filterMatches(newMatches, (name) => !discarded.includes(name)).length > 0)
       throw new UsageError("--match needs --roster or --gradebook.");
     return { held: inventory, table: undefined };
   }
   const submissions = matches.applyTo(inventory.submissions);
-  const links = inferLinks(submissions, unlinked);
-  const joined = links.length === 0 ? first : joinStudents(sources, links);
-  const table = joined === first ? unlinked : buildClassTable(withoutDeparted(joined.rows), listing);
-  matches.checkStudents(names, table.directory, (name) => typed.of(name) !== undefined);
+  const links = inferLinks(submissions, provisionalTable);
+  const joined = links.length === 0 ? firstJoin : joinStudents(sources, links);
+  const table = joined === firstJoin ? provisionalTable : buildClassTable(withoutDeparted(joined.rows), listing);
+  matches.checkStudents(names, table.directory, (name) => newlyTypedMatches.of(name) !== undefined);
   for (const each of joined.refusals) warning(listener).result(each);
   return { held: { ...inventory, submissions }, table };
 }

@@ -91,55 +91,62 @@ export function attributeGrades(
   const owned = handedIn.map((each) => ({ ...each, ...teams.ownershipOf(each) }));
   const daysLateOf = (each: OwnedSubmission): number => resolveTiming(each, each.authors, late).lateness?.days ?? 0;
   const submissionsByOwner = groupByOwner(owned);
-  const byStudent = new Map(
+  const countingByStudent = new Map(
     [...submissionsByOwner].map(([student, own]) => [
       student,
       selectCountingSubmissions(student, own, hashes, daysLateOf),
     ]),
   );
-  const all = owned.map((each) => {
-    const students = each.owners.filter((owner) => byStudent.get(owner)!.includes(each));
+  const attributedSubmissions = owned.map((each) => {
+    const students = each.owners.filter((owner) => countingByStudent.get(owner)!.includes(each));
     // The time of a teammate who could get any of several submissions must not make one of their authors late.
     const timed = students.filter(
       (student) => each.authors.includes(student) || submissionsByOwner.get(student)!.length === 1,
     );
     return { ...each, students, timing: resolveTiming(each, timed, late) };
   });
-  const byName = indexBy(all, "name");
-  const submissionsOf = (student: Enrolled): typeof all =>
-    byStudent.get(student)?.map(({ name }) => byName.get(name)!) ?? [];
+  const byName = indexBy(attributedSubmissions, "name");
+  const submissionsOf = (student: Enrolled): typeof attributedSubmissions =>
+    countingByStudent.get(student)?.map(({ name }) => byName.get(name)!) ?? [];
   const studentOf = (enrolled: Enrolled): Student => listed(enrolled, submissionsOf(enrolled).length);
   const attemptsOf = (student: Enrolled): Attempt[] =>
     submissionsOf(student).map((each) => {
-      const others = submissionsByOwner.get(student)!.filter((other) => !byStudent.get(student)!.includes(other));
+      const others = submissionsByOwner
+        .get(student)!
+        .filter((other) => !countingByStudent.get(student)!.includes(other));
       return {
         name: each.name,
         hash: hashes.get(each.name) ?? "",
         time: timesOf(each.timing, late).times?.submitted,
-        ...matchedBy(student, each, roster!.directory),
+        ...describeMatch(student, each, roster!.directory),
         ...(others.length > 0 && { copies: others.map(({ name }) => name) }),
       };
     });
-  const attempts = new Map([...byStudent.keys()].map((student) => [studentKey(student), attemptsOf(student)]));
-  const namesOf = (matches: (each: (typeof all)[number]) => boolean): string[] =>
-    all.filter(matches).map(({ name }) => name);
-  const teammates = all.flatMap(({ students, authors }) => students.filter((owner) => !authors.includes(owner)));
+  const attempts = new Map([...countingByStudent.keys()].map((student) => [studentKey(student), attemptsOf(student)]));
+  const namesOf = (matches: (each: (typeof attributedSubmissions)[number]) => boolean): string[] =>
+    attributedSubmissions.filter(matches).map(({ name }) => name);
+  const teammates = attributedSubmissions.flatMap(({ students, authors }) =>
+    students.filter((owner) => !authors.includes(owner)),
+  );
   return {
     grades: grades.map((grade) => {
       const each = byName.get(grade.submission)!;
       const timed = { ...withSubmissionFacts(grade, each, late, worth), ...findTimeDoubts(each, late, roster) };
       return withStudents(timed, each.students.map(studentOf));
     }),
-    absent: roster?.students.filter((student) => !byStudent.has(student) && !student.isOffRoster).map(studentOf),
-    offRoster: [...byStudent.keys()]
+    absent: roster?.students
+      .filter((student) => !countingByStudent.has(student) && !student.isOffRoster)
+      .map(studentOf),
+    offRoster: [...countingByStudent.keys()]
       .filter((each) => each.isOffRoster && each.exportedTeam !== undefined)
       .map(studentOf),
     attempts,
     sharingTeams: [...new Set(teammates.map(({ team }) => team))].sort(),
     strangers: roster === undefined ? [] : namesOf(({ owners, confirmed }) => owners.length === 0 && confirmed !== ""),
-    lacksNames: roster?.students.every(({ name }) => name === "") === true && all.some(isUnmatchedFullName),
-    undecided: roster === undefined ? new Map<string, Caution>() : findUndecidedMatches(all, roster),
-    doubles: findSeveralSubmissions(byStudent, studentOf),
+    lacksNames:
+      roster?.students.every(({ name }) => name === "") === true && attributedSubmissions.some(isUnmatchedFullName),
+    undecided: roster === undefined ? new Map<string, Caution>() : findUndecidedMatches(attributedSubmissions, roster),
+    doubles: findSeveralSubmissions(countingByStudent, studentOf),
     untimed: late.dueMs === undefined ? [] : namesOf(isUntimed),
   };
 }
@@ -159,8 +166,8 @@ function isUnmatchedFullName({ name, author = name, owners, confirmed }: OwnedSu
 
 function findUndecidedMatches(all: readonly OwnedSubmission[], { directory }: Enrollment): Map<string, Caution> {
   const matches = all.map((each) => ({ name: each.name, match: matchSubmission(directory, each.name, each) }));
-  const open = matches.filter(({ match }) => match.candidates.length > 0);
-  return new Map(open.map(({ name, match }) => [name, matchInWords(name, match, directory)]));
+  const undecided = matches.filter(({ match }) => match.candidates.length > 0);
+  return new Map(undecided.map(({ name, match }) => [name, matchInWords(name, match, directory)]));
 }
 
 function withSubmissionFacts(
@@ -206,7 +213,7 @@ function selectCountingSubmissions(
 /**
  * Returns how a student came to own a submission: by an id, a guess, the instructor's --match, or through a teammate.
  */
-function matchedBy(
+function describeMatch(
   student: Enrolled,
   submission: OwnedSubmission,
   directory: Directory<Enrolled>,

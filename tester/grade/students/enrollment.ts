@@ -73,17 +73,17 @@ export function buildClassTable(rows: readonly StudentRow[], listing: Listing): 
   const personOf = personFinder(rows);
   const students = rows.map((row): ClassMember => {
     const listed = listedAs(row);
-    const book = row.listedBy.includes("gradebook") ? row.gradebook : undefined;
-    const exported = book && listing.exportedTimes?.get(signatureOf(book));
+    const gradebookPerson = row.listedBy.includes("gradebook") ? row.gradebook : undefined;
+    const exported = gradebookPerson && listing.exportedTimes?.get(signatureOf(gradebookPerson));
     const own = listed ?? lastFactsOf(row);
-    const team = own.team || (hasTeams ? "" : (book?.team ?? ""));
+    const team = own.team || (hasTeams ? "" : (gradebookPerson?.team ?? ""));
     const facts = {
       ...combineTimes(row, own, exported),
       problem: own.problem && `In the ${listing.table}, ${own.problem}.`,
       dialect: own.dialect,
       ...(listed?.commit && { commit: listed.commit }),
       team,
-      exportedTeam: book?.team,
+      exportedTeam: gradebookPerson?.team,
       formerTeam: own.formerTeam,
     };
     return { ...personOf(row), ...historyOfRow(row), ...facts, key: row.key, row, isOffRoster: listed === undefined };

@@ -99,9 +99,9 @@ export function withGradesPublished(file: GradesFile, before: readonly Grade[] =
     grade === undefined ? hasLostSubmission(row) && isEnrolled(row) : rowProblemsOf(grade).length > 0;
   return (file.students ?? []).map((row) => {
     const grade = gradeOf(row);
-    const { cells, points, team: former } = row.published ?? UNPUBLISHED;
+    const { cells, points, team: formerTeam } = row.published ?? UNPUBLISHED;
     if (grade !== undefined && hasTotal(grade)) {
-      const team = isEnrolled(row) ? personOf(row).team || undefined : former;
+      const team = isEnrolled(row) ? personOf(row).team || undefined : formerTeam;
       const entry = entryOf(grade, file);
       return grade.isAbsent ? row : { ...row, published: { submission: grade.submission, entry, team, cells, points } };
     }

@@ -71,9 +71,11 @@ export function resolveTiming(submission: Dated & Ownership, timed: readonly Enr
   const lateness = latenessOf({ isLate, ...times }, rule);
   // An unreadable row in the gradebook matters only if there is a penalty, and the work is late or has no time. The row
   // might then have the time or an extension.
-  const needsExport = rule.percentADay > 0 && (times.submittedAtMs === undefined || lateness);
+  const dependsOnGradebookTimes = rule.percentADay > 0 && (times.submittedAtMs === undefined || lateness);
   const problems = [
-    ...owners.flatMap((each) => each.problem ?? ((needsExport && !each.isOffRoster && each.exportError) || [])),
+    ...owners.flatMap(
+      (each) => each.problem ?? ((dependsOnGradebookTimes && !each.isOffRoster && each.exportError) || []),
+    ),
     ...(rule.percentADay > 0 ? findCommitMismatch(submission, timed) : []),
   ];
   return { ...times, isFlagged, dispute, lateness, problems: [...new Set(problems)] };
@@ -109,25 +111,31 @@ function findTimeDispute(
   const daysAt = (ms: number | undefined): number | undefined => daysLate({ submittedAtMs: ms, extension }, rule);
   const { isLate, statuses, exportedMs = submittedAtMs } = platform;
   const downloadDays = timesIn(platform, rule).map(daysAt);
-  const [own, exported] = [submittedAtMs, exportedMs].map(daysAt);
-  const start = `counts as ${daysInWords(own)}, but`;
-  if (downloadDays.length > 0 && !downloadDays.includes(own))
-    return `${start} is ${daysInWords(downloadDays[0])} by the download`;
-  if (exported !== own) return `${start} is ${daysInWords(exported)} by the gradebook`;
+  const [countedDays, gradebookDays] = [submittedAtMs, exportedMs].map(daysAt);
+  const messageStart = `counts as ${daysInWords(countedDays)}, but`;
+  if (downloadDays.length > 0 && !downloadDays.includes(countedDays))
+    return `${messageStart} is ${daysInWords(downloadDays[0])} by the download`;
+  if (gradebookDays !== countedDays) return `${messageStart} is ${daysInWords(gradebookDays)} by the gradebook`;
   if (submittedAtMs === undefined) return undefined;
   // A download's flag is as old as the upload, so it is compared only with the class's deadline.
   return isLate && submittedAtMs <= rule.dueMs
-    ? `${start} the platform flags it as late`
-    : statusDispute(own, statuses);
+    ? `${messageStart} the platform flags it as late`
+    : statusDispute(countedDays, statuses);
 }
 
 /** Compares the late days that count with those of the platform. In a team, one member's status must agree. */
-export function statusDispute(own: number | undefined, statuses: readonly SubmissionStatus[]): string | undefined {
+export function statusDispute(
+  countedDays: number | undefined,
+  statuses: readonly SubmissionStatus[],
+): string | undefined {
   const clearStatuses = statuses.filter(({ isLate, days, reopenedOn }) => !reopenedOn && (isLate || days === 0));
   // A status without a number of days only says "late", which agrees with any late days.
-  if (clearStatuses.length === 0 || clearStatuses.some(({ days }) => (days === undefined ? own : days === (own ?? 0))))
+  if (
+    clearStatuses.length === 0 ||
+    clearStatuses.some(({ days }) => (days === undefined ? countedDays : days === (countedDays ?? 0)))
+  )
     return undefined;
   const [{ days }] = clearStatuses;
   const platformVerdict = days === undefined ? "flags it as late" : `shows it as ${daysInWords(days || undefined)}`;
-  return `counts as ${daysInWords(own)}, but the platform ${platformVerdict}`;
+  return `counts as ${daysInWords(countedDays)}, but the platform ${platformVerdict}`;
 }

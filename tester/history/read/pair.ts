@@ -34,7 +34,7 @@ export class Pairing<Input, Output> {
   private readonly open = new Map<string, OpenInvocation<Input>>();
   /** Clients that had an error. Their later events are skipped to avoid follow-on errors. */
   private readonly skippedClients = new Set<string>();
-  private last = -1;
+  private lastEventNumber = -1;
   private failed = 0;
 
   constructor(private readonly vocabulary: Vocabulary<Input, Output>) {}
@@ -45,8 +45,8 @@ export class Pairing<Input, Output> {
 
   take(event: HistoryEvent): void {
     // If events share a line or their numbers don't increase, use their order in the file.
-    this.last = Math.max(event.number ?? event.line, this.last + 1);
-    if (event.atUs !== undefined) this.timesUs.set(this.last, event.atUs);
+    this.lastEventNumber = Math.max(event.number ?? event.line, this.lastEventNumber + 1);
+    if (event.atUs !== undefined) this.timesUs.set(this.lastEventNumber, event.atUs);
     if (this.skippedClients.has(event.client)) return;
     const problem = event.type === "invoke" ? this.invoke(event) : this.settle(event);
     if (problem === undefined) return;
@@ -67,7 +67,7 @@ export class Pairing<Input, Output> {
     }
     const input = this.vocabulary.inputOf(event);
     if (typeof input === "string") return input;
-    this.open.set(client, { event, invokedAt: this.last, input });
+    this.open.set(client, { event, invokedAt: this.lastEventNumber, input });
     return undefined;
   }
 
@@ -84,7 +84,7 @@ export class Pairing<Input, Output> {
     else {
       const answer = this.vocabulary.outputOf(event, open.input);
       if (typeof answer === "string") return answer;
-      this.finish(open, answer.output, this.last);
+      this.finish(open, answer.output, this.lastEventNumber);
     }
     return undefined;
   }

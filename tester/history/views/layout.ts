@@ -71,17 +71,18 @@ function placePoints(bars: readonly Bar[], stepPx: number): void {
   const ordered = bars
     .filter(({ operation }) => operation.place !== null)
     .sort((a, b) => a.operation.place! - b.operation.place!);
-  let gap = 0;
-  const gaps = groupBy(ordered, ({ leftPx }) => (gap = Math.max(gap, leftPx)));
-  for (const [leftPx, sharing] of gaps) {
+  let latestInvocationPx = 0;
+  const barsByPosition = groupBy(ordered, ({ leftPx }) => (latestInvocationPx = Math.max(latestInvocationPx, leftPx)));
+  for (const [leftPx, sharing] of barsByPosition) {
     sharing.forEach((bar, i) => (bar.pointPx = leftPx - bar.leftPx + (stepPx * (i + 1)) / (sharing.length + 1)));
   }
 }
 
 function assignRows(bars: readonly Bar[]): Pick<HistoryLayout, "lanes" | "rows"> {
-  const marked = new Set<string>();
-  for (const { operation } of bars) if (operation.isSmallest || operation.isStuck) marked.add(operation.client);
-  const rank = (client: string) => (marked.has(client) ? 0 : 1);
+  const clientsInViolation = new Set<string>();
+  for (const { operation } of bars)
+    if (operation.isSmallest || operation.isStuck) clientsInViolation.add(operation.client);
+  const rank = (client: string) => (clientsInViolation.has(client) ? 0 : 1);
   const clients = [...groupBy(bars, ({ operation }) => operation.client)];
   // The clients involved in the violation come first, so that they appear together.
   clients.sort(([a], [b]) => rank(a) - rank(b) || byName(a, b));
@@ -91,9 +92,9 @@ function assignRows(bars: readonly Bar[]): Pick<HistoryLayout, "lanes" | "rows">
     const endsPx: number[] = [];
     for (const bar of ownBars) {
       const free = endsPx.findIndex((endPx) => endPx <= bar.leftPx);
-      const own = free < 0 ? endsPx.length : free;
-      endsPx[own] = bar.leftPx + bar.widthPx;
-      bar.row = row + own;
+      const rowInLane = free < 0 ? endsPx.length : free;
+      endsPx[rowInLane] = bar.leftPx + bar.widthPx;
+      bar.row = row + rowInLane;
     }
     lanes.push({ client, row, rows: endsPx.length });
     row += endsPx.length;

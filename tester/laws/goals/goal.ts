@@ -34,7 +34,7 @@ export const GOAL_CHARS_MAX = 300;
  * Defines a goal.
  *
  * @param isReached reads the finished run. Without it, the goal is that the scenario records a mark of this name (with
- * `cluster.reach` or `cluster.mark`), and never records it as missed.
+ *   `cluster.reach` or `cluster.mark`), and never records it as missed.
  */
 export function goal(name: string, isReached?: Goal["isReached"], appliesTo?: Goal["appliesTo"]): Goal {
   const isMarked = ({ marks }: RunView): boolean => marks.some((mark) => mark.name === name && mark.missed === 0);

@@ -42,25 +42,25 @@ export function anomalyOf(operations: readonly KeyValueOperation[], instantOf: I
   const writes = operations.filter(({ input }) => input.op !== "get");
   const writers = Writers.of(writes);
   if (writers === undefined) return undefined;
-  const describe = new AnomalyDescriber(instantOf);
+  const describer = new AnomalyDescriber(instantOf);
   const gets = operations.filter(({ input, output }) => input.op === "get" && output !== undefined);
   const readings: Reading[] = [];
   for (const get of gets.sort((a, b) => a.returnedAt! - b.returnedAt!)) {
     // Split the get's result into the writes that it shows. If some of it matches no write, this returns that text
     // instead of a list.
     const shows = writers.in(get.output!);
-    if (!Array.isArray(shows)) return describe.describeUnwritten(get, shows.rest);
-    const twice = firstRepeated(shows);
-    if (twice !== undefined) return describe.describeDuplicated(get, twice);
-    const early = shows.find(({ invokedAt }) => invokedAt > get.returnedAt!);
-    if (early !== undefined) return describe.early(get, early);
+    if (!Array.isArray(shows)) return describer.describeUnwritten(get, shows.rest);
+    const repeatedWrite = firstRepeated(shows);
+    if (repeatedWrite !== undefined) return describer.describeDuplicated(get, repeatedWrite);
+    const futureWrite = shows.find(({ invokedAt }) => invokedAt > get.returnedAt!);
+    if (futureWrite !== undefined) return describer.early(get, futureWrite);
     readings.push({ get, shows, base: shows[0]?.input.op === "put" ? shows[0] : undefined });
   }
   const missing = findFirstMissedWrite(readings, writes);
   if (missing === undefined) return undefined;
   const { get, seen } = missing;
-  if (seen.length === 0) return describe.describeLost(missing);
-  return describe.stale(missing, seen.find(({ returnedAt }) => returnedAt! < get.invokedAt) ?? seen[0]);
+  if (seen.length === 0) return describer.describeLost(missing);
+  return describer.stale(missing, seen.find(({ returnedAt }) => returnedAt! < get.invokedAt) ?? seen[0]);
 }
 
 function firstRepeated(shows: readonly KeyValueOperation[]): KeyValueOperation | undefined {
@@ -75,33 +75,33 @@ class AnomalyDescriber {
 
   describeLost({ get, write, mayBeHidden }: MissedWrite): Anomaly {
     const what = `${this.describeWrite(write)}, but ${this.get(get)} didn't see it, and neither did any other get.`;
-    return this.anomaly("lost write", get, [write, get], what, expectedAnswer(write, mayBeHidden));
+    return this.buildAnomaly("lost write", get, [write, get], what, expectedAnswer(write, mayBeHidden));
   }
 
   /** Describes a get that missed a write which the get `seenBy` saw. */
   stale({ get, write, mayBeHidden }: MissedWrite, seenBy: KeyValueOperation): Anomaly {
     const what = `${this.describeWrite(write)}, and ${this.get(seenBy)} saw it, but ${this.get(get)} didn't.`;
-    return this.anomaly("stale read", get, [write, seenBy, get], what, expectedAnswer(write, mayBeHidden));
+    return this.buildAnomaly("stale read", get, [write, seenBy, get], what, expectedAnswer(write, mayBeHidden));
   }
 
   describeDuplicated(get: KeyValueOperation, write: KeyValueOperation): Anomaly {
     const what = `${this.describeWrite(write)}, but ${this.get(get)} saw it more than once.`;
-    const found = this.anomaly("duplicated write", get, [write, get], what, `${quoteValue(write)} once`);
+    const found = this.buildAnomaly("duplicated write", get, [write, get], what, `${quoteValue(write)} once`);
     return { ...found, got: excerptBothOccurrences(get.output!, write.input.value) };
   }
 
   /** Describes a get that saw a value before the write of that value began. */
   early(get: KeyValueOperation, write: KeyValueOperation): Anomaly {
     const what = `${this.get(get)} saw ${quoteValue(write)} before ${write.client} began to write it at ${this.instantOf(write.invokedAt)}.`;
-    return this.anomaly("unwritten value", get, [get, write], what, `an answer without ${quoteValue(write)}`);
+    return this.buildAnomaly("unwritten value", get, [get, write], what, `an answer without ${quoteValue(write)}`);
   }
 
   describeUnwritten(get: KeyValueOperation, rest: string): Anomaly {
     const what = `${this.get(get)} saw a value that nobody wrote to ${get.input.key}: ${brief(rest)}.`;
-    return this.anomaly("unwritten value", get, [get], what, "only values that were put or appended");
+    return this.buildAnomaly("unwritten value", get, [get], what, "only values that were put or appended");
   }
 
-  private anomaly(
+  private buildAnomaly(
     kind: Anomaly["kind"],
     get: KeyValueOperation,
     operations: KeyValueOperation[],

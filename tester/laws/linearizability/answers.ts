@@ -45,11 +45,11 @@ export class Answers {
     for (let at = 0; at < text.length;) {
       const child = this.children[node]?.get(text.charCodeAt(at));
       if (child === undefined) return NOWHERE;
-      const before = this.length[node];
-      const size = Math.min(text.length - at, this.length[child] - before);
-      if (!this.text[child].startsWith(text.slice(at, at + size), before)) return NOWHERE;
+      const prefixLength = this.length[node];
+      const size = Math.min(text.length - at, this.length[child] - prefixLength);
+      if (!this.text[child].startsWith(text.slice(at, at + size), prefixLength)) return NOWHERE;
       at += size;
-      node = before + size === this.length[child] ? child : this.split(node, child, before + size);
+      node = prefixLength + size === this.length[child] ? child : this.split(node, child, prefixLength + size);
     }
     return node;
   }
@@ -77,13 +77,13 @@ export class Answers {
   private insert(answer: string): number {
     let node = 0;
     for (;;) {
-      const before = this.length[node];
-      if (before === answer.length) return node;
-      const child = this.children[node]?.get(answer.charCodeAt(before));
+      const prefixLength = this.length[node];
+      if (prefixLength === answer.length) return node;
+      const child = this.children[node]?.get(answer.charCodeAt(prefixLength));
       if (child === undefined) return this.add(node, answer, answer.length);
       const most = Math.min(this.length[child], answer.length);
       const text = this.text[child];
-      let at = before + 1;
+      let at = prefixLength + 1;
       while (at < most && text.charCodeAt(at) === answer.charCodeAt(at)) at++;
       node = at === this.length[child] ? child : this.split(node, child, at);
     }

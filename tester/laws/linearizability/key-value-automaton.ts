@@ -11,8 +11,8 @@ import type { Operation } from "./operation";
  * The states for values that no get's result starts with: one for strings, one for other types. Only a put can leave
  * them.
  */
-const LOST_TEXT = -2;
-const LOST_OTHER = -3;
+const UNSEEN_STRING = -2;
+const UNSEEN_NON_STRING = -3;
 /** Marks a put whose node hasn't been looked up yet. */
 const UNKNOWN = -4;
 const BYTES_PER_OPERATION = 4;
@@ -32,11 +32,11 @@ export class KeyValueAutomaton implements Automaton {
    */
   constructor(
     private readonly operations: readonly Operation<KeyValueInput, KeyValueOutput>[],
-    private readonly mark: string,
+    private readonly stringPrefix: string,
     private readonly hasOnlyTexts: boolean,
   ) {
-    const seen = operations.filter(({ input, output }) => input.op === "get" && output !== undefined);
-    this.answers = new Answers(seen.map(({ output }) => output!));
+    const completedGets = operations.filter(({ input, output }) => input.op === "get" && output !== undefined);
+    this.answers = new Answers(completedGets.map(({ output }) => output!));
     this.nodes = new Int32Array(operations.length).fill(UNKNOWN);
     operations.forEach(({ input, output }, i) => {
       if (input.op === "get" && output !== undefined) this.nodes[i] = this.answers.at(output);
@@ -53,7 +53,7 @@ export class KeyValueAutomaton implements Automaton {
       case "get": {
         // State 0 is the unwritten key, for which a get may also return the empty string with its prefix.
         const isRight =
-          output === undefined || state === this.nodes[operation] || (state === 0 && output === this.mark);
+          output === undefined || state === this.nodes[operation] || (state === 0 && output === this.stringPrefix);
         return isRight ? state : WRONG;
       }
       case "put":
@@ -61,7 +61,7 @@ export class KeyValueAutomaton implements Automaton {
       case "append": {
         const after = this.append(state, input.value);
         // A pending append can be left out of the order, so don't try it where it would make every get invalid.
-        return after === LOST_TEXT && returnedAt === undefined ? WRONG : after;
+        return after === UNSEEN_STRING && returnedAt === undefined ? WRONG : after;
       }
     }
   }
@@ -81,17 +81,18 @@ export class KeyValueAutomaton implements Automaton {
     if (this.nodes[operation] === UNKNOWN) {
       const { value } = this.operations[operation].input;
       const node = this.answers.walk(0, value);
-      this.nodes[operation] = node !== NOWHERE ? node : value.startsWith(this.mark) ? LOST_TEXT : LOST_OTHER;
+      this.nodes[operation] =
+        node !== NOWHERE ? node : value.startsWith(this.stringPrefix) ? UNSEEN_STRING : UNSEEN_NON_STRING;
     }
     return this.nodes[operation];
   }
 
   private append(state: number, text: string): number {
-    if (state === LOST_TEXT) return LOST_TEXT;
-    if (state === LOST_OTHER) return WRONG;
+    if (state === UNSEEN_STRING) return UNSEEN_STRING;
+    if (state === UNSEEN_NON_STRING) return WRONG;
     // Appending to a value that isn't a string is invalid.
-    if (state !== 0 && !this.hasOnlyTexts && !this.answers.startsWith(state, this.mark)) return WRONG;
-    const node = this.answers.walk(state, state === 0 ? this.mark + text : text);
-    return node === NOWHERE ? LOST_TEXT : node;
+    if (state !== 0 && !this.hasOnlyTexts && !this.answers.startsWith(state, this.stringPrefix)) return WRONG;
+    const node = this.answers.walk(state, state === 0 ? this.stringPrefix + text : text);
+    return node === NOWHERE ? UNSEEN_STRING : node;
   }
 }

@@ -29,10 +29,10 @@ export function findFirstMissedWrite(
 ): MissedWrite | undefined {
   const seenWrites = new SeenWrites(readings, writes);
   const due = seenWrites.countDue();
-  const first = readings.find((reading, i) => due[i] > seenWrites.countDueIn(reading));
-  if (first === undefined) return undefined;
-  const seenByGet = new Set(first.shows);
-  const missed = writes.filter((each) => !seenByGet.has(each) && seenWrites.isDue(each, first));
+  const faultyReading = readings.find((reading, i) => due[i] > seenWrites.countDueAndSeen(reading));
+  if (faultyReading === undefined) return undefined;
+  const seenByGet = new Set(faultyReading.shows);
+  const missed = writes.filter((each) => !seenByGet.has(each) && seenWrites.isDue(each, faultyReading));
   // If the get missed any puts, the last of them overwrote all earlier writes, so don't report one of those earlier
   // writes.
   const puts = missed.filter(({ input }) => input.op === "put");
@@ -40,10 +40,13 @@ export function findFirstMissedWrite(
   const write = missed.find((each) => seenWrites.dueAt.get(each)! >= lastPut)!;
   const mayBeHidden = writes.some(
     (each) =>
-      each !== write && each.input.op === "put" && each.invokedAt < first.get.returnedAt! && !isAfter(write, each),
+      each !== write &&
+      each.input.op === "put" &&
+      each.invokedAt < faultyReading.get.returnedAt! &&
+      !isAfter(write, each),
   );
   const seen = readings.filter(({ shows }) => shows.includes(write)).map(({ get }) => get);
-  return { get: first.get, write, mayBeHidden, seen };
+  return { get: faultyReading.get, write, mayBeHidden, seen };
 }
 
 /** Tracks which writes the gets saw, and when. A write is "due" for a get if that get must see it. */
@@ -51,7 +54,7 @@ class SeenWrites {
   /** The time by which each write must have taken effect: its return, or the return of the first get that saw it. */
   readonly dueAt = new Map<KeyValueOperation, number>();
   /** For each put, the writes that some get saw after it. */
-  private readonly behind = new Map<KeyValueOperation, Set<KeyValueOperation>>();
+  private readonly seenAfterPut = new Map<KeyValueOperation, Set<KeyValueOperation>>();
 
   constructor(
     private readonly readings: readonly Reading[],
@@ -69,11 +72,11 @@ class SeenWrites {
     if (this.dueAt.get(write)! >= get.invokedAt) return false;
     // Only `base`, the put that the result starts with, may have overwritten the write. Every other put came before
     // `base` or after the get.
-    return base === undefined || isAfter(write, base) || this.behind.get(base)!.has(write);
+    return base === undefined || isAfter(write, base) || this.seenAfterPut.get(base)!.has(write);
   }
 
   /** Returns how many of the writes that a get saw were due for it. */
-  countDueIn({ get, shows }: Reading): number {
+  countDueAndSeen({ get, shows }: Reading): number {
     return shows.filter((write) => this.dueAt.get(write)! < get.invokedAt).length;
   }
 
@@ -81,7 +84,7 @@ class SeenWrites {
   countDue(): number[] {
     const due = this.writes.map((write) => ({ write, at: this.dueAt.get(write)! })).sort((a, b) => a.at - b.at);
     const byInvocation = new FenwickTree(this.writes.map(({ invokedAt }) => invokedAt));
-    const behind = this.sortDueTimesByPut();
+    const seenAfterPut = this.sortDueTimesByPut();
     const counts = new Array<number>(this.readings.length);
     let next = 0;
     const inOrder = this.readings
@@ -94,7 +97,8 @@ class SeenWrites {
       // certainly came after that put are: they were invoked after it returned, or some get saw them after it.
       if (base === undefined) counts[i] = next;
       else
-        counts[i] = byInvocation.countAfter(base.returnedAt ?? Infinity) + lowerBound(behind.get(base)!, get.invokedAt);
+        counts[i] =
+          byInvocation.countAfter(base.returnedAt ?? Infinity) + lowerBound(seenAfterPut.get(base)!, get.invokedAt);
     }
     return counts;
   }
@@ -105,7 +109,7 @@ class SeenWrites {
    */
   private sortDueTimesByPut(): Map<KeyValueOperation, Float64Array> {
     const found = new Map<KeyValueOperation, Float64Array>();
-    for (const [base, writes] of this.behind) {
+    for (const [base, writes] of this.seenAfterPut) {
       const others = [...writes].filter((write) => !isAfter(write, base));
       found.set(base, Float64Array.from(others, (write) => this.dueAt.get(write)!).sort());
     }
@@ -113,9 +117,9 @@ class SeenWrites {
   }
 
   private recordSeenAfter(base: KeyValueOperation, shows: readonly KeyValueOperation[]): void {
-    const behind = this.behind.get(base) ?? new Set();
-    for (const write of shows) behind.add(write);
-    this.behind.set(base, behind);
+    const seenAfterPut = this.seenAfterPut.get(base) ?? new Set();
+    for (const write of shows) seenAfterPut.add(write);
+    this.seenAfterPut.set(base, seenAfterPut);
   }
 }
 

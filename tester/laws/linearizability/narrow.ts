@@ -15,9 +15,9 @@ export interface Narrowed {
 }
 
 /** Parts up to this size are small enough to minimize without narrowing. */
-const SHORT = 1_000;
+const SHORT_PART_MAX = 1_000;
 /** The number of operations in the first window. Each later window is twice as large as the previous one. */
-const FIRST_TRY = 32;
+const FIRST_WINDOW_SIZE = 32;
 /** The maximum number of earlier writes to keep. They show where a returned value came from. */
 const SOURCES_MAX = 100;
 
@@ -36,7 +36,7 @@ export function narrowToWindow(
   spent: { steps: number },
 ): Narrowed {
   const whole = { part, originalOf: (operation: UntypedOperation) => operation };
-  if (part.hints === undefined || part.operations.length <= SHORT) return whole;
+  if (part.hints === undefined || part.operations.length <= SHORT_PART_MAX) return whole;
   // The failed search never looked at operations invoked after this time. `end` becomes the number of completed
   // operations invoked up to then.
   const until = search.horizon;
@@ -44,14 +44,14 @@ export function narrowToWindow(
   while (end > 0 && part.invokedAt[end - 1] > until) end--;
   let stepsLeft = budget.steps;
   const isViolation = (candidate: HistoryWindow): boolean => {
-    const again = new OrderFinder(part.of(candidate.kept));
-    const found = again.run({ ...budget, steps: stepsLeft });
-    stepsLeft -= again.steps;
-    spent.steps += again.steps;
+    const windowSearch = new OrderFinder(part.of(candidate.kept));
+    const found = windowSearch.run({ ...budget, steps: stepsLeft });
+    stepsLeft -= windowSearch.steps;
+    spent.steps += windowSearch.steps;
     return found === "none";
   };
-  for (let back = FIRST_TRY; back < end && stepsLeft > 0; back *= 2) {
-    const first = lastOverwrite(part, end - back);
+  for (let windowSize = FIRST_WINDOW_SIZE; windowSize < end && stepsLeft > 0; windowSize *= 2) {
+    const first = findLastOverwrite(part, end - windowSize);
     if (first === undefined) break;
     const candidate = new HistoryWindow(part, until, first);
     if (isViolation(candidate)) return candidate.withSources();
@@ -59,7 +59,7 @@ export function narrowToWindow(
   return whole;
 }
 
-function lastOverwrite(part: AnyPart, from: number): number | undefined {
+function findLastOverwrite(part: AnyPart, from: number): number | undefined {
   for (let i = from; i >= 0; i--) if (part.forgets(i)) return i;
   return undefined;
 }
@@ -96,12 +96,12 @@ export class HistoryWindow {
    */
   withSources(): Narrowed {
     const { operations, returned, returnedAt, invokedAt, hints } = this.part;
-    const answers = this.kept.filter(({ input, returnedAt: at }) => at !== undefined && !hints!.isAlwaysRight(input));
+    const results = this.kept.filter(({ input, returnedAt: at }) => at !== undefined && !hints!.isAlwaysRight(input));
     const seen = new Set<string>();
     for (let i = returned - 1; i >= 0 && seen.size < SOURCES_MAX; i--) {
       const { input } = operations[i];
       if (returnedAt[i] > invokedAt[this.first] || !hints!.isAlwaysRight(input)) continue;
-      if (!answers.some((each) => hints!.mayMatter(input, each.input, each.output))) continue;
+      if (!results.some((each) => hints!.mayMatter(input, each.input, each.output))) continue;
       const inputKey = JSON.stringify(input);
       if (!seen.has(inputKey)) this.keep(operations[i], operations[i]);
       seen.add(inputKey);

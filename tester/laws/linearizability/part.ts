@@ -61,7 +61,7 @@ export class Part<Input, Output, State extends string | number> {
       each.returnedAt !== undefined && hints?.isAlwaysRight(each.input) !== true ? 1 : 0,
     );
     const byReturn = returned.map((_, i) => i).sort((a, b) => this.returnedAt[a] - this.returnedAt[b]);
-    this.events = this.merge(byReturn);
+    this.events = this.mergeEvents(byReturn);
     this.observers = hints === undefined ? [] : byReturn.filter((i) => hints.observes(all[i].input, all[i].output));
     this.writes = hints === undefined ? [] : returned.map((_, i) => i).filter((i) => hints.mayReopen(all[i].input));
     this.groups = this.group();
@@ -110,7 +110,7 @@ export class Part<Input, Output, State extends string | number> {
   }
 
   /** Merges the invocations and returns of the completed operations into one list, in the encoding of `events`. */
-  private merge(byReturn: readonly number[]): Int32Array {
+  private mergeEvents(byReturn: readonly number[]): Int32Array {
     const events = new Int32Array(this.returned * 2);
     let calls = 0;
     let at = 0;

@@ -34,18 +34,18 @@ export class Relevance {
    * The results that each write can affect. Undefined if the write isn't valid in every state, if a pending operation
    * may need it, or if it overlaps too many operations.
    */
-  private readonly answers: (AffectedOperations | undefined)[];
+  private readonly affectedByWrite: (AffectedOperations | undefined)[];
   /** The invocation times of the operations that overwrite the whole state, in order. */
-  private readonly invocations: number[] = [];
-  /** For each entry of `invocations`, the earliest return time of that operation or any later one in the list. */
+  private readonly overwriteInvocations: number[] = [];
+  /** For each entry of `overwriteInvocations`, the earliest return time of that operation or any later one in the list. */
   private readonly firstReturns: number[] = [];
   /** One operation from each group of pending operations that aren't valid in every state. */
-  private readonly open: readonly number[];
+  private readonly pendingWithResults: readonly number[];
 
   constructor(private readonly part: NumberedPart) {
-    this.answers = Array.from({ length: part.operations.length });
+    this.affectedByWrite = Array.from({ length: part.operations.length });
     const firsts = part.groups.map(([first]) => first);
-    this.open = firsts.filter((first) => !part.hints!.isAlwaysRight(part.operations[first].input));
+    this.pendingWithResults = firsts.filter((first) => !part.hints!.isAlwaysRight(part.operations[first].input));
     this.indexOverwrites();
     this.computeAll();
   }
@@ -55,14 +55,14 @@ export class Relevance {
    * longest.
    */
   resultsAffectedBy(write: number): AffectedOperations | undefined {
-    return this.answers[write];
+    return this.affectedByWrite[write];
   }
 
   private indexOverwrites(): void {
-    const { part, invocations, firstReturns } = this;
+    const { part, overwriteInvocations, firstReturns } = this;
     for (let i = 0; i < part.returned; i++) {
       if (!part.forgets(i)) continue;
-      invocations.push(part.invokedAt[i]);
+      overwriteInvocations.push(part.invokedAt[i]);
       firstReturns.push(part.returnedAt[i]);
     }
     for (let k = firstReturns.length - 2; k >= 0; k--) firstReturns[k] = Math.min(firstReturns[k], firstReturns[k + 1]);
@@ -71,10 +71,10 @@ export class Relevance {
   /** Returns the time by which a write that returned at `returnedAt` has certainly been overwritten. */
   private overwrittenAt(returnedAt: number): number {
     let low = 0;
-    let high = this.invocations.length;
+    let high = this.overwriteInvocations.length;
     while (low < high) {
       const middle = (low + high) >> 1;
-      if (this.invocations[middle] > returnedAt) high = middle;
+      if (this.overwriteInvocations[middle] > returnedAt) high = middle;
       else low = middle + 1;
     }
     return this.firstReturns[low] ?? Infinity;
@@ -93,7 +93,7 @@ export class Relevance {
       if (event >= count) inProgress.delete(event - count);
       else {
         if (part.hints!.isAlwaysRight(part.operations[event].input))
-          this.answers[event] = this.findAffected(event, inProgress);
+          this.affectedByWrite[event] = this.findAffected(event, inProgress);
         inProgress.add(event);
       }
     }
@@ -106,7 +106,8 @@ export class Relevance {
   private findAffected(write: number, inProgress: ReadonlySet<number>): AffectedOperations | undefined {
     const { part } = this;
     const until = this.overwrittenAt(part.returnedAt[write]);
-    if (this.open.some((other) => part.invokedAt[other] < until && this.mayMatter(write, other))) return undefined;
+    if (this.pendingWithResults.some((other) => part.invokedAt[other] < until && this.mayMatter(write, other)))
+      return undefined;
     const found: number[] = [];
     const last = write + EXAMINED_MAX;
     if (inProgress.size > EXAMINED_MAX || (last < part.returned && part.invokedAt[last] < until)) return undefined;

@@ -67,14 +67,14 @@ export class OrderFinder {
   private readonly nextGroup: Int32Array;
   private readonly previousGroup: Int32Array;
   /** The number of operations taken from each group. `groupOf` maps each pending operation to its group. */
-  private readonly doneOf: Int32Array;
+  private readonly takenPerGroup: Int32Array;
   private readonly groupOf: Int32Array;
   /** 1 for each operation that has been taken. */
   private readonly done: Uint8Array;
   /** The number of results that are still unexplained. */
   private unexplained = 0;
   /** The remaining operation that returns first. */
-  private barrier = -1;
+  private firstToReturn = -1;
   /** For each observer, a write that is known to make its result reachable again, or −1. */
   private readonly reopener: Int32Array;
   /** A stack of the candidates at each depth. `after` holds the state that each candidate leads to. */
@@ -82,7 +82,7 @@ export class OrderFinder {
   private after = new Int32Array(256);
   private top = 0;
   private readonly visited = new WordSet();
-  private words = new Int32Array(64);
+  private keyWords = new Int32Array(64);
 
   constructor(private readonly part: Part<unknown, unknown, string | number>) {
     const count = part.operations.length;
@@ -98,7 +98,7 @@ export class OrderFinder {
     this.previousWrite = new Int32Array(count + 1);
     this.nextGroup = new Int32Array(groups + 1);
     this.previousGroup = new Int32Array(groups + 1);
-    this.doneOf = new Int32Array(groups);
+    this.takenPerGroup = new Int32Array(groups);
     this.groupOf = new Int32Array(count).fill(-1);
     this.isObserver = new Uint8Array(count);
     this.isWrite = new Uint8Array(count);
@@ -124,22 +124,22 @@ export class OrderFinder {
     lengthAt[0] = this.length;
     for (;;) {
       if (cursor[depth] === end[depth]) {
-        this.noteLongest();
+        this.recordLongest();
         if (--depth < 0) return "none";
         this.undoTo(lengthAt[depth]);
         continue;
       }
       if (this.steps > budget.steps) return "out of steps";
       if (this.bytes > budget.memoryBytes) return "out of memory";
-      const tried = cursor[depth]++;
-      const state = this.after[tried];
-      this.takeIrrelevantWrites(depth === 0 ? 0 : end[depth - 1], end[depth], tried);
-      this.take(this.candidates[tried]);
+      const candidateIndex = cursor[depth]++;
+      const state = this.after[candidateIndex];
+      this.takeIrrelevantWrites(depth === 0 ? 0 : end[depth - 1], end[depth], candidateIndex);
+      this.take(this.candidates[candidateIndex]);
       this.top = end[depth];
       this.expandState(state);
       if (this.unexplained === 0) return "order";
       if (this.isDeadEnd(state) || !this.markVisited(state)) {
-        this.noteLongest();
+        this.recordLongest();
         this.undoTo(lengthAt[depth]);
         continue;
       }
@@ -208,11 +208,11 @@ export class OrderFinder {
    * If the chosen operation overwrites the state, first appends every other candidate that affects no remaining result.
    * This loses no solution, because moving such a candidate here keeps any valid order valid.
    */
-  private takeIrrelevantWrites(from: number, to: number, tried: number): void {
+  private takeIrrelevantWrites(from: number, to: number, candidateIndex: number): void {
     const { part, candidates } = this;
-    if (!part.forgets(candidates[tried])) return;
+    if (!part.forgets(candidates[candidateIndex])) return;
     for (let i = from; i < to; i++) {
-      if (i === tried || !part.isIdle(candidates[i], this.done)) continue;
+      if (i === candidateIndex || !part.isIdle(candidates[i], this.done)) continue;
       this.take(candidates[i]);
     }
   }
@@ -236,18 +236,18 @@ export class OrderFinder {
       event = next[event];
     }
     if (this.unexplained === 0) return;
-    this.barrier = event - count;
-    this.horizon = Math.max(this.horizon, this.part.returnedAt[this.barrier]);
+    this.firstToReturn = event - count;
+    this.horizon = Math.max(this.horizon, this.part.returnedAt[this.firstToReturn]);
     this.pushPendingCandidates(state);
   }
 
   /** Collects the first remaining operation of each group, if it was invoked early enough. */
   private pushPendingCandidates(state: number): void {
     const { groups, invokedAt, returnedAt, automaton } = this.part;
-    const until = returnedAt[this.barrier];
+    const until = returnedAt[this.firstToReturn];
     for (let group = this.nextGroup[groups.length]; group < groups.length; group = this.nextGroup[group]) {
       if (invokedAt[groups[group][0]] > until) return;
-      const operation = groups[group][this.doneOf[group]];
+      const operation = groups[group][this.takenPerGroup[group]];
       if (invokedAt[operation] > until) continue;
       this.steps++;
       const after = automaton.next(state, operation);
@@ -271,7 +271,7 @@ export class OrderFinder {
     const { part, nextObserver, count } = this;
     let observer = nextObserver[count];
     for (let i = 0; i < LOOK_AHEAD && observer !== count; i++) {
-      if (!part.automaton.canReach(state, observer) && !this.isReopened(observer)) {
+      if (!part.automaton.canReach(state, observer) && !this.canBeReopened(observer)) {
         this.horizon = Math.max(this.horizon, part.returnedAt[observer]);
         return true;
       }
@@ -281,25 +281,25 @@ export class OrderFinder {
   }
 
   /** Whether a remaining operation can make the observer's result reachable again before the observer returns. */
-  private isReopened(observer: number): boolean {
+  private canBeReopened(observer: number): boolean {
     const { part, count, nextWrite } = this;
     const known = this.reopener[observer];
     if (known >= 0 && this.done[known] === 0) return true;
     const until = part.returnedAt[observer];
     for (let write = nextWrite[count]; write !== count && part.invokedAt[write] < until; write = nextWrite[write]) {
       this.steps++;
-      if (part.reopens(write, observer)) return this.noteReopener(observer, write);
+      if (part.reopens(write, observer)) return this.recordReopener(observer, write);
     }
     for (let group = this.nextGroup[part.groups.length]; group < part.groups.length; group = this.nextGroup[group]) {
-      const operation = part.groups[group][this.doneOf[group]];
+      const operation = part.groups[group][this.takenPerGroup[group]];
       if (part.invokedAt[operation] > until) continue;
       this.steps++;
-      if (part.reopens(operation, observer)) return this.noteReopener(observer, operation);
+      if (part.reopens(operation, observer)) return this.recordReopener(observer, operation);
     }
     return false;
   }
 
-  private noteReopener(observer: number, write: number): true {
+  private recordReopener(observer: number, write: number): true {
     this.reopener[observer] = write;
     return true;
   }
@@ -315,20 +315,20 @@ export class OrderFinder {
     let length = 0;
     this.word(length++, state);
     for (let event = next[2 * count]; event < count; event = next[event]) this.word(length++, event);
-    const until = returnedAt[this.barrier];
+    const until = returnedAt[this.firstToReturn];
     for (let group = this.nextGroup[groups.length]; group < groups.length; group = this.nextGroup[group]) {
       if (invokedAt[groups[group][0]] > until) break;
       // Group numbers are offset, so that they differ from operation numbers.
       this.word(length++, count + group);
-      this.word(length++, this.doneOf[group]);
+      this.word(length++, this.takenPerGroup[group]);
     }
-    return this.visited.add(this.words, length);
+    return this.visited.add(this.keyWords, length);
   }
 
   /** Writes one word of the key that `markVisited` builds. */
   private word(at: number, word: number): void {
-    if (at === this.words.length) this.words = twice(this.words);
-    this.words[at] = word;
+    if (at === this.keyWords.length) this.keyWords = twice(this.keyWords);
+    this.keyWords[at] = word;
   }
 
   /**
@@ -343,7 +343,7 @@ export class OrderFinder {
       if (this.isWrite[operation] === 1) unlink(this.nextWrite, this.previousWrite, operation);
     } else {
       const group = this.groupOf[operation];
-      const isLast = ++this.doneOf[group] === this.part.groups[group].length;
+      const isLast = ++this.takenPerGroup[group] === this.part.groups[group].length;
       if (isLast) unlink(this.nextGroup, this.previousGroup, group);
     }
     this.done[operation] = 1;
@@ -362,7 +362,7 @@ export class OrderFinder {
         relink(this.next, this.previous, operation + this.count);
       } else {
         const group = this.groupOf[operation];
-        const wasLast = this.doneOf[group]-- === this.part.groups[group].length;
+        const wasLast = this.takenPerGroup[group]-- === this.part.groups[group].length;
         if (wasLast) relink(this.nextGroup, this.previousGroup, group);
       }
     }
@@ -370,7 +370,7 @@ export class OrderFinder {
   }
 
   /** Copies only the part that has changed. Copying the whole order at each backtrack would take quadratic time. */
-  private noteLongest(): void {
+  private recordLongest(): void {
     if (this.length <= this.longestLength) return;
     this.longest.set(this.order.subarray(this.shared, this.length), this.shared);
     this.longestLength = this.length;

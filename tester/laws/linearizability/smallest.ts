@@ -24,7 +24,7 @@ export function minimizeViolation(
   let stepsLeft = budget.steps;
 
   const observes = (i: number): boolean => hints.observes(operations[i].input, operations[i].output);
-  const isStillWrong = (): boolean => {
+  const isStillViolation = (): boolean => {
     const search = new OrderFinder(part.of(operations.filter((_, i) => isIncluded[i] === 1)));
     const found = search.run({ ...budget, steps: stepsLeft });
     stepsLeft -= search.steps;
@@ -34,7 +34,7 @@ export function minimizeViolation(
   const tryRemoving = (candidates: readonly number[]): void => {
     if (candidates.length === 0 || stepsLeft <= 0) return;
     for (const i of candidates) isIncluded[i] = 0;
-    if (isStillWrong()) return;
+    if (isStillViolation()) return;
     for (const i of candidates) isIncluded[i] = 1;
     if (candidates.length === 1) return;
     const half = candidates.length >> 1;
@@ -45,11 +45,11 @@ export function minimizeViolation(
   // One pass is enough, because removing writes later never makes a needed observer unnecessary.
   tryRemoving(all.filter(observes));
   // Repeat, because removing one write may make another removable.
-  for (let before = -1, remaining = all; remaining.length !== before;) {
-    before = remaining.length;
-    const answers = remaining.filter((i) => !hints.isAlwaysRight(operations[i].input));
+  for (let previousCount = -1, remaining = all; remaining.length !== previousCount;) {
+    previousCount = remaining.length;
+    const results = remaining.filter((i) => !hints.isAlwaysRight(operations[i].input));
     const matters = (write: number): boolean =>
-      answers.some((i) => {
+      results.some((i) => {
         stepsLeft--;
         const { input, output } = operations[i];
         return i !== write && hints.mayMatter(operations[write].input, input, output);

@@ -82,8 +82,8 @@ export class LiveNode {
   /** Performs effects in order. A message that comes after a save isn't sent until the state is on disk. */
   private perform(atUs: number, effects: readonly Effect[]): void {
     let outgoing: Effect[] = [];
-    const saves = effects.some(([kind]) => kind === "save");
-    const shouldKillAfterAnswer = this.killTrap === "answer" || (this.killTrap !== undefined && saves);
+    const hasSave = effects.some(([kind]) => kind === "save");
+    const shouldKillAfterAnswer = this.killTrap === "answer" || (this.killTrap !== undefined && hasSave);
     const flush = (): void => {
       if (outgoing.length > 0)
         this.services.sendOutput({ node: this.id, atUs, effects: outgoing, timers: [...this.delaysUs] });

@@ -39,10 +39,10 @@ class ServerLane {
   private readonly killButton: HTMLElement;
   private readonly pauseButton: HTMLButtonElement;
 
-  constructor(private now: ServerStatus) {
-    const { name } = now;
-    this.killButton = commandButton("", () => [this.now.isUp ? "kill" : "restart", name]);
-    this.pauseButton = commandButton("", () => [this.now.isPaused ? "resume" : "pause", name]);
+  constructor(private status: ServerStatus) {
+    const { name } = status;
+    this.killButton = commandButton("", () => [this.status.isUp ? "kill" : "restart", name]);
+    this.pauseButton = commandButton("", () => [this.status.isPaused ? "resume" : "pause", name]);
     const cut = commandButton("Cut off", () => ["cut", name]);
     const buttons = element("span", "buttons", this.killButton, this.pauseButton, cut);
     this.lane.append(element("h3", "", name), this.role, this.process, this.strip.element, buttons);
@@ -61,7 +61,7 @@ class ServerLane {
   }
 
   show(server: ServerStatus, atUs: number): void {
-    this.now = server;
+    this.status = server;
     this.process.textContent = server.isUp ? `process ${server.pid ?? ""}` : "";
     this.killButton.textContent = server.isUp ? "Kill" : "Restart";
     this.pauseButton.textContent = server.isPaused ? "Resume" : "Pause";

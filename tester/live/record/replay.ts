@@ -75,8 +75,8 @@ function difference(
   const length = Math.max(effects.length, again.length);
   for (let i = 0; i < length; i++) {
     if (isSame(effects[i], again[i]) || isOlderImmediate(effects[i], again[i])) continue;
-    const [real, now] = [effects[i], again[i]].map((effect) => JSON.stringify(effect) ?? "nothing");
-    return { node, atUs, event: event[0], real, again: now };
+    const [real, replayed] = [effects[i], again[i]].map((effect) => JSON.stringify(effect) ?? "nothing");
+    return { node, atUs, event: event[0], real, again: replayed };
   }
   return undefined;
 }

@@ -171,8 +171,8 @@ class CanvasService implements Service {
     if (isFinal && this.isPenalized(submission)) fields.push(["submission[late_policy_status]", "none"]);
     const pages = this.pagesOf(submission);
     // Find the newest comments that already have this page. If there is one, it isn't attached again.
-    const copies = pages.slice(pages.findLastIndex(({ name }) => name !== page.name) + 1);
-    if (copies.length === 0) {
+    const commentsWithThisPage = pages.slice(pages.findLastIndex(({ name }) => name !== page.name) + 1);
+    if (commentsWithThisPage.length === 0) {
       const id = await this.api.upload(`${path}/comments/files`, { name: page.name, content: page.read() });
       fields.push(["comment[text_comment]", comment], ["comment[file_ids][]", id]);
       // Without an attempt, Canvas shows the comment under the first one.
@@ -180,7 +180,7 @@ class CanvasService implements Service {
     }
     await this.api.write("PUT", path, fields);
     // Delete duplicate comments. A request that timed out can still arrive after its retry.
-    for (const { id } of copies.slice(1)) await this.api.write("DELETE", `${path}/comments/${id}`);
+    for (const { id } of commentsWithThisPage.slice(1)) await this.api.write("DELETE", `${path}/comments/${id}`);
   }
 
   private pathOf(user: string): string {

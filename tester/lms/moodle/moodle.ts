@@ -88,17 +88,17 @@ class MoodleService implements Service {
     const { fullname, username, email } = this.users.get(user)!;
     const last = attempts.at(-1)!;
     this.attempts.set(user, attempts);
-    const isFixed = item?.gradeislocked || item?.gradeisoverridden;
+    const isLockedOrOverridden = item?.gradeislocked || item?.gradeisoverridden;
     const counted = item?.graderaw ?? undefined;
     const pages = attempts.flatMap(({ feedbackFiles }) => feedbackFiles.map(({ name }) => name)).filter(isPageName);
     return {
       user,
       name: labelOf(fullname, username ?? email),
       version: latestWork(attempts, user)?.version ?? "",
-      points: isFixed ? counted : await this.findPoints(user, attempts, counted),
+      points: isLockedOrOverridden ? counted : await this.findPoints(user, attempts, counted),
       counted,
       pages: pages.slice(-1),
-      closed: isFixed ? "the grade is locked or overridden in the gradebook" : this.whyAttemptIsLost(last),
+      closed: isLockedOrOverridden ? "the grade is locked or overridden in the gradebook" : this.whyAttemptIsLost(last),
       isHidden: item?.gradeishidden === true,
     };
   }
@@ -192,10 +192,10 @@ class MoodleService implements Service {
    *
    * @param gradebookPoints her points in the gradebook, if any
    */
-  private async findPoints(user: string, attempts: Attempt[], counted?: number): Promise<number | undefined> {
+  private async findPoints(user: string, attempts: Attempt[], gradebookPoints?: number): Promise<number | undefined> {
     const newest = attempts.findLast(({ points }) => points !== undefined)?.points;
     const last = attempts.at(-1)!.points;
-    if (!isBlind(this.settings)) return counted === undefined ? last : newest;
+    if (!isBlind(this.settings)) return gradebookPoints === undefined ? last : newest;
     if (last !== undefined) return last;
     // While the gradebook is empty, Moodle's submission status includes a grade only if it also has feedback. So ask
     // for the assignment's grades directly.

@@ -75,8 +75,8 @@ class Writer {
    */
   readonly imports = new Set<string>();
   readonly uses = new Set(["cluster"]);
-  private clerks = 0;
-  private holds = 0;
+  private clerkCount = 0;
+  private holdCount = 0;
 
   constructor(private readonly test: SavedTest) {}
 
@@ -89,7 +89,7 @@ class Writer {
       case "clerk":
         this.uses.add("clients");
         return [
-          `const c${this.clerks++} = await clients.${move.client === "" ? "clerk()" : `other(${formatLiteral(move.client)})`};`,
+          `const c${this.clerkCount++} = await clients.${move.client === "" ? "clerk()" : `other(${formatLiteral(move.client)})`};`,
         ];
       case "ask": {
         const clerk = `c${move.node - this.test.setting.servers}`;
@@ -122,7 +122,7 @@ class Writer {
     if (!("newer" in move)) return [`cluster.${move.kind}(${from}, ${to});`, `cluster.${move.kind}(${to}, ${from});`];
     const message = `{ from: ${from}, to: ${to}${move.newer === 0 ? "" : `, newer: ${move.newer}`} }`;
     if (move.kind === "drop") return [`${this.addImport("dropMessage")}(cluster, ${message});`];
-    const hold = this.holds++;
+    const hold = this.holdCount++;
     const isUsed = this.test.moves.some((other) => "hold" in other && other.hold === hold);
     return [`${isUsed ? `const held${hold + 1} = ` : ""}${this.addImport("holdMessage")}(cluster, ${message});`];
   }

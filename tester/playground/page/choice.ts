@@ -5,7 +5,7 @@ import { parseByHandSize } from "../../course/hand-rules";
 import type { Kit, ListedLab } from "../kit";
 import type { TestRequest } from "../messages";
 import { parseSeedsField } from "../seeds";
-import { keep, loadGroup } from "./storage";
+import { storeInGroup, loadGroup } from "./storage";
 
 export class TestChoice {
   private readonly lab = find<HTMLSelectElement>("lab");
@@ -30,7 +30,7 @@ export class TestChoice {
     });
     this.seeds.addEventListener("input", () => this.seeds.setCustomValidity(""));
     find("choice").addEventListener("change", () =>
-      keep("choice", { lab: this.lab.value, test: this.test.value, seeds: this.seeds.value }),
+      storeInGroup("choice", { lab: this.lab.value, test: this.test.value, seeds: this.seeds.value }),
     );
   }
 

@@ -65,7 +65,7 @@ export class HandPane {
    * produced.
    */
   private tasks: Promise<void> = Promise.resolve();
-  private pending = 0;
+  private pendingTasks = 0;
   /** True if the cursor is at the last event. Playing from there extends the run. */
   private isAtEnd = false;
 
@@ -77,7 +77,7 @@ export class HandPane {
       actionsOf: (target, moment) => this.actionsOf(target, moment),
       onMove: (place) => {
         this.isAtEnd = place === this.animation.last;
-        this.record.markAfter(this.now.atUs);
+        this.record.markAfter(this.cursorMoment.atUs);
       },
       onEnd: (how) => this.handleEnd(how),
     });
@@ -139,7 +139,7 @@ export class HandPane {
     );
     onClick("heal", () => this.makeMoves(() => [{ kind: "heal" }]));
     onClick("undo", () => this.undo());
-    onClick("repeat", () => this.enqueueForRun(({ drive }) => this.runTo(drive, this.now.atUs)));
+    onClick("repeat", () => this.enqueueForRun(({ drive }) => this.runTo(drive, this.cursorMoment.atUs)));
     onClick("violation", () => this.view.seek(this.animation.last));
     onClick("explain", () => this.services.explain(this.current!.outcome.token));
     for (const button of find("cluster").querySelectorAll<HTMLElement>("[data-ms]"))
@@ -167,7 +167,7 @@ export class HandPane {
   }
 
   /** The cluster's state at the player's cursor. The cursor's `place` is the index of the last event shown. */
-  private get now(): Moment {
+  private get cursorMoment(): Moment {
     const moment = computeMoment(this.animation, this.view.player.cursor);
     return { ...moment, atUs: Math.round(moment.atUs) };
   }
@@ -219,9 +219,9 @@ export class HandPane {
   }
 
   private enqueue(task: () => Promise<unknown>): void {
-    const done = (): void => void (find("cluster").ariaBusy = String(--this.pending > 0));
+    const done = (): void => void (find("cluster").ariaBusy = String(--this.pendingTasks > 0));
     const failed = (error: unknown): void => this.record.say(`An error in raftlab, not in your code: ${String(error)}`);
-    this.pending++;
+    this.pendingTasks++;
     find("cluster").ariaBusy = "true";
     this.tasks = this.tasks.then(task).then(undefined, failed).then(done);
   }
@@ -293,7 +293,7 @@ export class HandPane {
     this.enqueueForRun(async (current) => {
       if (this.cannotMove) return;
       const { drive } = current;
-      const before = { drive, atUs: this.now.atUs };
+      const before = { drive, atUs: this.cursorMoment.atUs };
       const atUs = drive.timeForMove(this.animation.events, this.view.player.cursor.place, before.atUs);
       if (!(await this.runTo(drive.with(atUs, movesAt(atUs, current)), atUs))) return;
       this.undoStack.push(before);
@@ -316,7 +316,7 @@ export class HandPane {
   private sendOperation({ client, op, args }: TypedOperation): void {
     this.makeMoves((atUs, { drive, request }) => {
       const classes = drive.upTo(atUs).flatMap(({ move }) => (move.kind === "clerk" ? [move.client] : []));
-      const busy = this.now.clerks
+      const busy = this.cursorMoment.clerks
         .filter(({ call, result }) => call !== "" && result === undefined)
         .map(({ id }) => id);
       const idle = classes.findIndex((each, i) => each === client && !busy.includes(request.servers + i));
@@ -328,7 +328,7 @@ export class HandPane {
   private advance(us: number): void {
     this.view.pause();
     this.enqueueForRun(async ({ drive, outcome }) => {
-      const untilUs = this.now.atUs + us;
+      const untilUs = this.cursorMoment.atUs + us;
       if (untilUs > drive.endUs && outcome.verdict === "pass") await this.runTo(drive.extendedTo(untilUs), untilUs);
       this.seek(untilUs);
     });
@@ -341,7 +341,7 @@ export class HandPane {
   private handleEnd(how: "play" | "step"): boolean {
     const { current, animation, view } = this;
     // A rerun is under way, and may make the run longer.
-    if (this.pending > 0) return how === "play";
+    if (this.pendingTasks > 0) return how === "play";
     const isRequested = how === "step" || this.isAtEnd;
     // A recorded scene can't be extended, so Play starts it again.
     if (current === undefined && isRequested && how === "play") view.seek(0);
@@ -352,7 +352,7 @@ export class HandPane {
     if (outcome.verdict !== "pass" || drive.endUs >= BY_HAND_MAX_US || !(isRequested || isChanging)) return false;
     this.enqueueForRun(async () => {
       const { player } = view;
-      if (!(await this.runTo(drive.extendedTo(drive.endUs + 1), this.now.atUs))) return view.pause();
+      if (!(await this.runTo(drive.extendedTo(drive.endUs + 1), this.cursorMoment.atUs))) return view.pause();
       if (this.isAtEnd) return;
       if (player.mode === "run") view.play();
       else if (how === "step") view.stepTurn(1);

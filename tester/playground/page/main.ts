@@ -16,7 +16,7 @@ import type { LanguageWorker } from "./language-worker";
 import { ResultsPane } from "./results";
 import { SidePane } from "./side-pane";
 import { loadAssets, loadKit, loadLanguage, loadWasm } from "./site-files";
-import { keep, loadGroup } from "./storage";
+import { storeInGroup, loadGroup } from "./storage";
 import { SuiteWorker } from "./suite-worker";
 import { Workspace } from "./workspace";
 import { isSameCode } from "./zip";
@@ -38,8 +38,8 @@ class Playground {
     (place) => this.openPlace(place),
     () => this.hand.pause(),
   );
-  private readonly run = find<HTMLButtonElement>("run");
-  private readonly stop = find<HTMLButtonElement>("stop");
+  private readonly runButton = find<HTMLButtonElement>("run");
+  private readonly stopButton = find<HTMLButtonElement>("stop");
 
   /**
    * @param linked the code and token in the page's URL, if any
@@ -59,7 +59,7 @@ class Playground {
       explain: (token) => this.replay(token),
       openPlace: (place) => this.openPlace(place),
       // A page that was opened from a link stores no token, because its code isn't the user's stored code.
-      remember: (token) => void (linked ?? keep("choice", { hand: token })),
+      remember: (token) => void (linked ?? storeInGroup("choice", { hand: token })),
     });
     this.choice = new TestChoice(kit.labs, (lab) => {
       this.discardResults();
@@ -105,11 +105,11 @@ class Playground {
     if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
     event.preventDefault();
     event.stopPropagation();
-    this.run.click();
+    this.runButton.click();
   }
 
   private replay(token: string): void {
-    this.stop.click();
+    this.stopButton.click();
     if (this.choice.selectToken(token)) this.runTests();
     else showStatus(`The playground doesn't have the test for ${token}. Replay it on the command line.`);
   }
@@ -127,7 +127,7 @@ class Playground {
   /** Stops the tests, and removes their results, their page and their mark. */
   private discardResults(): void {
     if (this.request === undefined) return;
-    this.stop.click();
+    this.stopButton.click();
     this.request = undefined;
     this.results.clear();
     this.side.clear();
@@ -190,7 +190,7 @@ class Playground {
   }
 
   private setRunning(isRunning: boolean, state: string): void {
-    const [on, off] = isRunning ? [this.stop, this.run] : [this.run, this.stop];
+    const [on, off] = isRunning ? [this.stopButton, this.runButton] : [this.runButton, this.stopButton];
     on.disabled = false;
     if (document.activeElement === off) on.focus();
     off.disabled = true;

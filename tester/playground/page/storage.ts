@@ -14,7 +14,7 @@ export function loadGroup(group: StorageGroup): Record<string, string> {
  *
  * @returns false if the browser refused to store the change
  */
-export function keep(group: StorageGroup, changes: Readonly<Record<string, string | undefined>>): boolean {
+export function storeInGroup(group: StorageGroup, changes: Readonly<Record<string, string | undefined>>): boolean {
   try {
     localStorage.setItem(`raftlab.${group}`, JSON.stringify({ ...loadGroup(group), ...changes }));
     return true;

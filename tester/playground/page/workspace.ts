@@ -11,7 +11,7 @@ import type { Kit, ListedLab } from "../kit";
 import type { MarkedLine } from "../messages";
 import { Editor } from "./editor";
 import type { AskLanguage } from "./language-help";
-import { keep, loadGroup, type StorageGroup } from "./storage";
+import { storeInGroup, loadGroup, type StorageGroup } from "./storage";
 import { Tabs } from "./tabs";
 import { download, type EditorFiles } from "./zip";
 
@@ -126,7 +126,7 @@ export class Workspace {
   private change(changes: Partial<EditorFiles>): void {
     const texts = Object.entries({ ...this.files, ...changes }).filter(([, text]) => text !== undefined);
     this.files = Object.fromEntries(texts) as EditorFiles;
-    if (this.externalFiles === undefined && !keep(this.group, changes)) this.rememberUnsaved();
+    if (this.externalFiles === undefined && !storeInGroup(this.group, changes)) this.rememberUnsaved();
     this.onChange();
   }
 

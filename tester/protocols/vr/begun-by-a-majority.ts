@@ -19,23 +19,23 @@ export const begunByAMajority: Law = {
   source: "VR §4.2",
   kind: "other",
   watches: ["state", "crash"],
-  fold: (run, before, { committed: majority }) => {
+  fold: (run, causality, { committed: majority }) => {
     const joined = new Map<number, Joined[]>();
-    const hidden: Joined[] = [];
+    const interruptedTurns: Joined[] = [];
     return (event) => {
       if (event.kind === "crash" && event.cut > 0)
-        hidden.push({ replica: event.server, epoch: before.epochOf(event.server) });
+        interruptedTurns.push({ replica: event.server, epoch: causality.epochOf(event.server) });
       if (event.kind !== "state") return undefined;
       const { server, term: view, isLeader } = event;
       const replicas = joined.get(view) ?? [];
       joined.set(view, replicas);
       if (!replicas.some(({ replica }) => replica === server)) {
-        replicas.push({ replica: server, epoch: before.epochOf(server) });
+        replicas.push({ replica: server, epoch: causality.epochOf(server) });
       }
       if (!isLeader || view === 0) return undefined;
-      const isHeard = ({ replica, epoch }: Joined): boolean =>
-        replica !== server && before.listReached(server, replica, epoch).includes(server);
-      const heard = new Set([...replicas, ...hidden].filter(isHeard).map(({ replica }) => replica));
+      const hasBeenHeardFrom = ({ replica, epoch }: Joined): boolean =>
+        replica !== server && causality.listReached(server, replica, epoch).includes(server);
+      const heard = new Set([...replicas, ...interruptedTurns].filter(hasBeenHeardFrom).map(({ replica }) => replica));
       if (majority.isMadeBy([server, ...heard])) return undefined;
       const name = nameIn(run, server);
       return {

@@ -13,7 +13,7 @@ export interface SourceBranch extends Omit<Branch, "within"> {
 
 /** Returns the merged branches. An outer branch comes before the branches inside it. */
 export function mergeBranches(programs: readonly Coverage[]): SourceBranch[] {
-  const all = new Map<string, SourceBranch>();
+  const merged = new Map<string, SourceBranch>();
   for (const { branches, counts } of programs) {
     const countsByLine = new Map<string, number>();
     const programBranches: SourceBranch[] = [];
@@ -23,10 +23,10 @@ export function mergeBranches(programs: readonly Coverage[]): SourceBranch[] {
       // A branch's index differs between programs, so identify it as the nth branch that starts on its line.
       const key = `${countsByLine.get(location)} ${location}`;
       const within = branch.within === undefined ? undefined : programBranches[branch.within];
-      programBranches[i] = all.get(key) ?? { ...branch, count: 0, within };
+      programBranches[i] = merged.get(key) ?? { ...branch, count: 0, within };
       programBranches[i].count += counts[i];
-      all.set(key, programBranches[i]);
+      merged.set(key, programBranches[i]);
     }
   }
-  return [...all.values()];
+  return [...merged.values()];
 }

@@ -65,7 +65,7 @@ function recordAnimation(
   const writer = new SvgWriter();
   const captions = new Set<string>();
   let height = 0;
-  let still: number | undefined;
+  let stillPicture: number | undefined;
   for (let restMs = 0; restMs < REST_MS;) {
     const emphasis = hasKeyEvents ? chooseEmphasis(player) : undefined;
     const scene = buildScene(
@@ -78,7 +78,7 @@ function recordAnimation(
     const sentence = player.shownStep?.text ?? describeLatestChange(animation, player.cursor.place);
     captions.add(sentence);
     height = Math.max(height, scene.height);
-    if (hasKeyEvents && player.isStill && player.step === stillStep) still ??= writer.pictures;
+    if (hasKeyEvents && player.isStill && player.step === stillStep) stillPicture ??= writer.pictures;
     // Update the displayed clock only at events. Otherwise every picture would need its own text element.
     const { atUs } = animation.events[player.cursor.place];
     writer.add([
@@ -92,7 +92,7 @@ function recordAnimation(
     // last one.
     if (!hasKeyEvents && isOver) player.goTo(Math.min(until, player.cursor.place));
   }
-  return { ...writer.render(still ?? writer.pictures - 1), said: captions, height };
+  return { ...writer.render(stillPicture ?? writer.pictures - 1), said: captions, height };
 }
 
 /** Returns the file's text, and the index of the last event that it shows. */

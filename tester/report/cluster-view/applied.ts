@@ -24,10 +24,10 @@ export class AppliedLogs {
   /** The last command that was passed to each server's `start`. */
   private readonly lastStarted = new Map<NodeId, JsonText>();
   /** The term in which a leader accepted a command, by index and command. */
-  private readonly terms = new Map<string, number>();
+  private readonly acceptedTerms = new Map<string, number>();
   /** The term of the newest leader, and the term in which each index was first applied. */
   private leaderTerm: number | undefined;
-  private readonly firstTerms = new Map<number, number | undefined>();
+  private readonly termsAtFirstApply = new Map<number, number | undefined>();
 
   constructor(servers: number) {
     this.logs = Array.from({ length: servers }, () => new Changes({ entries: new Map(), last: 0, snapshot: 0 }));
@@ -42,7 +42,7 @@ export class AppliedLogs {
         this.lastStarted.set(event.server, event.command);
         return;
       case "started":
-        if (event.isLeader) this.terms.set(`${event.index} ${this.lastStarted.get(event.server)}`, event.term);
+        if (event.isLeader) this.acceptedTerms.set(`${event.index} ${this.lastStarted.get(event.server)}`, event.term);
         return;
       case "state":
         if (event.isLeader) this.leaderTerm = Math.max(event.term, this.leaderTerm ?? 0);
@@ -72,7 +72,7 @@ export class AppliedLogs {
    * applied.
    */
   private termOf(index: number, command: JsonText): number | undefined {
-    if (!this.firstTerms.has(index)) this.firstTerms.set(index, this.leaderTerm);
-    return this.terms.get(`${index} ${command}`) ?? this.firstTerms.get(index);
+    if (!this.termsAtFirstApply.has(index)) this.termsAtFirstApply.set(index, this.leaderTerm);
+    return this.acceptedTerms.get(`${index} ${command}`) ?? this.termsAtFirstApply.get(index);
   }
 }

@@ -22,8 +22,8 @@ export class IntervalIndex<T extends EventInterval> {
   /**
    * Adds an interval that starts at event `currentIndex` or earlier. `currentIndex` must never decrease between calls.
    */
-  add(interval: T, now = interval.from): void {
-    const last = Math.floor(now / EVENTS_PER_BUCKET);
+  add(interval: T, currentIndex = interval.from): void {
+    const last = Math.floor(currentIndex / EVENTS_PER_BUCKET);
     while (this.buckets.length <= last) {
       const first = this.buckets.length * EVENTS_PER_BUCKET;
       this.buckets.push(this.buckets[this.buckets.length - 1].filter(({ until = Infinity }) => until > first));

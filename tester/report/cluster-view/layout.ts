@@ -76,25 +76,25 @@ export class Layout {
     const isBeside = logsPx > 0 && width >= BESIDE_MIN_PX;
     const leastPx = group.servers.length <= 3 ? RING_PX.few : RING_PX.least;
     const ringPx = isBeside ? Math.max(leastPx, Math.min(RING_PX.most, 0.45 * width)) : width;
-    const ringEnd = this.placeRing(group.servers, { x: 0, y: 0, width: ringPx }, "large");
-    const clientsTop = isBeside ? Math.max(ringEnd, LABEL_PX + logsPx) : ringEnd;
-    const end = this.placeClients({ x: 0, y: clientsTop + 4, width }, 2);
+    const ringBottom = this.placeRing(group.servers, { x: 0, y: 0, width: ringPx }, "large");
+    const clientsTop = isBeside ? Math.max(ringBottom, LABEL_PX + logsPx) : ringBottom;
+    const bottom = this.placeClients({ x: 0, y: clientsTop + 4, width }, 2);
     this.hub = { x: ringPx / 2, y: 0 };
-    if (logsPx === 0) return end;
-    this.logs.set(group, isBeside ? { x: ringPx, y: LABEL_PX, width: width - ringPx } : { x: 0, y: end, width });
-    return isBeside ? end : end + logsPx;
+    if (logsPx === 0) return bottom;
+    this.logs.set(group, isBeside ? { x: ringPx, y: LABEL_PX, width: width - ringPx } : { x: 0, y: bottom, width });
+    return isBeside ? bottom : bottom + logsPx;
   }
 
   /** Places the clients at the top, so that their messages cross no logs, and the groups below. Returns the height. */
   private placeGroups(): number {
     const { width } = this;
     const { groups, featured } = this.contents;
-    const small = groups.find(({ isPlain, servers }) => isPlain && servers.length === 1 && groups.length > 1);
-    const left = small === undefined ? 0 : this.placeSmall(small);
-    const clientsEnd = this.placeClients({ x: left, y: 1, width: width - left }, 3);
-    let top = Math.max(clientsEnd, small === undefined ? 0 : SMALL_BOX.height) + 2 * GROUP_BOX.gapPx;
+    const loneServerGroup = groups.find(({ isPlain, servers }) => isPlain && servers.length === 1 && groups.length > 1);
+    const left = loneServerGroup === undefined ? 0 : this.placeLoneServer(loneServerGroup);
+    const clientsBottom = this.placeClients({ x: left, y: 1, width: width - left }, 3);
+    let top = Math.max(clientsBottom, loneServerGroup === undefined ? 0 : SMALL_BOX.height) + 2 * GROUP_BOX.gapPx;
     this.hub = { x: width / 2, y: top };
-    const rest = groups.filter((group) => group !== small);
+    const rest = groups.filter((group) => group !== loneServerGroup);
     const rows = Math.ceil(
       rest.length / Math.max(1, Math.floor((width + GROUP_BOX.gapPx) / (GROUP_BOX.minPx + GROUP_BOX.gapPx))),
     );
@@ -104,14 +104,16 @@ export class Layout {
     const cell = (width + GROUP_BOX.gapPx) / columns;
     for (let first = 0; first < rest.length; first += columns) {
       const row = rest.slice(first, first + columns);
-      const ends = row.map((group, i) => this.placeBox(group, { x: i * cell, y: top, width: cell - GROUP_BOX.gapPx }));
-      top = Math.max(...ends) + GROUP_BOX.gapPx;
+      const bottoms = row.map((group, i) =>
+        this.placeBox(group, { x: i * cell, y: top, width: cell - GROUP_BOX.gapPx }),
+      );
+      top = Math.max(...bottoms) + GROUP_BOX.gapPx;
     }
     return top - GROUP_BOX.gapPx;
   }
 
   /** Places a single server in the top left corner. Returns the width that it occupies. */
-  private placeSmall(group: AnimatedGroup): number {
+  private placeLoneServer(group: AnimatedGroup): number {
     this.boxes.push({ group, x: 0, y: 0, ...SMALL_BOX });
     this.serverPositions.set(group.servers[0], { x: SMALL_BOX.width / 2, y: 48, r: 20, side: 1, shift: 0 });
     return SMALL_BOX.width + GROUP_BOX.gapPx;
@@ -119,11 +121,11 @@ export class Layout {
 
   /** Places a group's ring and logs in a box. Returns the y coordinate of the box's bottom edge. */
   private placeBox(group: AnimatedGroup, area: Area): number {
-    const ringEnd = this.placeRing(group.servers, { ...area, y: area.y + GROUP_BOX.headPx }, "small");
+    const ringBottom = this.placeRing(group.servers, { ...area, y: area.y + GROUP_BOX.headPx }, "small");
     const logsPx = this.contents.logsPx(group);
-    if (logsPx > 0) this.logs.set(group, { x: area.x + 4, y: ringEnd - 4, width: area.width - 6 });
-    this.boxes.push({ group, ...area, height: ringEnd + logsPx - area.y });
-    return ringEnd + logsPx;
+    if (logsPx > 0) this.logs.set(group, { x: area.x + 4, y: ringBottom - 4, width: area.width - 6 });
+    this.boxes.push({ group, ...area, height: ringBottom + logsPx - area.y });
+    return ringBottom + logsPx;
   }
 
   /** Places one ring, with its first server at the top. Returns the y coordinate of the ring's bottom edge. */
@@ -170,9 +172,9 @@ export class Layout {
         y: top + heightPx / 2,
       });
     }
-    const end = y + Math.ceil(count / columns) * (heightPx + gapPx) - 4;
-    if (count === clerks) return end;
-    this.more = { x: x + width / 2, y: end + 6 };
-    return end + 16;
+    const bottom = y + Math.ceil(count / columns) * (heightPx + gapPx) - 4;
+    if (count === clerks) return bottom;
+    this.more = { x: x + width / 2, y: bottom + 6 };
+    return bottom + 16;
   }
 }

@@ -123,8 +123,8 @@ export class GroupLogs {
     });
     const heading = text("row", 0, 12, logs.every(({ isApplied }) => isApplied) ? "applied" : "log");
     const rows = servers.flatMap((server) => [
-      this.row(server, columns),
-      ...(server.id === disk?.server ? [this.diskRow(columns)] : []),
+      this.buildServerRow(server, columns),
+      ...(server.id === disk?.server ? [this.buildOnDiskRow(columns)] : []),
     ]);
     const covers = [{ x: left - x, y: 0, width, height: this.height }];
     return [
@@ -133,7 +133,10 @@ export class GroupLogs {
     ];
   }
 
-  private row({ id, isUp, role, log, progress }: ServerAppearance, columns: readonly number[]): UnplacedSprite {
+  private buildServerRow(
+    { id, isUp, role, log, progress }: ServerAppearance,
+    columns: readonly number[],
+  ): UnplacedSprite {
     const { animation } = this;
     const name = isUp && role === "leader" ? `${animation.name(id)} ★` : animation.name(id);
     const shapes = [
@@ -158,7 +161,7 @@ export class GroupLogs {
     return (disk === undefined ? emphasis?.nodes.includes(id) : id === disk.server) ? focusIndex : undefined;
   }
 
-  private diskRow(columns: readonly number[]): UnplacedSprite {
+  private buildOnDiskRow(columns: readonly number[]): UnplacedSprite {
     const { server, log, unsaved } = this.disk!;
     const words = logWordsOf(this.animation);
     const middle = CELL.heightPx / 2;

@@ -46,9 +46,9 @@ export class MessageTracker {
     const call = "call" in event ? this.calls.get(event.call) : undefined;
     if (call === undefined) return undefined;
     if (event.kind === "answer") return this.answer(call, event);
-    if (event.kind === "deliver") return this.end(call, "request", { end: event.n }, event.copy);
-    if (event.kind === "return") return this.end(call, "reply", { end: event.n });
-    if (event.kind === "lose") return this.end(call, event.part, { end: event.n, lost: event.why });
+    if (event.kind === "deliver") return this.endMessage(call, "request", { end: event.n }, event.copy);
+    if (event.kind === "return") return this.endMessage(call, "reply", { end: event.n });
+    if (event.kind === "lose") return this.endMessage(call, event.part, { end: event.n, lost: event.why });
     if (event.kind !== "held") return undefined;
     const message = event.part === "reply" ? call.replies[0] : call.request;
     if (message !== undefined) message.held ??= event.n;
@@ -70,7 +70,7 @@ export class MessageTracker {
     return sent;
   }
 
-  private end(
+  private endMessage(
     call: DrawnCall,
     part: RpcPart,
     ending: Pick<DrawnMessage, "end" | "lost">,

@@ -91,7 +91,7 @@ export function computeMoment(animation: RunAnimation, cursor: Cursor): Moment {
   const timers = animation.timers.at(place).sort((a, b) => a.dueUs - b.dueUs);
   // A log that the tester can't read from the server's fields is inferred from the trace, and the inference can be
   // wrong.
-  const isWrong = isInferenceWrong(animation, place);
+  const isLogInferenceWrong = isInferenceWrong(animation, place);
   const states = animation.states.at(place);
   const servers = states.map((state, id): ServerAppearance => {
     // A plain group's servers run no replica, so they have no role or term.
@@ -99,7 +99,7 @@ export function computeMoment(animation: RunAnimation, cursor: Cursor): Moment {
     const voters = animation.votersAt(place, group);
     const reach = animation.cuts.reachOf(id, group, place, voters);
     // The first majority is that of the committed configuration.
-    const removal = voters.majorities[0].voters.includes(id) ? "" : "not a voter";
+    const nonVoterNote = voters.majorities[0].voters.includes(id) ? "" : "not a voter";
     const serverTimers = timers.filter(({ server }) => server === id);
     const { isUp, isPaused } = state;
     const leaders = group.map((other) => states[other]).filter((each) => each.isUp && each.role.value === "leader");
@@ -113,12 +113,12 @@ export function computeMoment(animation: RunAnimation, cursor: Cursor): Moment {
       role,
       title: isPlain ? (isUp ? "server" : "down") : roleTitleOf(animation, state),
       note:
-        (isPaused ? "" : removal) ||
+        (isPaused ? "" : nonVoterNote) ||
         describeTrouble(isPaused, reach) ||
         describeServerNote(animation, id, group, place),
       term: isPlain ? undefined : state.term.value,
       countdown: chooseCountdown(serverTimers, role, atUs),
-      log: buildLogRow(animation, animation.applied.at(id, place), state, isWrong),
+      log: buildLogRow(animation, animation.applied.at(id, place), state, isLogInferenceWrong),
       progress: leader && leader !== state ? animation.picture.progressOf?.(leader, group.indexOf(id)) : undefined,
     };
   });
@@ -231,13 +231,13 @@ function buildLogRow(
 function locateMessage({ pace }: RunAnimation, flight: Flight, { place, ms }: Cursor): MessageAppearance {
   const { from, until, message } = flight;
   const endMs = until === undefined ? Infinity : pace.ms[until];
-  const outboundFraction = (most: number): number => Math.min(most, 0.1 + (ms - pace.ms[from]) / FLIGHT_MS);
+  const fractionUpTo = (most: number): number => Math.min(most, 0.1 + (ms - pace.ms[from]) / FLIGHT_MS);
   if (message.held !== undefined) {
-    const released = Math.max(0, 1 - (endMs - ms) / FLIGHT_MS);
-    const isHeld = place >= message.held && released < HELD_FRACTION;
-    return { flight, part: Math.max(outboundFraction(HELD_FRACTION), released), isHeld };
+    const fractionAfterRelease = Math.max(0, 1 - (endMs - ms) / FLIGHT_MS);
+    const isHeld = place >= message.held && fractionAfterRelease < HELD_FRACTION;
+    return { flight, part: Math.max(fractionUpTo(HELD_FRACTION), fractionAfterRelease), isHeld };
   }
-  const part = until === undefined ? outboundFraction(0.5) : (ms - pace.ms[from]) / (endMs - pace.ms[from]);
+  const part = until === undefined ? fractionUpTo(0.5) : (ms - pace.ms[from]) / (endMs - pace.ms[from]);
   return { flight, part, isHeld: false };
 }
 

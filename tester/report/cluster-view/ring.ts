@@ -17,7 +17,7 @@ export const COUNTDOWN_PX = 4;
 const HALO_PX = 11;
 
 /** Returns the point at a fraction of the way from one point to another, shifted `asidePx` to the right. */
-export function along(from: Point, to: Point, fraction: number, asidePx = 0): Point {
+export function pointAlong(from: Point, to: Point, fraction: number, asidePx = 0): Point {
   const dx = to.x - from.x;
   const dy = to.y - from.y;
   const length = Math.hypot(dx, dy) || 1;
@@ -41,23 +41,23 @@ export function serverSprite(animation: RunAnimation, server: ServerAppearance, 
   const fittedTermLabel =
     estimateTextWidth(termLabel, 11) <= 2 * r - 8 ? termLabel : clipText(`${word[0]}${term}`, 11, 1.8 * r);
   // The role and the note are two lines of text, above the server if `side` is -1 and below it otherwise.
-  const near = r + 21;
-  const far = r + 35;
+  const nearLinePx = r + 21;
+  const farLinePx = r + 35;
   const heading = headingOf(server);
   const shortNote = clipText(note, 11, 110);
   const shapes: Shape[] = [
     disc("body", r),
     text("name", 0, termLabel === "" ? 0 : -6, animation.name(id)),
     text("term", 0, 10, fittedTermLabel),
-    text("title", shift, side * (side < 0 && note !== "" ? far : near), heading),
-    text("note", shift, side * (side < 0 ? near : far), shortNote),
+    text("title", shift, side * (side < 0 && note !== "" ? farLinePx : nearLinePx), heading),
+    text("note", shift, side * (side < 0 ? nearLinePx : farLinePx), shortNote),
   ];
   const className = `server ${isUp ? role : "down"} ${toHueClass(term)}${isSeparated(reach) || isPaused ? " apart" : ""}`;
   const label = [animation.name(id), title, termLabel, note].filter(Boolean).join(", ");
   const covers = [
     boxAround({ x: 0, y: 0 }, 2 * (r + COUNTDOWN_PX)),
     boxAround(
-      { x: shift, y: (side * (near + far)) / 2 },
+      { x: shift, y: (side * (nearLinePx + farLinePx)) / 2 },
       Math.max(estimateTextWidth(heading, 14), estimateTextWidth(shortNote, 12)),
       30,
     ),
@@ -111,7 +111,7 @@ export function linkSprites(
       isOpenForward === isOpenBackward ? (isOpenForward ? "" : ", cut") : `, cut from ${isOpenForward ? nameB : nameA}`;
     const className = isOpenForward && isOpenBackward ? "link" : "link cut";
     const label = `link between ${nameA} and ${nameB}${cutNote}`;
-    const covers = isOpenForward && isOpenBackward ? [] : [boxAround(along(from, to, 0.5), 14)];
+    const covers = isOpenForward && isOpenBackward ? [] : [boxAround(pointAlong(from, to, 0.5), 14)];
     const target: SpriteTarget = { kind: "link", between: [a, b] };
     return { key: `link ${a} ${b}`, x: 0, y: 0, className, shapes, target, label, covers };
   });
@@ -119,7 +119,7 @@ export function linkSprites(
 
 /** Returns a point relative to the middle of a link, given its offsets along and across the link. */
 function nearMiddle(from: Point, to: Point, alongPx: number, asidePx: number): Point {
-  return along(from, to, 0.5 + alongPx / Math.hypot(to.x - from.x, to.y - from.y), asidePx);
+  return pointAlong(from, to, 0.5 + alongPx / Math.hypot(to.x - from.x, to.y - from.y), asidePx);
 }
 
 function cutSign(from: Point, to: Point): Shape[] {
@@ -153,11 +153,11 @@ export function chooseVisibleClerks(
 /**
  * Returns a call and its result on one line. The result is kept intact if possible, and the call always keeps its name.
  */
-function formatOperation(call: string, ending: string, widthPx: number): string {
+function formatOperation(call: string, resultSuffix: string, widthPx: number): string {
   const leastPx = estimateTextWidth(`${call.split("(")[0]}(…)`, 11);
-  const restPx = widthPx - estimateTextWidth(ending, 11);
+  const restPx = widthPx - estimateTextWidth(resultSuffix, 11);
   const first = clipText(call, 11, restPx >= leastPx ? restPx : Math.min(widthPx, Math.max(leastPx, widthPx / 2)));
-  const second = ending === "" ? "" : clipText(ending, 11, widthPx - estimateTextWidth(first, 11));
+  const second = resultSuffix === "" ? "" : clipText(resultSuffix, 11, widthPx - estimateTextWidth(first, 11));
   return second === "…" ? first : first + second;
 }
 
@@ -173,7 +173,7 @@ export function clerkSprite(
   const name = [animation.name(id), animation.kinds.of(id)].filter(Boolean).join(" ");
   // The status is empty once the operation has returned, because its result is shown instead.
   const status = call === "" ? "idle" : result === undefined ? "waiting" : result === CRASHED ? result : "";
-  const ending = status === "" ? ` = ${result}` : "";
+  const resultSuffix = status === "" ? ` = ${result}` : "";
   const innerPx = width - 14;
   const hasRoom = estimateTextWidth(`${name} ${status}`, 12) <= innerPx;
   const shapes: Shape[] = [
@@ -181,10 +181,10 @@ export function clerkSprite(
     ...(halo === undefined ? [] : [box(halo, left - 2, top - 2, width + 4, CLERK_BOX.heightPx + 4, 10)]),
     text("name", left + 7, -8, clipText(name, 12, innerPx)),
     text("note", -left - 7, -8, hasRoom ? status : status === CRASHED ? "✕" : ""),
-    text("call", left + 7, 8, formatOperation(call, ending, innerPx)),
+    text("call", left + 7, 8, formatOperation(call, resultSuffix, innerPx)),
   ];
   const className = result === undefined ? "clerk open" : "clerk";
-  const label = `${name}: ${call}${ending || ` ${status}`}`;
+  const label = `${name}: ${call}${resultSuffix || ` ${status}`}`;
   const covers = [{ x: left, y: top, width, height: CLERK_BOX.heightPx }];
   return { key: `clerk ${id}`, x, y, className, shapes, target: { kind: "clerk", id }, label, covers };
 }

@@ -93,9 +93,9 @@ export class RunAnimation {
   private readonly configurations = new Changes<Configurations | undefined>(undefined);
   readonly tracker = new MessageTracker();
   private readonly flightsByMessage = new Map<DrawnMessage, Flight>();
-  private readonly flightsByPlace = new Map<number, Flight>();
+  private readonly flightsByEventIndex = new Map<number, Flight>();
   /** The messages that have been sent, and haven't arrived, been lost or been held back. */
-  private readonly travelling = new Set<Flight>();
+  private readonly movingFlights = new Set<Flight>();
   private readonly runningTimers: Map<number, AnimatedTimer>[];
 
   constructor(
@@ -141,7 +141,7 @@ export class RunAnimation {
 
   /** Returns the message that the event at index `place` sends, holds, delivers or loses. */
   flightAt(place: number): Flight | undefined {
-    return this.flightsByPlace.get(place);
+    return this.flightsByEventIndex.get(place);
   }
 
   descriptionOf(flight: Flight): NonNullable<Flight["words"]> {
@@ -214,7 +214,7 @@ export class RunAnimation {
     // message.
     if (flight?.until !== this.last) return pace.add(atUs, ACTION_KINDS.has(kind) ? pace.endMs + ACTION_MS : 0);
     pace.add(atUs, (pace.ms[flight.from] ?? pace.endMs) + FLIGHT_MS);
-    if (this.travelling.size === 0 && flight.message.part === "reply") pace.markQuiet();
+    if (this.movingFlights.size === 0 && flight.message.part === "reply") pace.markQuiet();
   }
 
   private setGroups(groups: readonly AnimatedGroup[], place: number, owns?: EventOf<"step">["owns"]): void {
@@ -236,11 +236,11 @@ export class RunAnimation {
       flight = { key: place, message, from: Math.max(from, message.sent) };
       this.flights.add(flight, place);
       this.flightsByMessage.set(message, flight);
-      this.travelling.add(flight);
+      this.movingFlights.add(flight);
     }
     flight.until = message.end;
-    if ((message.end ?? message.held) !== undefined) this.travelling.delete(flight);
-    this.flightsByPlace.set(place, flight);
+    if ((message.end ?? message.held) !== undefined) this.movingFlights.delete(flight);
+    this.flightsByEventIndex.set(place, flight);
     return flight;
   }
 

@@ -5,7 +5,7 @@ import { ClientKinds } from "./client-kinds";
 import { RunAnimation } from "./run-animation";
 import { computeMoment } from "./moment";
 import { Player, type PlayerStep } from "./player";
-import { along } from "./ring";
+import { pointAlong } from "./ring";
 import { RunBuilder } from "./run.fixture";
 import { chooseEmphasis, featuredNodes, buildScene } from "./scene";
 import type { Sprite } from "./sprite";
@@ -103,7 +103,7 @@ describe("a run with groups", () => {
       const corners = [...String(sprites.get("route")!.shapes[0][1].d).matchAll(/([\d.-]+) ([\d.-]+)/g)].map(
         ([, x, y]) => ({ x: +x, y: +y }),
       );
-      const points = corners.slice(1).flatMap((end, i) => ids.map((tenth) => along(corners[i], end, tenth / 10)));
+      const points = corners.slice(1).flatMap((end, i) => ids.map((tenth) => pointAlong(corners[i], end, tenth / 10)));
       const isCrossed = ({ x, y }: Sprite) => points.some((point) => Math.hypot(point.x - x, point.y - y) < 26);
       expect(ids.filter((id) => isCrossed(sprites.get(`server ${id}`)!))).toEqual([]);
     }

@@ -56,21 +56,21 @@ export function buildScene(
   const { serverPositions, clientPositions, clientWidthPx, more } = layout;
   const clerks = chooseVisibleClerks(moment, layout, [...(emphasis?.nodes ?? []), ...featured]);
   const placedServers = servers.filter(({ id }) => serverPositions.has(id));
-  const below = [...layout.logs].flatMap(([group, area]) => logs.get(group)!.sprites(area));
-  below.push(
+  const logsAndClerks = [...layout.logs].flatMap(([group, area]) => logs.get(group)!.sprites(area));
+  logsAndClerks.push(
     ...clerks.map((clerk, i) =>
       clerkSprite(animation, clerk, { ...clientPositions[i], width: clientWidthPx }, emphasis),
     ),
   );
   if (more !== undefined) {
     const overflowText = `and ${moment.clerks.length - clerks.length} more`;
-    below.push({ key: "more", ...more, className: "more", shapes: [text("note", 0, 0, overflowText)] });
+    logsAndClerks.push({ key: "more", ...more, className: "more", shapes: [text("note", 0, 0, overflowText)] });
   }
   const boxes = groupBoxSprites(layout.boxes);
   const layers = [
     placedServers.flatMap(({ id }) => haloSprite(id, serverPositions.get(id)!, emphasis)),
     linkSprites(animation, moment, layout),
-    below,
+    logsAndClerks,
     placedServers.flatMap((server) => countdownSprite(animation, server, serverPositions.get(server.id)!)),
     placedServers.map((server) => serverSprite(animation, server, serverPositions.get(server.id)!)),
   ];
@@ -117,13 +117,13 @@ export function chooseEmphasis(player: Player): Emphasis | undefined {
   const event = animation.events[place];
   const eventNodes = "server" in event ? [event.server] : [];
   const isBad = step !== undefined && step.kind !== "event";
-  const isSent = animation.flightAt(place) !== undefined;
+  const isMessageEvent = animation.flightAt(place) !== undefined;
   return {
     isBad,
     nodes: [...eventNodes, ...(step?.nodes ?? [])],
     flight: findHighlightedMessage(animation, place, step?.kind),
     // A message that merely triggered the mistake isn't itself wrong.
-    isMessageBad: isBad && (isSent || event.kind === "ok"),
+    isMessageBad: isBad && (isMessageEvent || event.kind === "ok"),
     index: "index" in event && event.index > 0 ? event.index : undefined,
     disk: step?.disk,
     overdue: overdueEntries(player),

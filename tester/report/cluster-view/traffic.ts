@@ -6,7 +6,7 @@ import type { NodeId } from "../../engine/trace/event";
 import type { RunAnimation, Flight } from "./run-animation";
 import { boxAround, FreeSpace, type Box } from "./free-space";
 import type { MessageAppearance } from "./moment";
-import { along } from "./ring";
+import { pointAlong } from "./ring";
 import { box, clipText, disc, toHueClass, path, roundToTenth, text, pathThrough, estimateTextWidth } from "./sprite";
 import type { Emphasis, Point, Shape, Sprite } from "./sprite";
 
@@ -97,9 +97,9 @@ export class Traffic {
     const length = Math.hypot(to.x - from.x, to.y - from.y, 3 * bendPx);
     const start = Math.min(0.45, from.clearPx / length);
     const end = Math.min(0.45, to.clearPx / length);
-    return (part, asidePx = 0) => {
-      const at = start + part * (1 - end - start);
-      return along(from, to, at, ASIDE_PX + asidePx + 4 * bendPx * at * (1 - at));
+    return (fraction, asidePx = 0) => {
+      const at = start + fraction * (1 - end - start);
+      return pointAlong(from, to, at, ASIDE_PX + asidePx + 4 * bendPx * at * (1 - at));
     };
   }
 
@@ -146,8 +146,8 @@ export class Traffic {
     );
     const from = shaft.at(-1)!;
     const back = 1 - ARROW.headPx / Math.hypot(to.x - from.x, to.y - from.y);
-    const head = `${pathThrough(to, along(from, to, back, 5), along(from, to, back, -5))}z`;
-    const shapes = [path("shaft", pathThrough(...shaft, along(from, to, back))), path("head", head)];
+    const head = `${pathThrough(to, pointAlong(from, to, back, 5), pointAlong(from, to, back, -5))}z`;
+    const shapes = [path("shaft", pathThrough(...shaft, pointAlong(from, to, back))), path("head", head)];
     this.routes.push({ key: "route", x: 0, y: 0, className: isBad ? "route bad" : "route", shapes });
     this.label(flight, messagePath, isBad ? "label meant bad" : "label meant", GAPS_PX);
   }
@@ -160,9 +160,12 @@ export class Traffic {
     const forms = LABEL.widthsPx.map((widthPx) => clipText(this.animation.descriptionOf(flight).label, 11, widthPx));
     const found = this.space.claim(
       ...forms
-        .filter((words) => words !== "…")
-        .flatMap((words) =>
-          boxesAlong(messagePath, estimateTextWidth(words, 11) + 12, gapsPx).map((area) => ({ ...area, words })),
+        .filter((labelText) => labelText !== "…")
+        .flatMap((labelText) =>
+          boxesAlong(messagePath, estimateTextWidth(labelText, 11) + 12, gapsPx).map((area) => ({
+            ...area,
+            words: labelText,
+          })),
         )
         .filter(({ x, y, width, height }) => x >= 0 && y >= 0 && x + width <= size.width && y + height <= size.height),
     );

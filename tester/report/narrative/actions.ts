@@ -25,7 +25,7 @@ export function collectActions(run: NarratedRun, from: number, to: number): Acti
   const actions: Action[] = [];
   for (const action of run.items.flatMap(actionOf).filter(({ cause: { n } }) => n > from && n < to)) {
     const last = actions.at(-1);
-    if (last !== undefined && isContinuation(last, action)) last.effects.push(action.cause, ...action.effects);
+    if (last !== undefined && shouldMerge(last, action)) last.effects.push(action.cause, ...action.effects);
     else if (shouldNarrate(run, action)) actions.push(action);
   }
   return actions;
@@ -51,7 +51,7 @@ export function isUnprompted({ cause }: Action): boolean {
  * and for a timer, because many programs use one to finish their work on an input. A change of term or role always
  * starts a new action.
  */
-function isContinuation(last: Action, next: Action): boolean {
+function shouldMerge(last: Action, next: Action): boolean {
   if (last.node !== next.node || last.cause.kind === "kill" || next.effects.some(({ kind }) => kind === "state"))
     return false;
   return isUnprompted(next) || (isPlainCommand(last) && isPlainCommand(next));

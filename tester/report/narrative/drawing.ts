@@ -26,7 +26,7 @@ const SYMBOLS: Partial<Record<TraceEvent["kind"], string>> = {
  * (its `effects`).
  *
  * @param keyEvents the events that were chosen to explain the run. A request among these is drawn even if the step
- * doesn't show its arrival.
+ *   doesn't show its arrival.
  */
 export function buildDrawing(
   run: NarratedRun,
@@ -42,7 +42,7 @@ export function buildDrawing(
     return { arrows, signs: [{ ...chooseSign(run, last!, keyEvents), after: 0 }] };
   }
   const drawing: Drawing = { arrows: [], signs: [] };
-  const returns = actions.flatMap(({ cause }) => (cause.kind === "return" ? cause.call : []));
+  const callsWithReplyShown = actions.flatMap(({ cause }) => (cause.kind === "return" ? cause.call : []));
   for (const action of actions.slice(-ACTIONS_MAX)) {
     const { node, cause, effects } = action;
     drawing.arrows.push(...incomingArrows(run, action));
@@ -51,7 +51,7 @@ export function buildDrawing(
     const messages = effects.filter((each) => each.kind === "send" || each.kind === "answer");
     // Draw at most one outgoing message: a key request, or a reply whose arrival this step doesn't draw anyway.
     const outgoing = messages.find((each) =>
-      each.kind === "send" ? keyEvents.has(each) : !returns.includes(each.call),
+      each.kind === "send" ? keyEvents.has(each) : !callsWithReplyShown.includes(each.call),
     );
     if (outgoing === undefined || outgoing.to === node) continue;
     const look = outgoing.kind === "send" ? "request" : "reply";

@@ -53,16 +53,20 @@ export function describeHealedCluster(run: NarratedRun): string {
  * Summarizes the final wait for progress: who is healthy, who leads, what is pending, and which requests keep repeating
  * in the second half of the wait. `finalCheck` is the event with which the wait begins.
  */
-export function summarizeWait(run: NarratedRun, check: TraceEvent): NarrativeLine[] {
-  const wait = run.events.slice(check.n);
+export function summarizeWait(run: NarratedRun, finalCheck: TraceEvent): NarrativeLine[] {
+  const waitEvents = run.events.slice(finalCheck.n);
   const texts = [
-    describeRestarts(run, wait) + describeHealedCluster(run),
-    [...describeResignations(run, check), ...describeElections(run, wait), ...describePendingWork(run, wait)].join(" "),
+    describeRestarts(run, waitEvents) + describeHealedCluster(run),
+    [
+      ...describeStepDowns(run, finalCheck),
+      ...describeElections(run, waitEvents),
+      ...describePendingWork(run, waitEvents),
+    ].join(" "),
   ];
-  const spanUs = (wait.at(-1)!.atUs - check.atUs) / 2;
-  const recent = wait.filter(({ atUs }) => atUs >= check.atUs + spanUs);
+  const halfWaitUs = (waitEvents.at(-1)!.atUs - finalCheck.atUs) / 2;
+  const recent = waitEvents.filter(({ atUs }) => atUs >= finalCheck.atUs + halfWaitUs);
   const sends = recent.filter((event) => event.kind === "send");
-  const when = `In the last ${spanUs < 1e6 ? `${Math.floor(spanUs / 1e3)} ms` : `${Math.floor(spanUs / 1e5) / 10} s`}`;
+  const when = `In the last ${halfWaitUs < 1e6 ? `${Math.floor(halfWaitUs / 1e3)} ms` : `${Math.floor(halfWaitUs / 1e5) / 10} s`}`;
   const repeated = repeatedLines(run, sends);
   const traffic = `${when}, ${sends.length === 0 ? "no request is" : counted(sends.length, "request is", "requests are")} sent.`;
   texts.push(repeated.length === 0 ? traffic : describeIdleNodes(run, sends, when));
@@ -100,25 +104,25 @@ function findRival(run: NarratedRun, stepDown: EventOf<"state">): NodeId | undef
   return isLater && sending && run.termAsOf(sending) === stepDown.term ? sending.server : undefined;
 }
 
-function describeRestarts(run: NarratedRun, wait: readonly TraceEvent[]): string {
-  const servers = wait.flatMap((event) => (event.kind === "boot" && event.incarnation > 1 ? event.server : []));
+function describeRestarts(run: NarratedRun, waitEvents: readonly TraceEvent[]): string {
+  const servers = waitEvents.flatMap((event) => (event.kind === "boot" && event.incarnation > 1 ? event.server : []));
   return servers.length === 0 ? "" : `${run.names(servers)} restart${servers.length > 1 ? "" : "s"}. `;
 }
 
 /**
  * Says which of the leaders at the start of the wait step down. A step-down that fails the run gets its own line later.
  */
-function describeResignations(run: NarratedRun, check: TraceEvent): string[] {
-  return leadersAtEnd(run.events.slice(0, check.n)).flatMap(({ server }) => {
-    const next = run.states.find((state) => state.n > check.n && state.server === server);
+function describeStepDowns(run: NarratedRun, finalCheck: TraceEvent): string[] {
+  return leadersAtEnd(run.events.slice(0, finalCheck.n)).flatMap(({ server }) => {
+    const next = run.states.find((state) => state.n > finalCheck.n && state.server === server);
     return next === undefined || next.isLeader || next === findFatalStepDown(run)
       ? []
       : `${run.name(server)} steps down.`;
   });
 }
 
-function describeElections(run: NarratedRun, wait: readonly TraceEvent[]): string[] {
-  const wins = run.states.filter(({ n, isLeader }) => n > wait[0].n && isLeader);
+function describeElections(run: NarratedRun, waitEvents: readonly TraceEvent[]): string[] {
+  const wins = run.states.filter(({ n, isLeader }) => n > waitEvents[0].n && isLeader);
   if (wins.length > 2) return [`Servers claim leadership ${wins.length} times.`];
   const healthy = findHealthyServers(run);
   const hasLeader = wins.length > 0 || leadersAtEnd(run.events).some(({ server }) => healthy.includes(server));
@@ -129,10 +133,10 @@ function describeElections(run: NarratedRun, wait: readonly TraceEvent[]): strin
   });
 }
 
-function describePendingWork(run: NarratedRun, wait: readonly TraceEvent[]): string[] {
+function describePendingWork(run: NarratedRun, waitEvents: readonly TraceEvent[]): string[] {
   const open = findOpenOperation(run);
   if (open !== undefined) return [`${run.name(open.server)}'s ${formatBriefCall(open)} doesn't return.`];
-  const started = wait.filter((event) => event.kind === "started").find(({ isLeader }) => isLeader);
+  const started = waitEvents.filter((event) => event.kind === "started").find(({ isLeader }) => isLeader);
   return started ? [`${run.name(started.server)} gets a command (${run.numbers.index} ${started.index}).`] : [];
 }
 
@@ -159,19 +163,21 @@ function repeatedLines(run: NarratedRun, sends: readonly EventOf<"send">[]): Nar
   const leaders = leadersAtEnd(run.events).map(({ server }) => server);
   const answerTo = (send: EventOf<"send">): EventOf<"answer"> | undefined => run.eventsOfCall("answer", send).at(0);
   const isRefused = (send: EventOf<"send">): boolean => run.reply(answerTo(send)).isSuccess === false;
-  const kinds = groupBy(sends, (send) => [send.server, send.to, send.method, isRefused(send), !answerTo(send)].join());
+  const sendsByKind = groupBy(sends, (send) =>
+    [send.server, send.to, send.method, isRefused(send), !answerTo(send)].join(),
+  );
   // A request says more if its receiver is healthy, and then if it is refused or goes to a leader.
   const weightOf = ([send]: EventOf<"send">[]): number =>
     (healthy.includes(send.to) ? 2 : 0) + (isRefused(send) || leaders.includes(send.to) ? 1 : 0);
-  const ranked = [...kinds.values()]
-    .filter((all) => all.length > 1 && all[0].server !== all[0].to)
+  const ranked = [...sendsByKind.values()]
+    .filter((group) => group.length > 1 && group[0].server !== group[0].to)
     .sort((a, b) => weightOf(b) - weightOf(a) || b.length - a.length);
   // If a clerk is waiting, an exchange among the servers is worth a line only if it is a refusal.
   const serverExchanges = ranked.find(
     ([send]) => healthy.includes(send.server) && (clerk === undefined || isRefused(send)),
   );
   const clerkExchanges = ranked.find(([send]) => send.server === clerk);
-  return [serverExchanges, clerkExchanges].flatMap((all) => (all === undefined ? [] : repeatedLine(run, all)));
+  return [serverExchanges, clerkExchanges].flatMap((group) => (group === undefined ? [] : repeatedLine(run, group)));
 }
 
 function repeatedLine(run: NarratedRun, sends: readonly EventOf<"send">[]): NarrativeLine {

@@ -32,16 +32,16 @@ function isFault(event: TraceEvent): boolean {
 }
 
 export class Faults {
-  private readonly all: TraceEvent[];
+  private readonly faultEvents: TraceEvent[];
 
   constructor(private readonly run: NarratedRun) {
-    this.all = run.events.filter(isFault);
+    this.faultEvents = run.events.filter(isFault);
   }
 
   /** Returns the row for the events after `from` and before `to`, unless they change nothing for these nodes. */
   between(from: number, to: number, nodes: readonly NodeId[]): NarrativeRow | undefined {
     const { run } = this;
-    const last = this.all.findLast(({ n }) => n > from && n < to);
+    const last = this.faultEvents.findLast(({ n }) => n > from && n < to);
     if (last === undefined) return undefined;
     const signs: Sign[] = [];
     const sentences: string[] = [];
@@ -57,7 +57,7 @@ export class Faults {
     if (sentences.length === 0) return undefined;
     const arrows = after.texts[0] === before.texts[0] ? [] : after.oneWay;
     // The row shows the time of its last fault. It is "spread" if it also covers faults from over 1 ms earlier.
-    const isSpread = this.all.some(({ n, atUs }) => n > from && atUs < last.atUs - 1_000);
+    const isSpread = this.faultEvents.some(({ n, atUs }) => n > from && atUs < last.atUs - 1_000);
     return { n: last.n, atUs: last.atUs, isSpread, text: `${sentences.join(". ")}.`, signs, arrows };
   }
 
@@ -66,14 +66,14 @@ export class Faults {
    * "reboot", and a pause followed by a resume is no change.
    */
   private nodeChangeOf(node: NodeId, from: number, to: number): keyof typeof NODE_CHANGES | undefined {
-    const nodeFaults = this.all.filter((event) => "server" in event && event.server === node && event.n < to);
+    const nodeFaults = this.faultEvents.filter((event) => "server" in event && event.server === node && event.n < to);
     const kindBefore = nodeFaults.findLast(({ n }) => n <= from)?.kind;
     const kindAfter = nodeFaults.at(-1)?.kind;
     // A crash's `cut` is above 0 if the crash interrupted the handling of an event.
-    const isCut = Boolean(nodeFaults.findLast((event) => event.kind === "crash")?.cut);
+    const isMidEvent = Boolean(nodeFaults.findLast((event) => event.kind === "crash")?.cut);
     if (kindAfter === "crash" || kindAfter === "pause")
-      return kindAfter === kindBefore ? undefined : kindAfter === "crash" && isCut ? "cutCrash" : kindAfter;
-    const reboot = isCut ? "cutReboot" : "reboot";
+      return kindAfter === kindBefore ? undefined : kindAfter === "crash" && isMidEvent ? "cutCrash" : kindAfter;
+    const reboot = isMidEvent ? "cutReboot" : "reboot";
     if (nodeFaults.some(({ n, kind }) => n > from && kind === "boot")) return kindBefore === "crash" ? "boot" : reboot;
     return kindBefore === "pause" ? "resume" : undefined;
   }
@@ -84,7 +84,7 @@ export class Faults {
    */
   private describeNetwork(n: number, nodes: readonly NodeId[]): { texts: string[]; oneWay: Arrow[] } {
     const { name } = this.run;
-    const faults = this.all.filter((event): event is EventOf<"fault"> => event.kind === "fault" && event.n < n);
+    const faults = this.faultEvents.filter((event): event is EventOf<"fault"> => event.kind === "fault" && event.n < n);
     const links = new Links();
     for (const fault of faults) links.apply(fault);
     const sides = findConnectedSides(nodes, (a, b) => links.isOpen(a, b) || links.isOpen(b, a));
@@ -93,17 +93,21 @@ export class Faults {
     const closed = pairs.filter(({ from, to }) => !links.isOpen(from, to) && (from < to || links.isOpen(to, from)));
     const cuts = closed.map(({ from, to }) => `${name(from)} ${links.isOpen(to, from) ? "→" : "↔"} ${name(to)}`);
     const cutText = cuts.length > LINKS_MAX ? `${cuts.length} links are cut` : `The network cuts ${listed(cuts)}`;
-    const reach = [...(sides.length > 1 ? [this.describeSplit(sides)] : []), ...(cuts.length > 0 ? [cutText] : [])];
+    const linkSentences = [
+      ...(sides.length > 1 ? [this.describeSplit(sides)] : []),
+      ...(cuts.length > 0 ? [cutText] : []),
+    ];
     const profile = faults.findLast((fault) => fault.verb === "network")?.profile ?? "reliable";
     const holds = faults.filter(({ verb }) => verb === "hold");
     const releases = faults.filter((fault) => fault.verb === "release");
-    const ending = releases.at(-1)?.isAbandoned ? "The network drops the held messages" : "The hold ends";
-    const holding = holds.length > releases.length ? describeTesterAction(holds.at(-1)!, name)! : ending;
+    const releaseText = releases.at(-1)?.isAbandoned ? "The network drops the held messages" : "The hold ends";
+    const holdText = holds.length > releases.length ? describeTesterAction(holds.at(-1)!, name)! : releaseText;
     return {
       texts: [
-        reach.join(". ") || (this.includesAllServers(nodes) ? "All links work" : "The links among these nodes work"),
+        linkSentences.join(". ") ||
+          (this.includesAllServers(nodes) ? "All links work" : "The links among these nodes work"),
         `The network becomes ${profile}`,
-        holding,
+        holdText,
       ],
       oneWay: closed.filter(({ from, to }) => links.isOpen(to, from)).map((link) => ({ ...link, look: "cut" })),
     };

@@ -40,31 +40,31 @@ export function buildNarrativeTexts(events: readonly TraceEvent[], mistakeAt?: n
  */
 export function buildNarrative(events: readonly TraceEvent[], mistakeAt?: number): Narrative {
   const run = new NarratedRun(messagePhrasesIn(events));
-  const check = events.find((event) => event.kind === "step" && event.text === FINAL_CHECK);
+  const finalCheck = events.find((event) => event.kind === "step" && event.text === FINAL_CHECK);
   const stepPassages = shortenPassages(
-    groupIntoPassages(run, collectActions(run, 0, check?.n ?? Infinity)),
+    groupIntoPassages(run, collectActions(run, 0, finalCheck?.n ?? Infinity)),
     LINES_MAX,
     mistakeAt,
   );
   return {
     run,
-    lines: buildLines(run, stepPassages, check, mistakeAt),
-    legend: describeOmissions(events, stepPassages, check),
+    lines: buildLines(run, stepPassages, finalCheck, mistakeAt),
+    legend: describeOmissions(events, stepPassages, finalCheck),
   };
 }
 
 function buildLines(
   run: NarratedRun,
   stepPassages: readonly Passage[],
-  check: TraceEvent | undefined,
+  finalCheck: TraceEvent | undefined,
   mistakeAt?: number,
 ): NarrativeLine[] {
-  if (check === undefined) return narrate(run, stepPassages);
+  if (finalCheck === undefined) return narrate(run, stepPassages);
   const { kind } = run.events.at(-1)!;
   // The run got stuck or exceeded a budget during the final check, so the long wait is summarized.
-  if (kind === "unmet" || kind === "overrun") return [...narrate(run, stepPassages), ...summarizeWait(run, check)];
+  if (kind === "unmet" || kind === "overrun") return [...narrate(run, stepPassages), ...summarizeWait(run, finalCheck)];
   const later = shortenPassages(
-    groupIntoPassages(run, collectActions(run, check.n, Infinity)),
+    groupIntoPassages(run, collectActions(run, finalCheck.n, Infinity)),
     LATER_LINES_MAX,
     mistakeAt,
   );
@@ -111,10 +111,10 @@ function isFault({ actions }: Passage): boolean {
 function describeOmissions(
   events: readonly TraceEvent[],
   stepPassages: readonly Passage[],
-  check: TraceEvent | undefined,
+  finalCheck: TraceEvent | undefined,
 ): string {
   if (stepPassages.length === 0) return "";
-  const hasPauses = events.slice(0, check?.n).some(({ kind }) => kind === "pause");
-  const opening = check === undefined ? "No" : `Until step ${stepPassages.length + 1}, no`;
+  const hasPauses = events.slice(0, finalCheck?.n).some(({ kind }) => kind === "pause");
+  const opening = finalCheck === undefined ? "No" : `Until step ${stepPassages.length + 1}, no`;
   return `${opening} other message arrives${hasPauses ? ", and idle servers are paused" : ""}.`;
 }

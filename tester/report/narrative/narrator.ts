@@ -98,7 +98,7 @@ export class Narrator {
     const votes = `the ${vote}${voters.length > 1 ? "s" : ""} of ${run.names(voters)}`;
     return [
       `${run.name(win.server)} ${wins} ${win.term} with ${votes}${hasPreVote ? " after a pre-vote" : ""}${this.rivalSuffix(win)}`,
-      ...[...this.describeChoice(win), ...this.applies(last)].map((clause) => `It ${clause}`),
+      ...[...this.describeChoice(win), ...this.describeApplies(last)].map((clause) => `It ${clause}`),
     ];
   }
 
@@ -127,17 +127,20 @@ export class Narrator {
    */
   private operation(actions: readonly Action[]): string[] {
     const { run } = this;
-    const end = actions.at(-1)!;
+    const lastAction = actions.at(-1)!;
     const [{ cause }] = actions;
-    const { from: server } = end.cause as Arrival;
-    const own = actions.filter(({ node }) => node === server);
-    const peers = run.names(own.flatMap((each) => (each.cause.kind === "return" ? each.cause.from : [])));
-    const [applies] = this.applies({ ...own[0], effects: own.flatMap(({ effects }) => effects) });
-    const clerk = run.name(end.node);
+    const { from: server } = lastAction.cause as Arrival;
+    const serverActions = actions.filter(({ node }) => node === server);
+    const peers = run.names(serverActions.flatMap((each) => (each.cause.kind === "return" ? each.cause.from : [])));
+    const [applies] = this.describeApplies({
+      ...serverActions[0],
+      effects: serverActions.flatMap(({ effects }) => effects),
+    });
+    const clerk = run.name(lastAction.node);
     const what = cause.kind === "invoke" ? `new ${formatBriefCall(cause)}` : run.request(cause as Arrival).text;
     return [
       `${run.name(server)} gets ${clerk}'s ${what}, hears from ${peers}, ${applies} and replies`,
-      `${clerk} ${listed(this.describeEffects(end))}`,
+      `${clerk} ${listed(this.describeEffects(lastAction))}`,
     ];
   }
 
@@ -156,9 +159,9 @@ export class Narrator {
     if (isUnprompted(action)) return [];
     switch (cause.kind) {
       case "deliver":
-        return [`gets ${this.request(cause)}`];
+        return [`gets ${this.describeRequestArrival(cause)}`];
       case "return":
-        return [`gets ${this.reply(cause)}`];
+        return [`gets ${this.describeReplyArrival(cause)}`];
       case "noreply":
         return [this.describeLoss(cause)];
       case "start":
@@ -212,7 +215,7 @@ export class Narrator {
   }
 
   /** Names an arriving request, and says whether it is a duplicate or late. */
-  private request(arrival: EventOf<"deliver">): string {
+  private describeRequestArrival(arrival: EventOf<"deliver">): string {
     const { run } = this;
     const whose = `${run.name(arrival.from)}'s`;
     const { text } = run.request(arrival);
@@ -226,7 +229,7 @@ export class Narrator {
   }
 
   /** Names an arriving reply. It is just "the reply" if the same step shows it being sent. */
-  private reply(arrival: EventOf<"return">): string {
+  private describeReplyArrival(arrival: EventOf<"return">): string {
     const { run, stepNumbers } = this;
     const answer = run.answerOf(arrival);
     if (stepNumbers.get(answer) === stepNumbers.get(arrival)) return "the reply";
@@ -242,10 +245,10 @@ export class Narrator {
   private describeLoss(noreply: EventOf<"noreply">): string {
     const { run, stepNumbers } = this;
     const lost = run.eventsOfCall("lose", noreply).find(({ why }) => why === "lost");
-    const isNamed = run
+    const isRequestInSameStep = run
       .eventsOfCall("deliver", noreply)
       .some((each) => stepNumbers.get(each) === stepNumbers.get(noreply));
-    const which = isNamed ? "" : ` from ${run.name(noreply.to)} to its ${run.request(noreply).text}`;
+    const which = isRequestInSameStep ? "" : ` from ${run.name(noreply.to)} to its ${run.request(noreply).text}`;
     return `gets no reply${which}${lost === undefined ? "" : ` (the ${lost.part} is lost)`}`;
   }
 
@@ -276,7 +279,7 @@ export class Narrator {
   private describeEffects(action: Action): string[] {
     const firstApply = action.effects.find(({ kind }) => kind === "apply");
     const clauses = action.effects.flatMap((effect) => {
-      if (effect === firstApply) return this.applies(action);
+      if (effect === firstApply) return this.describeApplies(action);
       if (effect.kind === "state") return this.state(effect, action);
       if (effect.kind === "answer" && effect.to !== effect.server) return this.answer(effect, action);
       if (effect.kind === "applySnapshot") return `applies a snapshot up to ${this.formatIndices([effect.index])}`;
@@ -310,20 +313,20 @@ export class Narrator {
    * command if the apply is a key event, or if the run ends because another server applied a different command at that
    * index.
    */
-  private applies({ node, effects }: Action): string[] {
+  private describeApplies({ node, effects }: Action): string[] {
     const { run } = this;
-    const own = effects.filter((effect) => effect.kind === "apply");
-    const last = own.at(-1);
+    const ownApplies = effects.filter((effect) => effect.kind === "apply");
+    const last = ownApplies.at(-1);
     if (last === undefined) return [];
     const others = last === run.events.at(-1) ? run.eventsOf("apply") : [];
     const other = others.find(
       ({ server, index, command }) =>
         index === last.index && command !== last.command && run.groupOf(node).includes(server),
     );
-    const key = own.find((apply) => this.keyEvents.has(apply));
+    const key = ownApplies.find((apply) => this.keyEvents.has(apply));
     if (other === undefined && key !== undefined)
       return [`applies ${formatBriefValue(key.command)} at ${this.formatIndices([key.index])}`];
-    if (other === undefined) return [`applies ${this.formatIndices(own.map(({ index }) => index))}`];
+    if (other === undefined) return [`applies ${this.formatIndices(ownApplies.map(({ index }) => index))}`];
     const [mine, theirs] = truncateToDifference(last.command, other.command, VALUE_MAX);
     return [
       `applies ${mine} at ${this.formatIndices([last.index])}, where ${run.name(other.server)} applied ${theirs}`,

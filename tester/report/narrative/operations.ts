@@ -21,10 +21,12 @@ const BARS_MAX = 4;
 function operationsOnKey({ events }: TraceIndex, { n }: Violation): Operation[] {
   const end = events[n];
   if (end?.kind !== "ok") return [];
-  const ends = new Map(events.slice(0, n + 1).flatMap((each) => (each.kind === "ok" ? [[each.operation, each]] : [])));
+  const okByOperation = new Map(
+    events.slice(0, n + 1).flatMap((each) => (each.kind === "ok" ? [[each.operation, each]] : [])),
+  );
   const all = events
     .slice(0, n)
-    .flatMap((invoke) => (invoke.kind === "invoke" ? [{ invoke, ok: ends.get(invoke.operation) }] : []));
+    .flatMap((invoke) => (invoke.kind === "invoke" ? [{ invoke, ok: okByOperation.get(invoke.operation) }] : []));
   const last = all.find(({ ok }) => ok === end);
   const keyOf = ({ invoke }: Operation): string => JSON.stringify(argumentsOf(invoke)[0]);
   return last === undefined ? [] : [...all.filter((each) => each !== last && keyOf(each) === keyOf(last)), last];

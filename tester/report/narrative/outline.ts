@@ -32,38 +32,38 @@ function capitalize(word: string): string {
 export class Outline {
   private readonly keyEvents: ReadonlySet<TraceEvent>;
   /** One for each step, in order. `start` begins the step's turn, and `event` is its most important event. */
-  private readonly parts: (Passage & { start: TraceEvent; event: TraceEvent })[];
+  private readonly passages: (Passage & { start: TraceEvent; event: TraceEvent })[];
 
   /**
    * @param events the most important first
-   * @param texts the sentences that replace the narrator's, by event number
+   * @param textOverrides the sentences that replace the narrator's, by event number
    */
   constructor(
     private readonly run: NarratedRun,
     readonly events: readonly TraceEvent[],
-    private readonly texts: ReadonlyMap<number, string | undefined> = new Map(),
+    private readonly textOverrides: ReadonlyMap<number, string | undefined> = new Map(),
   ) {
     this.keyEvents = new Set(events);
     const turns = groupBy([...this.keyEvents], (event) => this.startOfTurn(event));
-    this.parts = [...turns]
+    this.passages = [...turns]
       .sort(([a], [b]) => a.n - b.n)
       .map(([start, turnEvents]) => ({ start, event: turnEvents[0], ...this.buildPassage(start, turnEvents, turns) }));
   }
 
   /** Returns the index of the step that covers an event's turn, or -1. */
   indexOf(event: TraceEvent): number {
-    return this.parts.findIndex(({ start }) => start === this.startOfTurn(event));
+    return this.passages.findIndex(({ start }) => start === this.startOfTurn(event));
   }
 
   /** Returns the number of the event with which a step's turn begins, or 0 if there is no such step. */
   startOf(step: number): number {
-    return this.parts[step]?.start.n ?? 0;
+    return this.passages[step]?.start.n ?? 0;
   }
 
   /** Whether an event would add a step that says something new. */
-  lacks(event: TraceEvent): boolean {
+  wouldAddStep(event: TraceEvent): boolean {
     if (serverOf(event) < 0 || FAULT_KINDS.includes(event.kind) || this.indexOf(event) >= 0) return false;
-    const causes = this.parts.flatMap(({ actions }) => actions.map(({ cause }) => cause));
+    const causes = this.passages.flatMap(({ actions }) => actions.map(({ cause }) => cause));
     if (causes.includes(this.startOfTurn(event))) return false;
     // An arrow already shows where a punctual message came from.
     const isDrawn = (cause: TraceEvent): boolean => !this.run.isLate(cause) && this.run.sendingOf(cause) === event;
@@ -76,10 +76,10 @@ export class Outline {
    */
   steps(): NarrativeStep[] {
     const { run, keyEvents } = this;
-    const narrator = new Narrator(run, this.parts, keyEvents);
-    return this.parts.map((part) => {
+    const narrator = new Narrator(run, this.passages, keyEvents);
+    return this.passages.map((part) => {
       const { event, actions } = part;
-      const override = this.texts
+      const override = this.textOverrides
         .get(event.n)
         ?.replace(/(?<!\.)$/, ".")
         .replace(/^(the|an?) /, capitalize);
@@ -128,7 +128,7 @@ export class Outline {
       effect.kind === "answer" ? answers.length > 1 && effect.call !== callOf(start) : effect.kind === "send";
     const action = this.actionAt(start, (effect) => !isRoutine(effect) || turnEvents.includes(effect));
     const errors = turnEvents.filter((event) => event !== start && partOf(event) === "error");
-    const ending = errors.map((cause) => ({ node: action.node, cause, effects: [] }));
+    const errorActions = errors.map((cause) => ({ node: action.node, cause, effects: [] }));
     const win = findElectionWin(action);
     if (win !== undefined && errors.length === 0 && !run.isLate(action.cause) && findVoters(run, win).length > 0)
       return { kind: "election", actions: [action] };
@@ -136,11 +136,11 @@ export class Outline {
     // step of its own.
     const answer = start.kind === "return" && !run.isLate(start) ? run.answerOf(start) : undefined;
     const request = answer && run.eventsOfCall("deliver", answer).findLast(({ n }) => n < answer.n);
-    if (request === undefined || starts.has(request)) return { kind: "plain", actions: [action, ...ending] };
+    if (request === undefined || starts.has(request)) return { kind: "plain", actions: [action, ...errorActions] };
     const requestAction = this.actionAt(request, ({ kind }) => kind === "state");
     return {
       kind: "plain",
-      actions: [{ ...requestAction, effects: [...requestAction.effects, answer!] }, action, ...ending],
+      actions: [{ ...requestAction, effects: [...requestAction.effects, answer!] }, action, ...errorActions],
     };
   }
 

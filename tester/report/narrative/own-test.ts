@@ -13,17 +13,17 @@ import { renderNarrativeLines } from "./narrative-text";
 const COMMENT_WIDTH = 110;
 
 /**
- * Returns the settings that make the generated test play `list` in the same way as the original `test` does (see
+ * Returns the settings that make the generated test play `list` in the same way as the original `scenario` does (see
  * course/listed.ts).
  */
-function deriveSettings(test: Scenario, list: StepList, { seed, stats }: RunOutcome): MySettings {
-  const { groups, snapshotEvery, maxRaftState, asksOnce, bootWithinMs, isPunctual } = test;
+function deriveSettings(scenario: Scenario, list: StepList, { seed, stats }: RunOutcome): MySettings {
+  const { groups, snapshotEvery, maxRaftState, asksOnce, bootWithinMs, isPunctual } = scenario;
   // The list may use faults that the test's own script doesn't, because it may come from an audit (a passing run given
   // new faults) or a walk (random faults).
-  const faults = new Set(faultsOf(test));
-  if (test.abilities?.isAudited) faults.add("pause");
-  if (test.abilities?.walkEvents && list.steps.some(({ kind }) => kind === "duplicate")) faults.add("duplicate");
-  if (groups && test.aroundWalk) faults.add("restart");
+  const faults = new Set(faultsOf(scenario));
+  if (scenario.abilities?.isAudited) faults.add("pause");
+  if (scenario.abilities?.walkEvents && list.steps.some(({ kind }) => kind === "duplicate")) faults.add("duplicate");
+  if (groups && scenario.aroundWalk) faults.add("restart");
   return {
     servers: stats.servers,
     seeds: [seed],
@@ -43,21 +43,23 @@ function formatObjectLiteral(fields: object): string {
   return `{ ${defined.map(([name, value]) => `${name}: ${JSON.stringify(value)}`).join(", ")} }`;
 }
 
-export function renderOwnTest(test: Scenario, list: StepList, run: RunOutcome, story: Narrative): string {
+export function renderOwnTest(scenario: Scenario, list: StepList, run: RunOutcome, narrative: Narrative): string {
   const protocol = /^([\w-]+):/.exec(run.token)?.[1];
   const comment = [
-    `Keep this file in ${OWN_FOLDER}/${test.lab}/, and run it with make test-mine${protocol ? ` PROTOCOL=${protocol}` : ""}.`,
-    ...(test.script ? [`If ${shownLine(test.script.file)} has laws of its own, add them to the settings below.`] : []),
+    `Keep this file in ${OWN_FOLDER}/${scenario.lab}/, and run it with make test-mine${protocol ? ` PROTOCOL=${protocol}` : ""}.`,
+    ...(scenario.script
+      ? [`If ${shownLine(scenario.script.file)} has laws of its own, add them to the settings below.`]
+      : []),
     "This is what happened when it was exported:",
     "",
-    ...renderNarrativeLines(story, COMMENT_WIDTH).flatMap((text) => text.split("\n")),
+    ...renderNarrativeLines(narrative, COMMENT_WIDTH).flatMap((text) => text.split("\n")),
   ];
   return `${comment.map((row) => `// ${row}`.trimEnd()).join("\n")}
 import { myCounterexample } from "raftlab/kit";
 
 export default myCounterexample(
-  ${JSON.stringify(`counterexample: ${run.violation?.title ?? test.title}`)},
-  ${formatObjectLiteral(deriveSettings(test, list, run))},
+  ${JSON.stringify(`counterexample: ${run.violation?.title ?? scenario.title}`)},
+  ${formatObjectLiteral(deriveSettings(scenario, list, run))},
   [
     // "node" gets a message from "peer". "step" is the number below at which that message was sent.
 ${list.steps.map((step, i) => `    /* ${i + 1} */ ${formatObjectLiteral(step)},`).join("\n")}

@@ -28,7 +28,7 @@ export function groupIntoPassages(run: NarratedRun, actions: readonly Action[]):
     const last = joined.at(-1);
     const isSameSearch =
       kind === "search" && last?.kind === kind && last.actions.at(-1)!.node === passageActions.at(-1)!.node;
-    const continuesLast = isSameSearch || isCallOf(run, last, passageActions[0]);
+    const continuesLast = isSameSearch || isStartOfOperation(run, last, passageActions[0]);
     joined.push({ kind, actions: continuesLast ? [...joined.pop()!.actions, ...passageActions] : passageActions });
   }
   return joined;
@@ -38,7 +38,7 @@ export function groupIntoPassages(run: NarratedRun, actions: readonly Action[]):
  * Whether a passage is nothing but a clerk starting an operation, and the action belongs to the request that the clerk
  * sent then.
  */
-function isCallOf(run: NarratedRun, passage: Passage | undefined, { cause }: Action): boolean {
+function isStartOfOperation(run: NarratedRun, passage: Passage | undefined, { cause }: Action): boolean {
   if (passage?.actions.length !== 1 || !("call" in cause)) return false;
   const [call] = passage.actions;
   return call.cause.kind === "invoke" && call.effects.includes(run.sendOf(cause));
@@ -51,7 +51,7 @@ function isCallOf(run: NarratedRun, passage: Passage | undefined, { cause }: Act
  * Undisturbed means that from the request's arrival on, only it and the server's own calls arrive, none is late,
  * duplicated or refused, and the server hears from a peer and applies an entry before it replies.
  */
-function operationLength(run: NarratedRun, end: Action, earlier: readonly Passage[]): number {
+function countOperationPassages(run: NarratedRun, end: Action, earlier: readonly Passage[]): number {
   const { cause: reply } = end;
   if (reply.kind !== "return" || !end.effects.some(({ kind }) => kind === "ok")) return 0;
   const [request] = run.eventsOfCall("deliver", reply);
@@ -90,7 +90,7 @@ function buildPassageEndingIn(run: NarratedRun, action: Action, earlier: Passage
     );
     return { kind: "election", actions: [...before, action] };
   }
-  const length = operationLength(run, action, earlier);
+  const length = countOperationPassages(run, action, earlier);
   if (length > 0)
     return { kind: "operation", actions: [...earlier.splice(-length).flatMap((each) => each.actions), action] };
   const last = earlier.at(-1);
@@ -160,10 +160,10 @@ function leadsToWin(run: NarratedRun, cause: Arrival, effects: readonly TraceEve
   const { election, term } = run.request(cause);
   const { isSuccess } = run.reply(run.eventsOfCall("answer", cause).at(0));
   const isForWinner = isSuccess === undefined || (isSuccess && run.sendOf(cause).server === win.server);
-  const isOver = run.eventsOfCall("return", cause).every(({ n }) => n < win.n);
+  const hasReturnedBeforeWin = run.eventsOfCall("return", cause).every(({ n }) => n < win.n);
   const isPreVote = election === "probe" && term === undefined && run.sendOf(cause).server === win.server;
   const staysInTerm = effects.every((effect) => effect.kind !== "state" || effect.term === win.term);
-  return (isPreVote ? staysInTerm : election !== undefined && term === win.term) && isForWinner && isOver;
+  return (isPreVote ? staysInTerm : election !== undefined && term === win.term) && isForWinner && hasReturnedBeforeWin;
 }
 
 /** Returns the other servers whose votes in this term had reached the winner. */

@@ -47,11 +47,11 @@ export class RequestNarrative {
     // `last` is the try that got the wrong reply, or else the last one at a leader. For a get, `write` is the write
     // that it missed, or saw twice or too early.
     const { operation, last, write } = findFailingRequest(this.service, violation) ?? {};
-    const requestSteps = last === undefined ? [] : this.follow(last);
+    const requestSteps = last === undefined ? [] : this.buildSteps(last);
     const lastOfWrite = write && (this.service.decidingTry(write) ?? write.tries.findLast((each) => each.isAtLeader));
     this.steps = [
       ...requestSteps.slice(0, 1),
-      ...(lastOfWrite ? this.follow(lastOfWrite) : []),
+      ...(lastOfWrite ? this.buildSteps(lastOfWrite) : []),
       ...requestSteps.slice(1),
     ];
     // An operation is unserved if it never returned, and the later half of its tries reached no leader.
@@ -74,12 +74,14 @@ export class RequestNarrative {
   }
 
   /** Returns the steps of a request, those of its deciding try first. */
-  private follow(deciding: Try): RequestStep[] {
+  private buildSteps(deciding: Try): RequestStep[] {
     const { operation } = deciding;
     // In the later labs, an operation may send many different requests.
     const isSame = ({ send }: Try): boolean => operation.invoke.args === undefined || send.args === deciding.send.args;
-    const all = operation.tries.filter((each) => each === deciding || (each.isAtLeader && isSame(each)));
-    const others = [all[0], ...all.slice(-LAST_TRIES).reverse()].filter((each) => each !== deciding);
+    const relevantTries = operation.tries.filter((each) => each === deciding || (each.isAtLeader && isSame(each)));
+    const others = [relevantTries[0], ...relevantTries.slice(-LAST_TRIES).reverse()].filter(
+      (each) => each !== deciding,
+    );
     const eventsOfTry = ({ answer, arrival }: Try): TraceEvent[] => [answer ?? [], arrival].flat();
     const { code } = this;
     const codeEvents = code?.kind === "apply" && this.entries.holds(code, deciding) ? [code] : [];
@@ -92,7 +94,7 @@ export class RequestNarrative {
     ]);
     const turns = [...groupBy([...events], (event) => this.run.turnOf(event))];
     return turns.flatMap(([turn, turnEvents]) =>
-      turn ? { turn, events: turnEvents, text: this.describeTurn(turn, deciding, all) } : [],
+      turn ? { turn, events: turnEvents, text: this.describeTurn(turn, deciding, relevantTries) } : [],
     );
   }
 
@@ -116,17 +118,21 @@ export class RequestNarrative {
     const request = this.service.describeRequest(deciding);
     const arrived = tries.find(({ arrival }) => arrival === turn.trigger || turn.waited.includes(arrival));
     const answered = tries.findLast(({ answer }) => answer !== undefined && turn.effects.includes(answer));
-    const all = turn.effects.filter((effect) => effect.kind === "apply");
-    const isOwn = (entry: EventOf<"apply">): boolean => this.entries.holds(entry, deciding);
-    const applied = all.filter(({ n }) => n < (answered?.answer!.n ?? Infinity));
-    const matching = applied.filter(isOwn);
-    const later = all.slice(applied.length).filter(isOwn);
-    const isNamed = arrived !== undefined || (matching.length > 0 && matching.length === applied.length);
+    const applies = turn.effects.filter((effect) => effect.kind === "apply");
+    const holdsRequest = (entry: EventOf<"apply">): boolean => this.entries.holds(entry, deciding);
+    const appliedBeforeReply = applies.filter(({ n }) => n < (answered?.answer!.n ?? Infinity));
+    const matching = appliedBeforeReply.filter(holdsRequest);
+    const ownAppliedAfterReply = applies.slice(appliedBeforeReply.length).filter(holdsRequest);
+    const isNamed = arrived !== undefined || (matching.length > 0 && matching.length === appliedBeforeReply.length);
     const clauses = [
       ...(arrived === undefined ? [] : this.describeArrival(turn, arrived, tries)),
-      ...(applied.length === 0 ? [] : [`applies ${this.describeEntries(applied, matching, arrived ? "it" : request)}`]),
+      ...(appliedBeforeReply.length === 0
+        ? []
+        : [`applies ${this.describeEntries(appliedBeforeReply, matching, arrived ? "it" : request)}`]),
       ...(answered === undefined ? [] : [this.describeReply(turn, answered, isNamed, matching.length > 0)]),
-      ...(later.length === 0 ? [] : [`then applies ${this.describeEntries(later, later, "that request")}`]),
+      ...(ownAppliedAfterReply.length === 0
+        ? []
+        : [`then applies ${this.describeEntries(ownAppliedAfterReply, ownAppliedAfterReply, "that request")}`]),
     ];
     const endings = [arrived && this.describeMissingReply(arrived), answered && this.describeLostReply(answered)];
     return [`${this.run.name(turn.server)} ${listed(clauses)}.`, ...endings.filter(Boolean)].join(" ");

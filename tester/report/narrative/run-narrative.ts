@@ -70,10 +70,10 @@ export function buildRunNarrative(
   const { violation } = runReport.run;
   try {
     const run = context.story?.run ?? new NarratedRun(messagePhrasesIn(events), SLOW_US);
-    const story = violation === undefined ? narratePassingRun(run) : narrateFailingRun(run, runReport, context);
+    const narrative = violation === undefined ? narratePassingRun(run) : narrateFailingRun(run, runReport, context);
     const kinds = new ClientKinds(run.servers, events);
-    for (const step of story.steps) step.text = kinds.addKinds(step.text);
-    return story;
+    for (const step of narrative.steps) step.text = kinds.addKinds(step.text);
+    return narrative;
   } catch (error) {
     if (shouldThrowHiddenErrors()) throw error;
     // The submission wrote the messages, so they can take any form. The failure must still be shown.
@@ -136,11 +136,11 @@ function narrateFailingRun(run: NarratedRun, runReport: RunReport, context: Cont
  * The suspect is then the event in which it stepped down.
  */
 function findSuspectEvent(run: NarratedRun, { n, isUnmarked }: Site, end: TraceEvent): TraceEvent | undefined {
-  const code = run.events.at(n);
-  if (code === undefined || !isUnmarked) return code;
-  const state = run.eventsOf("state", serverOf(code), n).at(-1);
-  const isStalled = end.kind === "unmet" && end.demand === "leader";
-  return isStalled && state && run.stateBefore(state.server, state)?.isLeader ? state : undefined;
+  const codeEvent = run.events.at(n);
+  if (codeEvent === undefined || !isUnmarked) return codeEvent;
+  const state = run.eventsOf("state", serverOf(codeEvent), n).at(-1);
+  const hasNoLeader = end.kind === "unmet" && end.demand === "leader";
+  return hasNoLeader && state && run.stateBefore(state.server, state)?.isLeader ? state : undefined;
 }
 
 type IndexedNarrative = RunNarrative & { indexOf(event: TraceEvent): number };
@@ -152,23 +152,24 @@ function narrateSelectedEvents(run: NarratedRun, blame: Blame, context: Context)
   const texts = collectTextOverrides(blame, request, context);
   let outline = new Outline(run, [end, cause ?? end, code ?? end], texts);
   const faults = new Faults(run);
-  let story = withFaults(run, outline, faults);
+  let narrative = withFaults(run, outline, faults);
   // Events whose turn has a step already may be added beyond `maxSteps`, because they add no step.
   const add = (events: readonly TraceEvent[], maxSteps: number): void => {
-    if (story.steps.length >= maxSteps && outline.indexOf(events[0]) < 0) return;
+    if (narrative.steps.length >= maxSteps && outline.indexOf(events[0]) < 0) return;
     const longer = new Outline(run, [...outline.events, ...events], texts);
     const longerNarrative = withFaults(run, longer, faults);
-    if (countScreenLines(longerNarrative.steps) <= SCREEN.lines) [outline, story] = [longer, longerNarrative];
+    if (countScreenLines(longerNarrative.steps) <= SCREEN.lines) [outline, narrative] = [longer, longerNarrative];
   };
   // Unlike `add`, this skips an event that would say nothing new, or that is only part of a clerk's search for the
   // leader.
   const offer = (event: TraceEvent, maxSteps: number): void => {
-    if (story.steps.length < maxSteps && outline.lacks(event) && !request?.isDetour(event)) add([event], maxSteps);
+    if (narrative.steps.length < maxSteps && outline.wouldAddStep(event) && !request?.isDetour(event))
+      add([event], maxSteps);
   };
   for (const { events } of request?.steps ?? []) add(events, STEPS_MAX);
   for (const event of selectEssentialEvents(run, blame)) offer(event, STEPS_MAX);
   for (const event of selectFillerEvents(run, blame)) offer(event, STEPS_MIN);
-  return story;
+  return narrative;
 }
 
 /**

@@ -57,8 +57,13 @@ export function selectFillerEvents(run: NarratedRun, { diagnosis, end, cause = e
   const distance = (event: TraceEvent): number =>
     Math.abs(event.n - cause.n) + (serverOf(event) === serverOf(cause) ? 0 : end.n);
   const progress = run.events.slice(0, cause.n).filter((event) => isProgress(event, serverOf(cause)));
-  const latest = [...groupBy(progress.reverse(), (event) => `${event.kind} ${serverOf(event)}`).values()];
-  const all = [...keyEvents.sort((a, b) => distance(a) - distance(b)), ...latest.map(([event]) => event)];
+  const latestByKindAndServer = [
+    ...groupBy(progress.reverse(), (event) => `${event.kind} ${serverOf(event)}`).values(),
+  ];
+  const all = [
+    ...keyEvents.sort((a, b) => distance(a) - distance(b)),
+    ...latestByKindAndServer.map(([event]) => event),
+  ];
   return all.filter(({ n }) => n <= end.n).slice(0, FILLER_MAX);
 }
 

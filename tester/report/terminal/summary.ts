@@ -95,13 +95,13 @@ function countLines(what: Shown, results: readonly ScenarioResult[], paint: Pain
   return results.length === 0 ? [] : [painter(line`${what}: ${passed} of ${results.length} passed`)];
 }
 
-function isBeyond({ lab, scenario }: ScenarioResult, { beyond }: SummaryOptions): boolean {
+function isOptionalTest({ lab, scenario }: ScenarioResult, { beyond }: SummaryOptions): boolean {
   return beyond?.(lab).includes(scenario) ?? false;
 }
 
 /** Reports on the optional (`beyond`) tests. If a whole lab part ran without them, says how to run them. */
-function beyondLines({ scenarios }: SuiteResult, scores: readonly LabScore[], options: SummaryOptions): Shown[] {
-  const ran = scenarios.filter((each) => isBeyond(each, options));
+function optionalTestLines({ scenarios }: SuiteResult, scores: readonly LabScore[], options: SummaryOptions): Shown[] {
+  const ran = scenarios.filter((each) => isOptionalTest(each, options));
   const skipped = scores.filter(hasRunAllTests).flatMap(({ lab }) => options.beyond?.(lab) ?? []);
   if (ran.length > 0 || skipped.length === 0) return countLines(line`Beyond your course`, ran, options.paint);
   return [line`Not run: ${counted(skipped.length, "test")} beyond your course (use BEYOND=1 or --beyond)`];
@@ -116,7 +116,7 @@ function nextLines(suite: SuiteResult, scores: readonly LabScore[], options: Sum
   const { first, impl } = options;
   // The report of a `todo` has already said what to write.
   if (first?.verdict === "not-started") return [];
-  if (first !== undefined && (suite.scenarios.length === 1 || isBeyond(first, options))) return [];
+  if (first !== undefined && (suite.scenarios.length === 1 || isOptionalTest(first, options))) return [];
   if (first !== undefined) {
     const { token } = first.shown!;
     if (isStepListRun(first.shown!))
@@ -139,7 +139,7 @@ function afterPassLines(scores: readonly LabScore[], { after, numbers, rehearsal
 }
 
 function scoredTestsOf({ scenarios }: SuiteResult, options: SummaryOptions): ScenarioResult[] {
-  return scenarios.filter((each) => !isOwnResult(each) && !isBeyond(each, options));
+  return scenarios.filter((each) => !isOwnResult(each) && !isOptionalTest(each, options));
 }
 
 /** Reports how many tests have no result, and why: `21 not run (the tests were stopped)`. */
@@ -148,8 +148,8 @@ function describeNotRun(suite: SuiteResult, options: SummaryOptions): Shown[] {
   // side.
   const { scenarios, leftOut = 0, isInterrupted, fault } = suite;
   const scoredTests = scoredTestsOf(suite, options);
-  const all = sumBy(scoreLabs(scoredTests), ({ lab }) => options.testCount?.(lab) ?? 0);
-  const missing = all - scoredTests.length;
+  const totalTests = sumBy(scoreLabs(scoredTests), ({ lab }) => options.testCount?.(lab) ?? 0);
+  const missing = totalTests - scoredTests.length;
   if (isInterrupted || fault !== undefined) {
     const count = Math.max(0, missing) + scenarios.filter(isUnfinished).length;
     return count === 0 ? [] : [line`${count} not run (the tests were stopped)`];
@@ -183,7 +183,7 @@ export function renderSummary(suite: SuiteResult, options: SummaryOptions): Show
     ...howToMeasureLines(scores, suite),
     ...scores.flatMap(({ lab }) => hiddenLines(lab, options.hiddenPoints?.(lab))),
   );
-  lines.push(...beyondLines(suite, scores, options), ...notExercisedLines(scenarios, width));
+  lines.push(...optionalTestLines(suite, scores, options), ...notExercisedLines(scenarios, width));
   lines.push(...countLines(line`Your scenarios`, scenarios.filter(isOwnResult), paint));
   // `followUps` counts the extra runs (with added faults) that followed a seed's own run.
   const runs = scenarios.flatMap((each) => each.runs).reduce((sum, { followUps = 0 }) => sum + 1 + followUps, 0);

@@ -86,7 +86,7 @@ export class TerminalReport {
   /** The rows that name the first failure's lab step and test. */
   readonly headlines: Shown[] = [];
   /** The results of the lab part that is running. */
-  private part: ExplainedResult[] = [];
+  private partResults: ExplainedResult[] = [];
   /** The lab part whose table was printed last. */
   private labOfLastTable: string | undefined;
   /** The failed or not-started test to fix first, once it has been printed. */
@@ -139,8 +139,8 @@ export class TerminalReport {
 
   /** Receives one result. Results must arrive in the order of the tests. */
   result(result: ExplainedResult): void {
-    if (result.lab !== this.part[0]?.lab) this.closePart();
-    this.part.push(result);
+    if (result.lab !== this.partResults[0]?.lab) this.closePart();
+    this.partResults.push(result);
     if (result.verdict === "pass" && !this.isBrief) this.reportPass(result);
     this.printFirstIfKnown(this.options.printsAll === true);
     if (result.verdict === "fail" && this.options.printsAll && !this.hasPrinted(result)) this.reportFailure(result);
@@ -149,8 +149,8 @@ export class TerminalReport {
   /** Prints the counterexample that was found for a failure. */
   reportSmaller({ shown: run, smaller }: ScenarioResult): void {
     if (this.isBrief || smaller === undefined) return;
-    const printHeading = line`A counterexample for ${shortToken(run!.token)}:`;
-    this.paragraph(paragraph([printHeading, smallerLine(smaller, this.options.impl)]));
+    const heading = line`A counterexample for ${shortToken(run!.token)}:`;
+    this.paragraph(paragraph([heading, smallerLine(smaller, this.options.impl)]));
   }
 
   hasPrinted({ shown: run }: ScenarioResult): boolean {
@@ -160,7 +160,7 @@ export class TerminalReport {
   /** Prints the output held back until the end of a lab part. In one-screen mode, passed tests wait until `end`. */
   endPart(): void {
     if (this.first === undefined) this.printFirstIfKnown(true);
-    else if (this.options.printsAll && this.part.includes(this.first)) this.chooseAmongPrinted();
+    else if (this.options.printsAll && this.partResults.includes(this.first)) this.chooseAmongPrinted();
     if (!this.isBrief) this.closePart();
   }
 
@@ -194,13 +194,13 @@ export class TerminalReport {
    */
   private closePart(below?: readonly Shown[]): void {
     this.printFirstIfKnown(true);
-    const { part } = this;
-    this.part = [];
+    const { partResults } = this;
+    this.partResults = [];
     if (this.isOnlyCounting) return;
-    const rest = part.filter((each) => each.verdict !== "pass" && !this.hasPrinted(each));
-    const isGrouped = rest.length > 0 && !part.every(({ verdict }) => verdict === "not-started");
+    const rest = partResults.filter((each) => each.verdict !== "pass" && !this.hasPrinted(each));
+    const isGrouped = rest.length > 0 && !partResults.every(({ verdict }) => verdict === "not-started");
     const others = isGrouped ? [paragraph(groupedLines(rest, this.options.paint, this.width))] : [];
-    const passed = part.filter(({ verdict }) => verdict === "pass");
+    const passed = partResults.filter(({ verdict }) => verdict === "pass");
     if (this.isBrief && passed.length > 0) this.printPassedBriefly(passed, below && [...others, ...below]);
     for (const text of others) this.paragraph(text);
   }
@@ -231,9 +231,14 @@ export class TerminalReport {
   }
 
   private firstInPart(isPartComplete: boolean): ExplainedResult | undefined {
-    const counted = this.part.filter(({ lab, scenario }) => !this.options.beyond?.(lab).includes(scenario));
-    const mayBeBeyond = isPartComplete || counted.length === 0;
-    return firstToFix(counted, isPartComplete) ?? (mayBeBeyond ? firstToFix(this.part, isPartComplete) : undefined);
+    const requiredTests = this.partResults.filter(
+      ({ lab, scenario }) => !this.options.beyond?.(lab).includes(scenario),
+    );
+    const mayBeBeyond = isPartComplete || requiredTests.length === 0;
+    return (
+      firstToFix(requiredTests, isPartComplete) ??
+      (mayBeBeyond ? firstToFix(this.partResults, isPartComplete) : undefined)
+    );
   }
 
   /** With `printsAll`, failures appear in the order of the tests, and the summary names the one to fix first. */
@@ -248,7 +253,7 @@ export class TerminalReport {
    */
   private gapBefore(first: ExplainedResult): ReachedGap | undefined {
     if (first.verdict === "not-started") return first.shown?.violation;
-    return this.part.at(0)?.verdict === "fail" ? this.options.gapIn?.(first.lab) : undefined;
+    return this.partResults.at(0)?.verdict === "fail" ? this.options.gapIn?.(first.lab) : undefined;
   }
 
   private printFirst(first: ExplainedResult): void {
@@ -322,13 +327,13 @@ export class TerminalReport {
     const options = this.failureOptions(result);
     const page = hasTimelineKey ? undefined : pageLine(timelineOf?.(result), result);
     const offers = guide ? {} : this.suggestCommands(result);
-    const leastRows = guide ? 0 : briefSummaryRows(result, this.options);
-    const printHeading = this.printHeading(result);
-    this.headlines.push(...printHeading);
-    const used = rowsAbove + printHeading.length + leastRows;
+    const minSummaryRows = guide ? 0 : briefSummaryRows(result, this.options);
+    const headingRows = this.printHeading(result);
+    this.headlines.push(...headingRows);
+    const used = rowsAbove + headingRows.length + minSummaryRows;
     const rows = Math.min(this.height - used, Math.max(FAILURE_ROWS_MIN, FAILURE_ROWS - rowsTaken!() - used));
     const lines = renderBriefFailure(result.runReport!, { ...options, ...offers, gap, warnings, page }, rows);
-    this.summaryRows = leastRows + rows - countRows(lines, this.width);
+    this.summaryRows = minSummaryRows + rows - countRows(lines, this.width);
     this.print(paragraph(lines));
     // Writing the page takes longer than the rest of the report, so it comes last.
     writeTimeline?.(result);
@@ -347,18 +352,18 @@ export class TerminalReport {
   /** Prints a failure's heading, and returns its rows. */
   private printHeading({ title, lab, shown: run }: ExplainedResult): Shown[] {
     const number = this.options.numbers?.[lab];
-    const part = line`Lab ${labName(lab)}${number === undefined ? "" : line`, your Lab ${shownLine(number)}`}`;
+    const partResults = line`Lab ${labName(lab)}${number === undefined ? "" : line`, your Lab ${shownLine(number)}`}`;
     const { bad, doubt } = this.options.paint;
     const [label, painter] = isHarmless(run!) ? [line`WARNING`, doubt] : [line`FAILED`, bad];
-    const printHeading = clipToRows(
-      [line`${label}  ${failureName(title, run!)} (${part}, seed ${run!.seed})`],
+    const headingRows = clipToRows(
+      [line`${label}  ${failureName(title, run!)} (${partResults}, seed ${run!.seed})`],
       3,
       this.width,
     );
     this.printedTokens.add(run!.token);
     this.labOfLastTable = undefined;
-    this.paragraph(paragraph(printHeading.map(painter)));
-    return printHeading.map(painter);
+    this.paragraph(paragraph(headingRows.map(painter)));
+    return headingRows.map(painter);
   }
 
   private failureOptions(result: ExplainedResult): FailureOptions {

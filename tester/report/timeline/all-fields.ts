@@ -14,9 +14,9 @@ export class AllFields {
 
   /**
    * @param states the readings of the servers' fields, each taken after the event with its number `n`. A field's name
-   * starts with its class, as in `Raft.currentTerm`.
+   *   starts with its class, as in `Raft.currentTerm`.
    * @param replicaClass the class of the replica, if the servers run a service. The fields of all other classes are the
-   * service's.
+   *   service's.
    */
   constructor(
     events: readonly TraceEvent[],
@@ -25,18 +25,18 @@ export class AllFields {
   ) {
     let next = 0;
     events.forEach((event, place) => {
-      if (event.kind === "crash") for (const field of this.of(event.server).values()) field.set(place, "");
+      if (event.kind === "crash") for (const field of this.fieldsOf(event.server).values()) field.set(place, "");
       for (; states[next]?.n <= event.n; next++) this.take(states[next], place);
     });
   }
 
-  private of(server: NodeId): Map<string, Changes<string>> {
+  private fieldsOf(server: NodeId): Map<string, Changes<string>> {
     return getOrInsert(this.servers, server, () => new Map());
   }
 
   private take({ server, fields }: Inspected, place: number): void {
     const { all } = parseFields(fields);
-    const serverFields = this.of(server);
+    const serverFields = this.fieldsOf(server);
     for (const [name, text] of Array.isArray(all) ? (all as [string, string][]) : []) {
       if (!serverFields.has(name)) serverFields.set(name, new Changes(""));
       serverFields.get(name)!.set(place, text);
@@ -45,7 +45,7 @@ export class AllFields {
 
   /** Returns a server's fields after the event at index `place`. A service's come first. */
   at(server: NodeId, place: number): Map<string, string> {
-    const all = [...this.of(server)].sort(
+    const all = [...this.fieldsOf(server)].sort(
       ([a], [b]) => Number(this.isServiceField(b)) - Number(this.isServiceField(a)),
     );
     return textsAt(all, place);
@@ -53,7 +53,7 @@ export class AllFields {
 
   serviceFieldsAt(server: NodeId, place: number): Map<string, string> {
     return textsAt(
-      [...this.of(server)].filter(([name]) => this.isServiceField(name)),
+      [...this.fieldsOf(server)].filter(([name]) => this.isServiceField(name)),
       place,
     );
   }

@@ -34,18 +34,19 @@ const PRINT = /^\s*((console|log|fmt)\.(log|info|warn|error|f?print\w*)|(\w+\.)?
  * execution within the chosen pass, or else from the turn's last execution.
  */
 export function collectEndLines(recording: Recording, end: MessageEnd, site: Site | undefined): EndLine[] {
-  const run = recording.lines;
+  const runLines = recording.lines;
   const { turn } = end;
-  const isAtSite = site !== undefined && run.turnAt(site.n) === turn;
-  const pass = (isAtSite ? passOfSite(run, end, site) : undefined) ?? passOfRequest(run, end);
-  return (isAtSite && !site.listing ? run.linesOf(turn) : linesWithoutOtherEntries(recording, turn)).map((ran) => {
+  const isAtSite = site !== undefined && runLines.turnAt(site.n) === turn;
+  const pass = (isAtSite ? passOfSite(runLines, end, site) : undefined) ?? passOfRequest(runLines, end);
+  return (isAtSite && !site.listing ? runLines.linesOf(turn) : linesWithoutOtherEntries(recording, turn)).map((ran) => {
     const { file, line, text, within, part } = ran;
     // A "continuation" line continues a statement from an earlier line, which shows the statement's values.
-    const all = part === "continuation" ? [] : run.executionsOf(turn, ran);
-    const inPass = all.filter(([{ position }]) => pass && pass.after < position && position <= pass.until);
-    const executions = inPass.length > 0 ? inPass : all;
-    const valuesIn = (execution: Step[] | undefined): string => formatValues(run.valuesOf(turn, ran, execution ?? []));
-    const values = all.length === 0 ? "" : valuesIn(inPass.at(-1) ?? run.lastExecution(turn, ran));
+    const allExecutions = part === "continuation" ? [] : runLines.executionsOf(turn, ran);
+    const inPass = allExecutions.filter(([{ position }]) => pass && pass.after < position && position <= pass.until);
+    const executions = inPass.length > 0 ? inPass : allExecutions;
+    const valuesIn = (execution: Step[] | undefined): string =>
+      formatValues(runLines.valuesOf(turn, ran, execution ?? []));
+    const values = allExecutions.length === 0 ? "" : valuesIn(inPass.at(-1) ?? runLines.lastExecution(turn, ran));
     const varies = values !== "" && executions.some((each) => valuesIn(each) !== values);
     const outcome = conditionNote(ran)?.replace("this was ", "");
     const note = [varies && "the last of several passes", outcome].filter(Boolean).join("; ");
@@ -66,9 +67,11 @@ export function withoutClutter(lines: readonly EndLine[]): EndLine[] {
  * Returns the recorded steps that led to one request. This works only if the code began to wait for a reply once for
  * each request that the turn sent, so that the nth wait ends the nth pass. Otherwise it returns undefined.
  */
-function passOfRequest(run: RunLines, { event, turn }: MessageEnd): Pass | undefined {
+function passOfRequest(runLines: RunLines, { event, turn }: MessageEnd): Pass | undefined {
   const sends = turn.effects.filter(({ kind }) => kind === "send");
-  const waits = run.stepsOf(turn).filter(({ probe, result }) => probe.kind === "wait" && result.includes(" reply "));
+  const waits = runLines
+    .stepsOf(turn)
+    .filter(({ probe, result }) => probe.kind === "wait" && result.includes(" reply "));
   // If a function waits for a reply and its caller waits for that function, both waits name the same reply. Keep only
   // the last of them.
   const lastWaits = waits.filter(({ result }, i) => replyIn(result) !== replyIn(waits.at(i + 1)?.result));
@@ -86,10 +89,10 @@ function replyIn(wait: string | undefined): string | undefined {
  * If the failure's marked line ran several times, returns the recorded steps that led to the execution that the code
  * frame shows. The values of other passes would contradict the frame.
  */
-function passOfSite(run: RunLines, { turn }: MessageEnd, site: Site): Pass | undefined {
-  const executions = run.executionsOf(turn, site);
+function passOfSite(runLines: RunLines, { turn }: MessageEnd, site: Site): Pass | undefined {
+  const executions = runLines.executionsOf(turn, site);
   const isFramed = (execution: Step[]): boolean =>
-    run.valuesOf(turn, site, execution).every(({ value }, i) => site.values?.at(i)?.value.startsWith(value));
+    runLines.valuesOf(turn, site, execution).every(({ value }, i) => site.values?.at(i)?.value.startsWith(value));
   const i = executions.findLastIndex(isFramed);
   if (i < 0 || executions.length === 1) return undefined;
   return { after: i === 0 ? -1 : executions[i - 1].at(-1)!.position, until: executions[i].at(-1)!.position };

@@ -33,17 +33,17 @@ export function collectLineValues(
 ): Pick<Listings, "values" | "valuesOfEvents"> {
   // Index 0 is the empty list, for events without values.
   const values: string[][] = [[]];
-  const known = new Map<string, number>();
+  const indexByKey = new Map<string, number>();
   let spent = 0;
   const valuesIndexOf = (turn: LoggedTurn | undefined): number => {
     if (turn === undefined || turn.probed === "") return 0;
     const key = keyOf(turn);
-    if (known.has(key) || spent > REPORTS_MAX) return known.get(key) ?? VALUES_LEFT_OUT;
+    if (indexByKey.has(key) || spent > REPORTS_MAX) return indexByKey.get(key) ?? VALUES_LEFT_OUT;
     spent += key.length;
     const texts = run
       .linesOf(turn)
       .map((each) => (each.part === "continuation" ? "" : formatValues(run.valuesOf(turn, each))));
-    known.set(key, values.push(texts) - 1);
+    indexByKey.set(key, values.push(texts) - 1);
     return values.length - 1;
   };
   const distances = events.map(({ n }) => Math.min(events.length, ...anchors.map((anchor) => Math.abs(n - anchor))));

@@ -30,24 +30,24 @@ export function buildListings(
   site?: CodeContext["site"],
   keyEvents: readonly number[] = [],
 ): Listings | undefined {
-  const all: Omit<Listings, "values" | "valuesOfEvents"> = { files: {}, lines: [], lists: [[]], ofEvents: [] };
-  const lineNumbers = new Map<string, number>();
-  const listNumbers = new Map<readonly RanLine[], number>();
-  const numberOfLine = (markedLine: MarkedLine): number => {
+  const listings: Omit<Listings, "values" | "valuesOfEvents"> = { files: {}, lines: [], lists: [[]], ofEvents: [] };
+  const lineIndexByKey = new Map<string, number>();
+  const listIndexByLines = new Map<readonly RanLine[], number>();
+  const internLine = (markedLine: MarkedLine): number => {
     const key = JSON.stringify(markedLine);
-    return getOrInsert(lineNumbers, key, () => all.lines.push(markedLine) - 1);
+    return getOrInsert(lineIndexByKey, key, () => listings.lines.push(markedLine) - 1);
   };
-  const numberOfList = (lines: readonly RanLine[]): number => {
-    return getOrInsert(listNumbers, lines, () => all.lists.push(lines.map(markLine).map(numberOfLine)) - 1);
+  const internList = (lines: readonly RanLine[]): number => {
+    return getOrInsert(listIndexByLines, lines, () => listings.lists.push(lines.map(markLine).map(internLine)) - 1);
   };
   for (const { n } of events.slice(omitted)) {
     const turn = run.turnAt(n);
-    all.ofEvents.push(turn === undefined ? 0 : numberOfList(run.linesOf(turn)));
+    listings.ofEvents.push(turn === undefined ? 0 : internList(run.linesOf(turn)));
   }
-  for (const { file } of all.lines) all.files[file] ??= run.structure.texts.get(file)!;
-  if (all.lines.length === 0) return undefined;
+  for (const { file } of listings.lines) listings.files[file] ??= run.structure.texts.get(file)!;
+  if (listings.lines.length === 0) return undefined;
   if (site !== undefined && site.n >= omitted)
-    all.site = {
+    listings.site = {
       file: site.file,
       line: site.line,
       n: site.n,
@@ -55,7 +55,7 @@ export function buildListings(
       look: frameLook(site),
     };
   return {
-    ...all,
+    ...listings,
     ...collectLineValues(run, events.slice(omitted), site === undefined ? keyEvents : [site.n, ...keyEvents]),
   };
 }

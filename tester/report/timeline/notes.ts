@@ -65,12 +65,12 @@ export function buildNotes(
   after?: ObservedState,
 ): Note[] {
   const notes: Note[] = [];
-  const isNewRole = after?.role.value === "candidate" && before?.role.value !== "candidate";
+  const hasBecomeCandidate = after?.role.value === "candidate" && before?.role.value !== "candidate";
   const term = after?.term.value ?? "?";
-  if (isNewRole) notes.push({ kind: "role", text: `◇ candidate t${term}`, short: `◇ t${term}` });
+  if (hasBecomeCandidate) notes.push({ kind: "role", text: `◇ candidate t${term}`, short: `◇ t${term}` });
   for (const event of events) {
     // Skip a change of term if the note for the server's new role already states it.
-    if (event.kind === "state" && !event.isLeader && (isNewRole || event.term === 0)) continue;
+    if (event.kind === "state" && !event.isLeader && (hasBecomeCandidate || event.term === 0)) continue;
     if (event.kind === "save" && notes.some(({ kind }) => kind === "save")) continue;
     const note = noteOf(event, describer);
     if (note !== undefined) notes.push(note);

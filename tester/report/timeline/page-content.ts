@@ -79,10 +79,10 @@ function buildHeading({ runReport, codeContext = {}, warnings = [] }: DrawnRun, 
   const [first, ...others] = sentences;
   // `origin` is the first rule of the protocol that was broken, or may have been. It gets a note if it isn't the
   // headline, and adds something to the violation's message.
-  const observed = source !== "rule" && origin?.isNews ? line`At ${origin.at}, ${origin.what}.` : undefined;
+  const originNote = source !== "rule" && origin?.addsInformation ? line`At ${origin.at}, ${origin.what}.` : undefined;
   // The message of a failed demand (required progress) only repeats its title.
   const violationText = run.violation!.law in DEMANDS ? undefined : violation.what;
-  const findings = [...others, observed, ...warnings.slice(0, 1).map((each) => clickableLine(each)), violationText];
+  const findings = [...others, originNote, ...warnings.slice(0, 1).map((each) => clickableLine(each)), violationText];
   const notes = [
     ...findings,
     ...collectFacts(failure, { codeContext }),
@@ -148,8 +148,8 @@ export function buildTimelineReport(drawnRun: DrawnRun, eventsMax = EVENTS_MAX):
   const shiftedStates = states.map((state) => shiftBeforeCrash(state, events));
   const allStates = isRaft ? withSavedLogs(events, shiftedStates) : shiftedStates;
   const omitted = Math.max(0, events.length - eventsMax);
-  const story = codeContext.tell?.() ?? buildRunNarrative(runReport, events, codeContext);
-  const steps = story.steps.map((step) => (isRaft ? withDisk(step, events, runReport) : step));
+  const narrative = codeContext.tell?.() ?? buildRunNarrative(runReport, events, codeContext);
+  const steps = narrative.steps.map((step) => (isRaft ? withDisk(step, events, runReport) : step));
   const recording = code && recordingOf(events, states, code);
   const anchors = steps.slice(-ANCHORS_MAX).map(({ n }) => n);
   const listings =
@@ -159,10 +159,10 @@ export function buildTimelineReport(drawnRun: DrawnRun, eventsMax = EVENTS_MAX):
     crumbs: [`Lab ${lab.toUpperCase()}`, findScenario(lab, scenario)?.title ?? scenario],
     ...buildHeading(drawnRun, new ClientKinds(stats.servers, events)),
     isFailure: verdict === "fail",
-    report: renderReportTab(drawnRun, () => story),
+    report: renderReportTab(drawnRun, () => narrative),
     replay: npxReplayCommand(token, impl),
-    operations: story.operations,
-    legend: story.legend,
+    operations: narrative.operations,
+    legend: narrative.legend,
     data: {
       protocol,
       servers: stats.servers,
@@ -174,7 +174,7 @@ export function buildTimelineReport(drawnRun: DrawnRun, eventsMax = EVENTS_MAX):
       steps,
       stepCode: collectStepCode(recording, steps, site),
       replicaClass: isServiceRun(events) ? replica.className : undefined,
-      lanes: story.lanes,
+      lanes: narrative.lanes,
       // Only a counterexample has a narrative of its whole run.
       isWhole: codeContext.story && true,
       omitted,

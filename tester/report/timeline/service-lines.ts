@@ -23,10 +23,11 @@ export function isServiceRun([run]: readonly TraceEvent[]): boolean {
  */
 export function collectRequestLines(run: Recording, event: TraceEvent): EndLine[] | undefined {
   if (!isServiceRun(run.events)) return undefined;
-  const steps = RequestSteps.of(run);
+  const requestSteps = RequestSteps.of(run);
   // A try is one arrival of a request at a server. A reply shows the lines of its whole try.
-  const answered = event.kind === "answer" ? steps.service.tryAt(event.n) : undefined;
-  const lines = answered === undefined ? steps.listAt(event) : steps.listTry(steps.ofTry(answered));
+  const answered = event.kind === "answer" ? requestSteps.service.tryAt(event.n) : undefined;
+  const lines =
+    answered === undefined ? requestSteps.listAt(event) : requestSteps.listTry(requestSteps.ofTry(answered));
   if (lines === undefined || lines.length === 0) return undefined;
   return lines.map((each) => ({
     ...each,

@@ -24,10 +24,10 @@ import type { CodeEnd, CodeSection } from "./timeline-data";
  * Returns the code at each end of each step. In the step at which the page opens, the failure's code frame comes first
  * in one of the ends.
  *
- * @param run the replay's recording; absent if the run wasn't inspected
+ * @param recording the replay's recording; absent if the run wasn't inspected
  */
 export function collectStepCode(
-  run: Recording | undefined,
+  recording: Recording | undefined,
   steps: readonly NarrativeStep[],
   site: Site | undefined,
 ): CodeEnd[][] {
@@ -35,7 +35,7 @@ export function collectStepCode(
   return steps.map((step, i) => {
     const stepSite = i === opening ? site : undefined;
     try {
-      return run === undefined ? frameAlone(stepSite) : codeOfStep(run, step, stepSite);
+      return recording === undefined ? frameAlone(stepSite) : codeOfStep(recording, step, stepSite);
     } catch (error) {
       if (shouldThrowHiddenErrors()) throw error;
       // The submission's code and messages can take any form. The page must still be written.
@@ -48,24 +48,25 @@ function frameAlone(site: Site | undefined): CodeEnd[] {
   return site ? [{ n: site.n, title: "", when: "", sections: [frameSection(site, [])], isMain: true }] : [];
 }
 
-function codeOfStep(run: Recording, step: NarrativeStep, site: Site | undefined): CodeEnd[] {
-  const { lines, events } = run;
-  const found = findEnds(run, step);
+function codeOfStep(recording: Recording, step: NarrativeStep, site: Site | undefined): CodeEnd[] {
+  const { lines, events } = recording;
+  const messageEnds = findEnds(recording, step);
   const siteTurn = site && lines.turnAt(site.n);
   // The failure's line must be shown even if its node is at neither end of the message.
-  if (siteTurn !== undefined && !found.some(({ turn }) => turn.server === siteTurn.server))
-    found.push({ turn: siteTurn, event: events[site!.n] });
-  const ends = [...groupBy(found, ({ turn }) => turn.server)]
-    .map(([node, nodeEnds]) => codeOnNode(run, nodeEnds, node === siteTurn?.server ? site : undefined))
+  if (siteTurn !== undefined && !messageEnds.some(({ turn }) => turn.server === siteTurn.server))
+    messageEnds.push({ turn: siteTurn, event: events[site!.n] });
+  const codeEnds = [...groupBy(messageEnds, ({ turn }) => turn.server)]
+    .map(([node, nodeEnds]) => codeOnNode(recording, nodeEnds, node === siteTurn?.server ? site : undefined))
     .filter(({ sections }) => sections.length > 0);
   // No code ran in the step itself, so the ends show the last code that ran before it.
-  if (lines.turnAt(step.n) === undefined) for (const end of ends) end.when = `earlier, ${end.when}`;
-  if (site !== undefined && siteTurn === undefined) return [...ends, ...frameAlone(site)];
-  const isAtServer = ({ n }: CodeEnd): boolean => lines.turnAt(n)!.n <= step.n && serverOf(events[n]) < run.servers;
+  if (lines.turnAt(step.n) === undefined) for (const end of codeEnds) end.when = `earlier, ${end.when}`;
+  if (site !== undefined && siteTurn === undefined) return [...codeEnds, ...frameAlone(site)];
+  const isAtServer = ({ n }: CodeEnd): boolean =>
+    lines.turnAt(n)!.n <= step.n && serverOf(events[n]) < recording.servers;
   // The main end is the one with the frame, or else the last server (not a client) that acted by the time of the step.
-  const main = ends.find(({ sections }) => sections[0].isFrame) ?? ends.findLast(isAtServer);
+  const main = codeEnds.find(({ sections }) => sections[0].isFrame) ?? codeEnds.findLast(isAtServer);
   if (main !== undefined) main.isMain = true;
-  return ends;
+  return codeEnds;
 }
 
 /**
@@ -73,17 +74,17 @@ function codeOfStep(run: Recording, step: NarrativeStep, site: Site | undefined)
  * request. Otherwise it is one list for each turn. If `site` is given, its frame comes first, and replaces the sections
  * that it already shows.
  */
-function codeOnNode(run: Recording, ends: readonly MessageEnd[], site: Site | undefined): CodeEnd {
+function codeOnNode(recording: Recording, ends: readonly MessageEnd[], site: Site | undefined): CodeEnd {
   const last = ends.at(-1)!;
   const times = ends.map(({ turn }) => formatSeconds(turn.atUs));
-  const requestLines = collectRequestLines(run, last.event);
-  const lists = requestLines === undefined ? ends.map((end) => collectEndLines(run, end, site)) : [requestLines];
+  const requestLines = collectRequestLines(recording, last.event);
+  const lists = requestLines === undefined ? ends.map((end) => collectEndLines(recording, end, site)) : [requestLines];
   const sections = lists.map((lines, i) => groupByFunction(lines, lists.length > 1 ? times[i] : undefined));
-  const atSite =
-    site && lists.find((_, i) => lists.length === ends.length && ends[i].turn === run.lines.turnAt(site.n));
-  const frame = site && frameSection(site, atSite ?? []);
-  if (frame === undefined) markFocus(sections.at(-1)!, last, run.events);
-  const name = (node: NodeId): string => run.nameOf(node);
+  const linesOfSiteTurn =
+    site && lists.find((_, i) => lists.length === ends.length && ends[i].turn === recording.lines.turnAt(site.n));
+  const frame = site && frameSection(site, linesOfSiteTurn ?? []);
+  if (frame === undefined) markFocus(sections.at(-1)!, last, recording.events);
+  const name = (node: NodeId): string => recording.nameOf(node);
   return {
     n: last.event.n,
     title: `${name(last.turn.server)} ${ends.map((end) => describeEnd(end, name)).join(", and then ")}`,

@@ -21,14 +21,14 @@ type CallEvent = Extract<TraceEvent, { call: number }>;
 /** Returns the ends in order, one for each turn. */
 export function findEnds(run: Recording, step: NarrativeStep): MessageEnd[] {
   const { events, lines } = run;
-  const own = lines.turnAt(step.n) === undefined ? findLastActivity(run, step) : events[step.n];
-  if (own === undefined) return [];
+  const stepEvent = lines.turnAt(step.n) === undefined ? findLastActivity(run, step) : events[step.n];
+  if (stepEvent === undefined) return [];
   // A service gets an entry from its own replica, so the message that happened to trigger the apply is irrelevant.
-  const isEntry = own.kind.startsWith("apply") && isServiceRun(events);
-  const message = isEntry ? undefined : findMessage(events, own, lines.turnAt(own.n)!, step);
+  const isEntry = stepEvent.kind.startsWith("apply") && isServiceRun(events);
+  const message = isEntry ? undefined : findMessage(events, stepEvent, lines.turnAt(stepEvent.n)!, step);
   // If several events share a turn, the last in this list wins: a message's events describe the turn better than the
   // step's own event.
-  const all = [own, ...(message ? eventsOfMessage(events, message) : [])];
+  const all = [stepEvent, ...(message ? eventsOfMessage(events, message) : [])];
   const ends = new Map(
     all.flatMap((event) => [lines.turnAt(event.n) ?? []].flat().map((turn) => [turn, event] as const)),
   );
@@ -42,9 +42,9 @@ function findMessage(
   turn: LoggedTurn,
   { n, arrows }: NarrativeStep,
 ): CallEvent | undefined {
-  const own = [event, turn.trigger].find((each) => each !== undefined && "call" in each);
+  const callEvent = [event, turn.trigger].find((each) => each !== undefined && "call" in each);
   const arrow = arrows.at(-1);
-  if (own !== undefined || arrow === undefined) return own;
+  if (callEvent !== undefined || arrow === undefined) return callEvent;
   const { from, to, isOpen } = arrow;
   // An open arrow is a message whose arrival the step doesn't show, so look among what the turn sent.
   if (isOpen) return turn.effects.filter((each) => "call" in each).find((each) => "to" in each && each.to === to);

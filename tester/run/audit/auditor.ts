@@ -94,7 +94,7 @@ export class Auditor {
    *
    * @param edits the edits of the passing run, none of which is an audit
    */
-  async audit(events: readonly TraceEvent[], edits: readonly Edit[]): Promise<Run | undefined> {
+  async findFirstFailure(events: readonly TraceEvent[], edits: readonly Edit[]): Promise<Run | undefined> {
     return (await this.failures(events, edits).next()).value;
   }
 
@@ -153,7 +153,7 @@ export class Auditor {
    * the event numbers, so this plays the same stories from `sample` random events. Every other attempt keeps the
    * original's random seed (`draw`) and its choice of stalls (`only`).
    */
-  async continueLike({ draw, names, only }: ContinuationAudit, base: BaseRun): Promise<Run | undefined> {
+  async retryFromOtherEvents({ draw, names, only }: ContinuationAudit, base: BaseRun): Promise<Run | undefined> {
     for (let i = 0; i < (this.sample ?? 1); i++) {
       const drawn = chooseContinuationAudit(base.events, this.scenario, this.rng, names);
       const failed = drawn && (await this.playAndJudge(i % 2 === 0 ? { ...drawn, draw, only } : drawn, base));
@@ -179,8 +179,8 @@ export class Auditor {
 
   /** Plays an audit with stalls. If it fails, returns a run with as few of them as possible. */
   private async playWithStalls(audit: ContinuationAudit, baseEdits: readonly Edit[]): Promise<Run | undefined> {
-    let first: ContinuationAudit | undefined;
-    const fewest = await minimizeStalls(audit, async (tried) => {
+    let firstFailing: ContinuationAudit | undefined;
+    const minimized = await minimizeStalls(audit, async (tried) => {
       // Only a power cut reads the base run's events, so none are passed here.
       const played = await this.play(tried, { events: [], edits: baseEdits });
       this.locks.push(...played.cluster.stalls!.locks.values());
@@ -188,15 +188,15 @@ export class Auditor {
         ...withStartedStories(played.trace.events, tried),
         only: played.cluster.stalls!.played,
       };
-      first ??= failing;
+      firstFailing ??= failing;
       return failing;
     });
-    if (fewest === undefined) return undefined;
+    if (minimized === undefined) return undefined;
     // `charge` replays the audit, and returns its run if the failure costs points.
     const charge = (failing: ContinuationAudit) => this.options.suspicions.charge(printEdits([...baseEdits, failing]));
     // If the reduced audit doesn't count as a failure, try the original: the removed stalls may be those that do the
     // harm.
-    return (await charge(fewest)) ?? (fewest === first ? undefined : charge(first!));
+    return (await charge(minimized)) ?? (minimized === firstFailing ? undefined : charge(firstFailing!));
   }
 
   private chooseAudits(events: readonly TraceEvent[], powerFails: AuditOptions["powerFails"]): Audit[] {

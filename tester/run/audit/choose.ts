@@ -64,12 +64,12 @@ function chooseMajority(
   rng: Stream,
 ): NodeId[] {
   // The majority is filled with the moment's `included` servers, then with random ones, and with `excluded` last.
-  const all = rng.shuffle(Array.from({ length: servers }, (_, id) => id));
+  const shuffledIds = rng.shuffle(Array.from({ length: servers }, (_, id) => id));
   // For these two kinds, `included` is the requester and then the server that replied. The requester must campaign
   // first.
   const isOrdered = kind === "voted for a lagging candidate" || kind === "acknowledged without saving";
-  const first = isOrdered ? included : all.filter((id) => included.includes(id));
-  const members = [...new Set([...first, ...all.filter((id) => id !== excluded), ...all])];
+  const preferred = isOrdered ? included : shuffledIds.filter((id) => included.includes(id));
+  const members = [...new Set([...preferred, ...shuffledIds.filter((id) => id !== excluded), ...shuffledIds])];
   const majority = members.slice(0, size);
   // A server whose state has just changed may reveal a bug either as a candidate or as a voter, so vary who campaigns
   // first.

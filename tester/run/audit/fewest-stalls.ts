@@ -28,8 +28,8 @@ export async function minimizeStalls(audit: ContinuationAudit, play: Play): Prom
   const first = await play(audit);
   if (first === undefined) return undefined;
   // Most failures show in the round that causes them, and a run with one round is cheap.
-  const last = first.only.filter(isStall).at(-1) ?? first.only.at(-1)!;
-  const lastRound = first.only.filter((number) => roundOf(number) === roundOf(last));
+  const lastStallOrRound = first.only.filter(isStall).at(-1) ?? first.only.at(-1)!;
+  const lastRound = first.only.filter((number) => roundOf(number) === roundOf(lastStallOrRound));
   const best = await removeChunks((await findFailureAtAnyShift({ ...first, only: lastRound }, play)) ?? first, play);
   // Stop here if no stall is left, or if the attempt without stalls would exceed its budget.
   if (!best.only.some(isStall) || roundsOf(best.only).length * SHIFTS.length > ROUNDS_MAX) return best;
@@ -49,13 +49,13 @@ async function findFailureAtAnyShift(audit: FailingAudit, play: Play): Promise<F
 /** Removes chunks of decreasing size, the earliest stalls first. A round is removed along with its last stall. */
 async function removeChunks(first: FailingAudit, play: Play): Promise<FailingAudit> {
   let best = first;
-  let rounds = 0;
+  let roundsPlayed = 0;
   for (let size = best.only.length; size > 1;) {
     size = Math.ceil(Math.min(size, best.only.length) / 2);
-    for (let at = 0; at < best.only.length && size < best.only.length && rounds < ROUNDS_MAX;) {
+    for (let at = 0; at < best.only.length && size < best.only.length && roundsPlayed < ROUNDS_MAX;) {
       const only = [...best.only.slice(0, at), ...best.only.slice(at + size)];
       const failing = await play({ ...best, only });
-      rounds += roundsOf(only).length;
+      roundsPlayed += roundsOf(only).length;
       if (failing !== undefined && failing.only.length < best.only.length) best = failing;
       else at += size;
     }

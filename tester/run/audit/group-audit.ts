@@ -19,7 +19,7 @@ export function chooseGroupAudits(events: readonly TraceEvent[], count: number, 
   const run = events[0] as EventOf<"run">;
   const methods = new Map<number, string>();
   const leaders = new Set<NodeId>();
-  const answers = new Map<string, EventOf<"answer">[]>();
+  const repliesByMethod = new Map<string, EventOf<"answer">[]>();
   for (const event of events) {
     if (event.kind === "kill") break;
     if (event.kind === "state" && event.isLeader) leaders.add(event.server);
@@ -27,10 +27,10 @@ export function chooseGroupAudits(events: readonly TraceEvent[], count: number, 
     // Clients are numbered after the servers, so this records only the clients' requests.
     if (event.kind === "send" && event.server >= run.servers) methods.set(event.call, event.method);
     const method = event.kind === "answer" && leaders.has(event.server) ? methods.get(event.call) : undefined;
-    if (method !== undefined) getOrInsert(answers, method, () => []).push(event as EventOf<"answer">);
+    if (method !== undefined) getOrInsert(repliesByMethod, method, () => []).push(event as EventOf<"answer">);
   }
-  return Array.from({ length: answers.size === 0 ? 0 : count }, () => {
-    const { n, server } = rng.pick(rng.pick([...answers.values()]));
+  return Array.from({ length: repliesByMethod.size === 0 ? 0 : count }, () => {
+    const { n, server } = rng.pick(rng.pick([...repliesByMethod.values()]));
     const { servers } = groupsIn(run).find((group) => group.servers.includes(server))!;
     // The leader that replied comes last, so the surviving majority leaves it out if it can.
     const members = [...rng.shuffle(servers.filter((id) => id !== server)), server];

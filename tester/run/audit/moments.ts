@@ -85,7 +85,7 @@ class MomentReader {
   private highestApplied = 0;
   private highestTerm = -1;
   /** The servers that still lack the command at index `highestApplied`. */
-  private unaware: TracedServer[] = [];
+  private withoutLatestCommand: TracedServer[] = [];
   /** Whether any save so far has contained a command as plain text. */
   private areSavesReadable = false;
 
@@ -151,8 +151,8 @@ class MomentReader {
 
   private handleReceive(server: TracedServer, text: string): void {
     server.heard.push(text);
-    if (this.unaware.includes(server) && text.includes(this.commands[this.highestApplied]))
-      this.unaware = this.unaware.filter((each) => each !== server);
+    if (this.withoutLatestCommand.includes(server) && text.includes(this.commands[this.highestApplied]))
+      this.withoutLatestCommand = this.withoutLatestCommand.filter((each) => each !== server);
   }
 
   private handleSave(server: TracedServer, event: EventOf<"save">): void {
@@ -163,7 +163,7 @@ class MomentReader {
     const command = this.commands[this.highestApplied];
     // The previous save had the latest committed command and this one doesn't, although a majority depends on this
     // server.
-    if (this.isNeeded(server) && !contains(event.state, command) && contains(before, command))
+    if (this.isNeededForMajority(server) && !contains(event.state, command) && contains(before, command))
       this.addDroppedEntry(server, event);
   }
 
@@ -171,19 +171,24 @@ class MomentReader {
   private handleSend(sender: TracedServer, event: EventOf<"send">): void {
     const to = this.servers[event.to] as TracedServer | undefined;
     if (this.areSavesReadable || !sender.isLeader || to === undefined || to === sender) return;
-    if (this.isNeeded(to) && event.args.includes(this.commands[this.highestApplied])) this.addDroppedEntry(to, event);
+    if (this.isNeededForMajority(to) && event.args.includes(this.commands[this.highestApplied]))
+      this.addDroppedEntry(to, event);
   }
 
   /**
    * Whether the server has received the latest committed command, and a majority would lack that command if this server
    * lost it.
    */
-  private isNeeded(server: TracedServer): boolean {
-    return this.unaware.length > 0 && this.unaware.length + 1 >= this.majority && !this.unaware.includes(server);
+  private isNeededForMajority(server: TracedServer): boolean {
+    return (
+      this.withoutLatestCommand.length > 0 &&
+      this.withoutLatestCommand.length + 1 >= this.majority &&
+      !this.withoutLatestCommand.includes(server)
+    );
   }
 
   private addDroppedEntry(server: TracedServer, event: TraceEvent): void {
-    this.addMoment(event, "dropped a committed entry", idsOf([...this.unaware, server]));
+    this.addMoment(event, "dropped a committed entry", idsOf([...this.withoutLatestCommand, server]));
   }
 
   private handleStateChange(server: TracedServer, event: EventOf<"state">): void {
@@ -203,7 +208,8 @@ class MomentReader {
   private handleApply(server: TracedServer, event: EventOf<"apply" | "applySnapshot">): void {
     const { servers } = this;
     server.applied = Math.max(server.applied, event.index);
-    if (event.index >= this.highestApplied) this.unaware = this.unaware.filter((each) => each !== server);
+    if (event.index >= this.highestApplied)
+      this.withoutLatestCommand = this.withoutLatestCommand.filter((each) => each !== server);
     if (event.kind === "applySnapshot" || event.index <= this.highestApplied) return;
     const lacking = this.disksWithout(event.command);
     const behind = lacking ?? servers.filter(({ applied }) => applied < this.highestApplied);
@@ -215,7 +221,7 @@ class MomentReader {
       idsOf(behind),
       server.id,
     );
-    this.unaware = lacking ?? servers.filter((each) => this.lacks(each, event.command));
+    this.withoutLatestCommand = lacking ?? servers.filter((each) => this.lacks(each, event.command));
     this.highestApplied = event.index;
     this.highestTerm = server.term;
   }
@@ -236,14 +242,14 @@ class MomentReader {
 
   /** Handles a reply that contains `true`, such as a granted vote or an acknowledgment. */
   private handlePositiveReply(server: TracedServer, event: EventOf<"answer">): void {
-    const asker = this.servers[event.to];
-    if (asker === undefined || asker === server) return;
-    const included = [asker.id, server.id];
+    const requester = this.servers[event.to];
+    if (requester === undefined || requester === server) return;
+    const included = [requester.id, server.id];
     // A positive reply to a leader is taken as an acknowledgment of entries, and one to any other server as a vote.
-    if (asker.isLeader) {
+    if (requester.isLeader) {
       if (this.isUnsaved(server, this.requests.get(event.call)!))
         this.addMoment(event, "acknowledged without saving", included);
-    } else if (asker.applied < server.applied && this.lacks(asker, this.commands[server.applied]))
+    } else if (requester.applied < server.applied && this.lacks(requester, this.commands[server.applied]))
       this.addMoment(event, "voted for a lagging candidate", included);
   }
 

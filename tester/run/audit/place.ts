@@ -59,7 +59,7 @@ function pickStartInGroup(events: readonly TraceEvent[], rng: Stream): AuditPlac
   const groups = replicatedGroups(groupsIn(events[0] as EventOf<"run">));
   const controllers = new Set<number>();
   const openInvocations = new Map<number, EventOf<"invoke">>();
-  const places: { n: number; group: number; isOther: boolean }[] = [];
+  const places: { n: number; group: number; isByController: boolean }[] = [];
   for (const event of events) {
     // `runs` is set for a client that isn't an ordinary clerk, such as a shard controller.
     if (event.kind === "boot" && event.runs !== undefined) controllers.add(event.server);
@@ -67,10 +67,12 @@ function pickStartInGroup(events: readonly TraceEvent[], rng: Stream): AuditPlac
     if (event.kind !== "send" || !openInvocations.has(event.server)) continue;
     const group = groups.findIndex(({ servers }) => servers.includes(event.to));
     if (group < 0) continue;
-    places.push({ n: openInvocations.get(event.server)!.n, group, isOther: controllers.has(event.server) });
+    places.push({ n: openInvocations.get(event.server)!.n, group, isByController: controllers.has(event.server) });
     openInvocations.delete(event.server);
   }
-  const preferred = places.some(({ isOther }) => isOther) ? places.filter(({ isOther }) => isOther) : places;
+  const preferred = places.some(({ isByController }) => isByController)
+    ? places.filter(({ isByController }) => isByController)
+    : places;
   if (preferred.length === 0) return undefined;
   // Take the earlier of two random places, because the run must be replayed up to it.
   const [{ n, group }] = rng.sample(preferred, 2).sort((a, b) => a.n - b.n);

@@ -28,7 +28,7 @@ export interface PlannedAudit {
 }
 
 /** A test that may play audits, called a host in this file. `traits` says what its cluster allows, such as crashes. */
-interface AuditHost {
+interface AuditingTest {
   test: Scenario;
   traits: TestTraits;
 }
@@ -60,19 +60,22 @@ const deals = new WeakMap<Scenario, Map<string, Deal>>();
 
 /** Returns the audits that follow a passing run of this test. */
 export function selectChains(test: Scenario, seed: number): Chain[] {
-  const { own = [], earlier } = test.relatives?.() ?? {};
-  const [first = test] = own;
+  const { own: testsOfPart = [], earlier } = test.relatives?.() ?? {};
+  const [first = test] = testsOfPart;
   const { subject } = traitsOf(test);
   // The lab part plays its whole list of audits this many times.
   const rounds = test.abilities?.continuationRounds ?? 0;
-  const known = getOrInsert(deals, first, () => new Map());
+  const dealsByKind = getOrInsert(deals, first, () => new Map());
   const key = `${test.role} ${subject} ${rounds}`;
-  if (!known.has(key)) {
-    const hosts = hostsAmong(own);
+  if (!dealsByKind.has(key)) {
+    const hosts = hostsAmong(testsOfPart);
     const earlierHosts = hostsLike(test, earlier);
-    known.set(key, deal(Array.from({ length: rounds }, () => planAudits(subject, hosts, earlierHosts)).flat(), hosts));
+    dealsByKind.set(
+      key,
+      dealAudits(Array.from({ length: rounds }, () => planAudits(subject, hosts, earlierHosts)).flat(), hosts),
+    );
   }
-  return selectShare(test, seed, known.get(key)!, rounds);
+  return selectShare(test, seed, dealsByKind.get(key)!, rounds);
 }
 
 /**
@@ -82,7 +85,11 @@ export function selectChains(test: Scenario, seed: number): Chain[] {
  *
  * @param earlier the tests of earlier lab parts that have played audits about the same subject
  */
-function planAudits(subject: Subject, hosts: readonly AuditHost[], earlier: readonly AuditHost[]): PlannedAudit[] {
+function planAudits(
+  subject: Subject,
+  hosts: readonly AuditingTest[],
+  earlier: readonly AuditingTest[],
+): PlannedAudit[] {
   const walkedDimensions = hosts.flatMap(({ test }) =>
     test.abilities!.walkEvents > 0 ? dimensionsWalkedToEnd(test) : [],
   );
@@ -104,17 +111,17 @@ export function planStoryAudits({ name, audits, sizes }: Story, subject: Subject
 
 /** Returns the audits with stalls that follow a passing run of this test, if the program has threads. */
 export function selectStallChains(test: Scenario, seed: number): Chain[] {
-  const { own, earlier } = test.relatives?.() ?? {};
-  const hosts = hostsAmong(own);
+  const { own: testsOfPart, earlier } = test.relatives?.() ?? {};
+  const hosts = hostsAmong(testsOfPart);
   const plan = planStallAudits(test.abilities?.hasRanges ? "stall-sweep" : "stalls");
   const serviceAudits = (test.service ? SERVICE_STALLS : [])
     .filter((name) => suitability(storyNamed(name), hostsLike(test, earlier)) < suitability(storyNamed(name), hosts))
     .map((name) => ({ chain: [name, "silence"], servers: SERVERS_MIN }));
-  return selectShare(test, seed, deal([...plan, ...serviceAudits], hosts), 1);
+  return selectShare(test, seed, dealAudits([...plan, ...serviceAudits], hosts), 1);
 }
 
 /** Returns the hosts among these tests that run the same classes as a test, and are about the same subject. */
-function hostsLike(test: Scenario, tests: readonly Scenario[] | undefined): AuditHost[] {
+function hostsLike(test: Scenario, tests: readonly Scenario[] | undefined): AuditingTest[] {
   const { subject } = traitsOf(test);
   return hostsAmong(tests).filter(({ test: { role }, traits }) => role === test.role && traits.subject === subject);
 }
@@ -128,7 +135,7 @@ export function bestHost(tests: readonly Scenario[], audit: PlannedAudit): Scena
  * Returns 0 if the story fits none of these tests, 2 if one of them also has the feature that it prefers, and otherwise
  * 1.
  */
-function suitability(story: Story, hosts: readonly AuditHost[]): number {
+function suitability(story: Story, hosts: readonly AuditingTest[]): number {
   const fittingHosts = hosts.filter(({ traits }) => fits(story, traits));
   return (
     Math.min(1, fittingHosts.length) + Number(fittingHosts.some(({ traits }) => story.prefers && traits[story.prefers]))
@@ -136,20 +143,20 @@ function suitability(story: Story, hosts: readonly AuditHost[]): number {
 }
 
 /** Returns the audits that this seed of a test plays, out of those that were dealt to the test. */
-function selectShare(test: Scenario, seed: number, dealt: Deal, times: number): Chain[] {
+function selectShare(test: Scenario, seed: number, dealt: Deal, rounds: number): Chain[] {
   const share = dealt.get(test.name) ?? [];
   // A test with goals (situations that it creates on purpose) runs few seeds, so each seed plays the whole share.
   if ((test.goals?.length ?? 0) > 0) return share;
   // A test without goals runs many seeds, so each seed plays only a part of the test's share.
-  const parts = Math.ceil(share.length / times);
-  return share.filter((_, i) => i % parts === seed % parts);
+  const sliceCount = Math.ceil(share.length / rounds);
+  return share.filter((_, i) => i % sliceCount === seed % sliceCount);
 }
 
 /**
  * Returns the tests that may play audits. Students must get the same deal as the grader, so hidden tests are a last
  * resort.
  */
-function hostsAmong(tests: readonly Scenario[] = []): AuditHost[] {
+function hostsAmong(tests: readonly Scenario[] = []): AuditingTest[] {
   const hosts = tests
     .filter((test) => test.abilities?.isAudited && !faultsOf(test).includes("kill"))
     .map((test) => ({ test, traits: traitsOf(test) }))
@@ -158,9 +165,9 @@ function hostsAmong(tests: readonly Scenario[] = []): AuditHost[] {
 }
 
 /** Gives each audit to the fitting test that has the fewest so far. A tie goes to the earlier test. */
-function deal(plan: readonly PlannedAudit[], hosts: readonly AuditHost[]): Deal {
+function dealAudits(plan: readonly PlannedAudit[], hosts: readonly AuditingTest[]): Deal {
   const shares = new Map(hosts.map(({ test }) => [test.name, [] as Chain[]]));
-  const load = ({ test }: AuditHost): number => shares.get(test.name)!.length;
+  const load = ({ test }: AuditingTest): number => shares.get(test.name)!.length;
   for (const audit of plan) {
     const [host] = findFittingHosts(hosts, audit).sort((a, b) => load(a) - load(b));
     if (host === undefined) continue;
@@ -175,9 +182,9 @@ function deal(plan: readonly PlannedAudit[], hosts: readonly AuditHost[]): Deal 
  * Returns the tests that suit an audit best. A test must allow the chain's first story; `dealAudits` drops any later
  * story that the test doesn't allow. The preferences apply in order, and one that no remaining test meets is skipped.
  */
-function findFittingHosts(hosts: readonly AuditHost[], { chain, servers }: PlannedAudit): AuditHost[] {
+function findFittingHosts(hosts: readonly AuditingTest[], { chain, servers }: PlannedAudit): AuditingTest[] {
   const stories = chain.map(storyNamed);
-  const preferences: ((host: AuditHost) => boolean)[] = [
+  const preferences: ((host: AuditingTest) => boolean)[] = [
     // A substitute test runs less of the student's code than the test that it stands in for.
     ({ traits }) => !traits.isSubstitute,
     ({ traits }) => stories.every((story) => fits(story, traits)),
@@ -191,6 +198,6 @@ function findFittingHosts(hosts: readonly AuditHost[], { chain, servers }: Plann
   return preferences.reduce(narrowIfPossible, allowed);
 }
 
-function narrowIfPossible(hosts: AuditHost[], isPreferred: (host: AuditHost) => boolean): AuditHost[] {
+function narrowIfPossible(hosts: AuditingTest[], isPreferred: (host: AuditingTest) => boolean): AuditingTest[] {
   return hosts.some(isPreferred) ? hosts.filter(isPreferred) : hosts;
 }

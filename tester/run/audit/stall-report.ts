@@ -59,8 +59,8 @@ function isLateRequest(
     splitIntoTurns(events)
       .filter(isTurn)
       .find(({ trigger }) => trigger === end)?.effects ?? [];
-  const [late] = requestsOf(stall.server, effects);
-  return requestsOf(stall.server, control).includes(late);
+  const [delayedRequest] = requestsOf(stall.server, effects);
+  return requestsOf(stall.server, control).includes(delayedRequest);
 }
 
 function requestsOf(server: NodeId, events: readonly TraceEvent[]): string[] {
@@ -71,11 +71,12 @@ function requestsOf(server: NodeId, events: readonly TraceEvent[]): string[] {
 
 function describeStall({ stall, end }: StallSpan, events: readonly TraceEvent[]): string {
   const name = nameOf(stall.server, (events[0] as EventOf<"run">).servers);
-  const own = events.slice(0, end?.n).filter((event) => "server" in event && event.server === stall.server);
+  const serverEvents = events.slice(0, end?.n).filter((event) => "server" in event && event.server === stall.server);
   // The server's other effects in the event that it was handling may have come before the stall. So count only what it
   // did from the next event that it handled.
-  const next = own.findIndex((event) => event.n > stall.n && isTrigger(event));
-  const [before, during] = next < 0 ? [own, []] : [own.slice(0, next), own.slice(next)];
+  const nextTurnIndex = serverEvents.findIndex((event) => event.n > stall.n && isTrigger(event));
+  const [before, during] =
+    nextTurnIndex < 0 ? [serverEvents, []] : [serverEvents.slice(0, nextTurnIndex), serverEvents.slice(nextTurnIndex)];
   const changes = [...describeChanges(before, during, events), ...(end?.kind === "crash" ? ["crashed"] : [])];
   const ms = Math.round(((end ?? events.at(-1)!).atUs - stall.atUs) / 1_000);
   const delay = `${ms === 0 ? "briefly" : `for ${ms} ms`} before it ${stall.next}.`;

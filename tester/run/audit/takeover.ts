@@ -35,12 +35,12 @@ export async function playAudit(
   // A test with a `race` has a single server, which only gets stalls (delays of single threads).
   const servers = traits.race ? cluster.servers : findTargetServers(cluster, audit);
   if (servers === undefined) return;
-  const n = lengthWithoutPrints(events.slice(0, audit.n));
-  const context = new StoryContext(cluster, servers, traits, { events, requests, label: `audit_${n}` });
+  const eventCount = lengthWithoutPrints(events.slice(0, audit.n));
+  const context = new StoryContext(cluster, servers, traits, { events, requests, label: `audit_${eventCount}` });
   cluster.become(reliable);
   // A power cut or an isolation. Each branch reseeds the random choices, so that an added print can't change them.
   if (audit.kind !== "continuation") {
-    cluster.rng.restart(n, 0);
+    cluster.rng.restart(eventCount, 0);
     return playBareMajority(context, audit);
   }
   // Stories need a cluster that survives the loss of a server. The exception is the stalls of a test with a `race`.

@@ -119,7 +119,7 @@ export class ChildRunner {
   private residentMb = 0;
   private readonly cpuLimitMs: number;
   private hangDetector = new HangDetector();
-  private isGone = false;
+  private hasExited = false;
   private requestedAtMs = 0;
   /**
    * The child's latest `busy` message (its periodic sign of life) about the current run, and that run's CPU time when
@@ -136,7 +136,7 @@ export class ChildRunner {
     this.cpuLimitMs = cpuLimitMs;
     const launch = buildChildLaunch(runCommand(kit, [mode], confinement.limits), confinement.sandbox);
     this.group = new ProcessGroup(launch, ["ignore", "ignore", "pipe", "pipe", mode === "plain" ? "ignore" : "pipe"]);
-    void this.group.ended.then((end) => this.onGone(end));
+    void this.group.ended.then((end) => this.onExit(end));
     // A process that failed to start has no pipes. `onExit` reports the failure.
     if (this.group.isStarted) this.listen();
     this.timer = setInterval(() => this.checkLimits(), WATCH_INTERVAL_MS);
@@ -157,7 +157,9 @@ export class ChildRunner {
 
   /** Whether the child can accept another run. */
   get isReusable(): boolean {
-    return !this.isGone && this.residentAtReplyMb <= this.confinement.limits.retireMb && this.killReason === undefined;
+    return (
+      !this.hasExited && this.residentAtReplyMb <= this.confinement.limits.retireMb && this.killReason === undefined
+    );
   }
 
   /** The request that the child is working on, if any. */
@@ -179,7 +181,7 @@ export class ChildRunner {
   /** @param onFollowUp called as each audit or walk begins */
   run(request: RunRequest, onFollowUp?: (edits: string) => void): Promise<ChildEnding> {
     return new Promise((resolve) => {
-      if (this.isGone) return resolve({ kind: "killed", how: this.stderr.trim() || "it had already exited" });
+      if (this.hasExited) return resolve({ kind: "killed", how: this.stderr.trim() || "it had already exited" });
       this.settle = resolve;
       // Add the program's protocol, because the child's reply names it and is checked against this request.
       this.request = { protocol: this.program!.protocol, ...request };
@@ -205,23 +207,23 @@ export class ChildRunner {
     // A child that is being killed may still send messages.
     if (this.killReason !== undefined) return;
     this.followUp = { edits, number: (this.followUp?.number ?? 0) + 1 };
-    if (this.followUp.number > FOLLOW_UPS_MAX) this.reject("it started too many follow-up runs");
+    if (this.followUp.number > FOLLOW_UPS_MAX) this.killAsInvalid("it started too many follow-up runs");
     this.onFollowUp?.(edits);
     this.resetMeter();
   }
 
   stop(): void {
-    this.end("stopped");
+    this.kill("stopped");
   }
 
-  private end(killReason: ChildKillReason): void {
+  private kill(killReason: ChildKillReason): void {
     this.killReason ??= killReason;
-    if (!this.isGone) this.group.kill();
+    if (!this.hasExited) this.group.kill();
   }
 
-  private reject(rejectionReason: string): void {
+  private killAsInvalid(rejectionReason: string): void {
     this.rejectionReason ||= rejectionReason;
-    this.end("distrusted");
+    this.kill("distrusted");
   }
 
   private listen(): void {
@@ -230,7 +232,7 @@ export class ChildRunner {
     group.pipe<Readable>(2).on("data", (text: string) => {
       this.stderr = (this.stderr + text).slice(-STDERR_MAX);
     });
-    const onTooLong = (): void => this.reject("it sent a message that is too long");
+    const onTooLong = (): void => this.killAsInvalid("it sent a message that is too long");
     readLines(group.pipe(MESSAGE_FD), MESSAGE_MAX_BYTES, (line) => this.onMessage(line), onTooLong);
     if (this.mode === "plain") return;
     const onPosition = (line: string): void => void (this.location = parsePositionReport(line) ?? this.location);
@@ -244,7 +246,7 @@ export class ChildRunner {
   }
 
   private onMessage(line: string): void {
-    if (this.request === undefined) return this.reject("it sent a reply without a request");
+    if (this.request === undefined) return this.killAsInvalid("it sent a reply without a request");
     try {
       const message = parseChildMessage(line, this.request);
       if (message.kind === "follow-up") return this.beginFollowUp(message.edits);
@@ -260,15 +262,15 @@ export class ChildRunner {
       this.finish(message);
     } catch (error) {
       if (!(error instanceof InvalidMessage)) throw error;
-      this.reject(error.message);
+      this.killAsInvalid(error.message);
     }
   }
 
-  private onGone(end: ProcessEnd): void {
-    this.isGone = true;
+  private onExit(end: ProcessEnd): void {
+    this.hasExited = true;
     clearInterval(this.timer);
     const { stderr, killReason, rejectionReason, runMs: cpuMs } = this;
-    const location = this.position();
+    const location = this.choosePositionToReport();
     if (killReason === "stopped") this.finish({ kind: "stopped" });
     else if (killReason === "distrusted") this.finish({ kind: "died", how: rejectionReason });
     else if (killReason === "hung") this.finish({ kind: "killed", how: HANG_REASON });
@@ -292,7 +294,7 @@ export class ChildRunner {
   }
 
   /** Returns the position to blame for an exceeded limit. Undefined if the child isn't monitored. */
-  private position(): PositionReport | undefined {
+  private choosePositionToReport(): PositionReport | undefined {
     if (this.mode === "announced") return this.findStuckPosition();
     // A run that has reported progress and isn't stuck is merely slow, so its last position is arbitrary. The exception
     // is a run out of memory with sampled frames, which show the code that allocates.
@@ -327,8 +329,8 @@ export class ChildRunner {
       this.lastCheckedLocation = this.location;
       this.positionChangedAtMs = this.runMs;
     }
-    if (this.runMs > this.allowedMs) this.end("cpu");
-    else if (usage.residentMb !== undefined && usage.residentMb > this.confinement.limits.memoryMb) this.end("memory");
-    else if (this.hangDetector.isHung(usage.cpuMs)) this.end("hung");
+    if (this.runMs > this.allowedMs) this.kill("cpu");
+    else if (usage.residentMb !== undefined && usage.residentMb > this.confinement.limits.memoryMb) this.kill("memory");
+    else if (this.hangDetector.isHung(usage.cpuMs)) this.kill("hung");
   }
 }

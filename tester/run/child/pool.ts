@@ -96,7 +96,7 @@ export class Pool implements Runner {
    * A child caches a passing run until its follow-ups are requested. This maps the run's token (its unique name) to
    * that child.
    */
-  private readonly holders = new Map<string, ChildRunner>();
+  private readonly childByHeldRun = new Map<string, ChildRunner>();
   private siblings: Pool[] = [];
   isClosed = false;
   /** Whether the last run exceeded a limit even in a fresh child. If so, the next one probably will too. */
@@ -187,12 +187,12 @@ export class Pool implements Runner {
   }
 
   /** Repeats only the run that exceeded a limit: the requested run, or the audit or walk that followed it. */
-  private async repeatAlone(request: RunRequest, ending: LimitEnding, failed?: NoReply): Promise<RunReply> {
+  private async repeatAlone(request: RunRequest, ending: LimitEnding, noReplyAttempt?: NoReply): Promise<RunReply> {
     if (wasStalling(request, ending)) return this.runWithoutStalls(request, ending);
     return this.recoverEarlierFailures(
       request,
       ending,
-      await this.runMonitored(requestForEndedRun(request, ending), ending, failed),
+      await this.runMonitored(requestForEndedRun(request, ending), ending, noReplyAttempt),
     );
   }
 
@@ -234,9 +234,9 @@ export class Pool implements Runner {
 
   /** Sends a request to an idle or new child, preferably the one that has cached its run. */
   private async attempt(request: RunRequest): Promise<ChildEnding> {
-    const holder = request.followUpPlan && this.holders.get(tokenOf(request));
+    const holder = request.followUpPlan && this.childByHeldRun.get(tokenOf(request));
     const runner = takeChild(this.idle, holder) ?? this.spare?.take(this.program, holder) ?? this.startChild("plain");
-    if (request.awaitsFollowUps) this.holders.set(tokenOf(request), runner);
+    if (request.awaitsFollowUps) this.childByHeldRun.set(tokenOf(request), runner);
     this.all.add(runner);
     const ending = await runner.run(request);
     if (runner.isReusable && ending.kind === "reply") this.keepIdle(runner);
@@ -265,9 +265,13 @@ export class Pool implements Runner {
    *
    * @param overLimitAttempt an earlier attempt that exceeded a limit, if there was one
    * @param noReplyAttempt an earlier attempt that got no reply. If it is given and this attempt gets none either, there
-   * is no retry.
+   *   is no retry.
    */
-  private async runMonitored(request: RunRequest, before?: LimitEnding, failed?: NoReply): Promise<RunReply> {
+  private async runMonitored(
+    request: RunRequest,
+    overLimitAttempt?: LimitEnding,
+    noReplyAttempt?: NoReply,
+  ): Promise<RunReply> {
     const { sandbox, limits } = this.confinement;
     const language = languageOf(this.program);
     const ending = await this.runInNewChild(
@@ -277,35 +281,35 @@ export class Pool implements Runner {
     this.lastWasOverLimit = isOverLimit(ending);
     if (isOverLimit(ending)) {
       const outcome = makeRunawayOutcome(request, ending.kind, ending.location, this.positions, limits, language);
-      return { outcome: { ...outcome, cpuMs: (before?.cpuMs ?? 0) + ending.cpuMs } };
+      return { outcome: { ...outcome, cpuMs: (overLimitAttempt?.cpuMs ?? 0) + ending.cpuMs } };
     }
-    if (failed !== undefined && isNoReply(ending)) return this.blameNoReply(request, failed, ending);
+    if (noReplyAttempt !== undefined && isNoReply(ending)) return this.blameNoReply(request, noReplyAttempt, ending);
     const reply = await this.resolveEnding(request, ending);
     // Runs are deterministic, so a violation in the repeated run is real, and it is reported. But if the repeat passes,
     // or its violation wouldn't have failed the run (it is harmless, or of a law that the original tests don't check),
     // nothing explains why the limit was exceeded. The verdict is then `unknown`.
     const isExplained = !passesCheckedLaws(reply.outcome) && !isHarmless(reply.outcome);
-    if (before === undefined || isExplained) return reply;
-    return { outcome: makeUnknownOutcome(before.kind, reply.outcome, language) };
+    if (overLimitAttempt === undefined || isExplained) return reply;
+    return { outcome: makeUnknownOutcome(overLimitAttempt.kind, reply.outcome, language) };
   }
 
   /** Retries a run that got no reply. There is only one retry. */
-  private async retry(request: RunRequest, before: NoReply): Promise<RunReply> {
+  private async retry(request: RunRequest, firstAttempt: NoReply): Promise<RunReply> {
     const ending = await this.runInNewChild(request, "plain");
-    if (isOverLimit(ending)) return this.repeatAlone(request, ending, before);
-    return isNoReply(ending) ? this.blameNoReply(request, before, ending) : this.resolveEnding(request, ending);
+    if (isOverLimit(ending)) return this.repeatAlone(request, ending, firstAttempt);
+    return isNoReply(ending) ? this.blameNoReply(request, firstAttempt, ending) : this.resolveEnding(request, ending);
   }
 
   /** After two attempts without a reply, decides whether the kit, the machine or the submission is at fault. */
-  private async blameNoReply(request: RunRequest, ...failed: readonly [NoReply, NoReply]): Promise<RunReply> {
-    for (const each of failed) if (each.kind === "fault") throw new KitFault(each.text);
-    const [before, last] = failed.map((each) => (each as Exclude<NoReply, { kind: "fault" }>).how);
-    const isSubmissionsFault = failed.every(({ kind }) => kind === "died") && (await this.canRunControl());
+  private async blameNoReply(request: RunRequest, ...attempts: readonly [NoReply, NoReply]): Promise<RunReply> {
+    for (const each of attempts) if (each.kind === "fault") throw new KitFault(each.text);
+    const [before, last] = attempts.map((each) => (each as Exclude<NoReply, { kind: "fault" }>).how);
+    const isSubmissionsFault = attempts.every(({ kind }) => kind === "died") && (await this.canRunControl());
     if (this.isClosed) throw new GivenUp();
-    if (isSubmissionsFault && wasStalling(request, failed[1])) return this.runWithoutStalls(request, failed[1]);
+    if (isSubmissionsFault && wasStalling(request, attempts[1])) return this.runWithoutStalls(request, attempts[1]);
     if (isSubmissionsFault)
-      return this.recoverEarlierFailures(request, failed[1], {
-        outcome: makeCrashedOutcome(requestForEndedRun(request, failed[1]), last),
+      return this.recoverEarlierFailures(request, attempts[1], {
+        outcome: makeCrashedOutcome(requestForEndedRun(request, attempts[1]), last),
       });
     throw new KitFault(`a child process exited twice without replying (${before})`);
   }

@@ -23,7 +23,7 @@ const LAWS: Readonly<Record<ExceededLimit, { law: string; title: string }>> = {
   memory: { law: "budget", title: "Your code must stay within the memory limit" },
 };
 
-const EXPECTED: Readonly<Record<ExceededLimit, (limits: Limits, cpuSeconds: number) => string>> = {
+const DESCRIBE_LIMIT: Readonly<Record<ExceededLimit, (limits: Limits, cpuSeconds: number) => string>> = {
   cpu: (_, cpuSeconds) =>
     `at most ${cpuSeconds} s of CPU time for a run of usual length; a normal run needs a few milliseconds`,
   memory: ({ memoryMb, heapMb }) => `at most ${memoryMb} MB of memory, of which ${heapMb} MB are for objects`,
@@ -117,7 +117,7 @@ export function makeRunawayOutcome(
     atUs: location?.atUs ?? 0,
     servers: location === undefined || location.server < 0 ? [] : [location.server],
     what: describeExcess(excess, location, frames, cpuSeconds),
-    expected: EXPECTED[excess](limits, cpuSeconds),
+    expected: DESCRIBE_LIMIT[excess](limits, cpuSeconds),
     got: "more than that, also when the run was repeated",
     often: language?.runawayCause ?? COMMON_CAUSES[excess],
     ...(isCauseUnknown && OUT_OF_TIME),

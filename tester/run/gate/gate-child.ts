@@ -39,8 +39,8 @@ export class ToolExecution {
   private readonly meter = new Meter();
   private readonly hangDetector = new HangDetector();
   /** Why we killed the process, if we did. */
-  verdict: ToolKillReason | undefined;
-  errors = "";
+  killReason: ToolKillReason | undefined;
+  stderr = "";
   cpuMs = 0;
   readonly ended: Promise<ProcessEnd>;
 
@@ -58,8 +58,8 @@ export class ToolExecution {
     return Buffer.concat(this.chunks).toString("utf8");
   }
 
-  end(verdict: ToolKillReason): void {
-    this.verdict ??= verdict;
+  end(killReason: ToolKillReason): void {
+    this.killReason ??= killReason;
     this.group.kill();
   }
 
@@ -67,7 +67,7 @@ export class ToolExecution {
     this.group.pipe<Readable>(1).on("data", (chunk: Buffer) => this.onOutput(chunk));
     this.group.pipe<Readable>(2).setEncoding("utf8");
     this.group.pipe<Readable>(2).on("data", (text: string) => {
-      this.errors = (this.errors + text).slice(-ERRORS_MAX);
+      this.stderr = (this.stderr + text).slice(-ERRORS_MAX);
     });
   }
 
@@ -89,14 +89,14 @@ export class ToolExecution {
 /** Waits for one of the kit's own tools to exit, and classifies the result. */
 async function awaitEnding(attempt: ToolExecution): Promise<ToolEnding> {
   const end = await attempt.ended;
-  const { verdict, errors } = attempt;
+  const { killReason, stderr } = attempt;
   const text = attempt.readOutput();
-  if (verdict === "hung") return { kind: "killed", how: HANG_REASON };
-  if (verdict !== undefined) return { kind: verdict };
+  if (killReason === "hung") return { kind: "killed", how: HANG_REASON };
+  if (killReason !== undefined) return { kind: killReason };
   if (end.code === 0 && text !== "") return { kind: "printed", text };
-  if (/out of memory|heap limit/i.test(errors)) return { kind: "memory" };
+  if (/out of memory|heap limit/i.test(stderr)) return { kind: "memory" };
   // Our tools always print something on success. Empty output can mean that a build is replacing the tool right now.
-  const how = errors.trim() || (end.code === 0 ? "it printed nothing" : describeProcessEnd(end));
+  const how = stderr.trim() || (end.code === 0 ? "it printed nothing" : describeProcessEnd(end));
   return { kind: isFromOutside(end) ? "killed" : "died", how };
 }
 

@@ -62,13 +62,13 @@ export class SandboxedToolRunner implements ToolRunner {
     signal?.addEventListener("abort", stop);
     if (signal?.aborted) stop();
     const end = await attempt.ended.finally(() => signal?.removeEventListener("abort", stop));
-    const { verdict, cpuMs, errors } = attempt;
+    const { killReason, cpuMs, stderr } = attempt;
     this.cpuLeftMs -= cpuMs;
-    if (verdict === "stopped") throw new KitFault(`${this.buildName} was canceled.`);
-    if (verdict === "hung") throw new KitFault(`${this.buildName} ended: ${HANG_REASON}.`);
-    if (verdict !== undefined) return { kind: "excess", problem: describeExcess(this.buildName, verdict) };
+    if (killReason === "stopped") throw new KitFault(`${this.buildName} was canceled.`);
+    if (killReason === "hung") throw new KitFault(`${this.buildName} ended: ${HANG_REASON}.`);
+    if (killReason !== undefined) return { kind: "excess", problem: describeExcess(this.buildName, killReason) };
     if (isFromOutside(end)) throw new KitFault(`${this.buildName} ended: ${describeProcessEnd(end)}.`);
     if (end.code === 0) return { kind: "done" };
-    return { kind: "refused", printed: (attempt.readOutput() + errors).slice(0, PRINTED_MAX) };
+    return { kind: "refused", printed: (attempt.readOutput() + stderr).slice(0, PRINTED_MAX) };
   }
 }

@@ -64,13 +64,13 @@ export class FirstFailure {
   readonly ended = this.ending.promise;
   isOver = false;
   /** The early runs and the tests that aren't yet known to have no failure, in order. */
-  private readonly open: (ScheduledEarlyRun | Tally)[];
+  private readonly unresolved: (ScheduledEarlyRun | Tally)[];
   /** Resolves at the next change to the list above, or to `isOver`. */
   private changed = defer<void>();
   private isChoosing = false;
 
   constructor(private readonly suite: SearchedSuite) {
-    this.open = suite.rounds.flatMap(({ early, tallies }) => [...early, ...tallies]);
+    this.unresolved = suite.rounds.flatMap(({ early, tallies }) => [...early, ...tallies]);
     if (suite.choose === undefined) this.end();
   }
 
@@ -78,7 +78,7 @@ export class FirstFailure {
   async waitUntilSettled(): Promise<void> {
     const isEarly = (next: ScheduledEarlyRun | Tally | undefined): boolean =>
       next !== undefined && !(next instanceof Tally);
-    while (!this.isOver && (this.isChoosing || isEarly(this.open.at(0)))) await this.changed.promise;
+    while (!this.isOver && (this.isChoosing || isEarly(this.unresolved.at(0)))) await this.changed.promise;
   }
 
   /**
@@ -87,10 +87,10 @@ export class FirstFailure {
    */
   async afterRun(): Promise<void> {
     if (this.isOver || this.isChoosing) return;
-    const findLead = this.findLead();
-    if (findLead === undefined) return this.wakeWaiting();
+    const lead = this.findLead();
+    if (lead === undefined) return this.wakeWaiting();
     this.isChoosing = true;
-    const chosen = await this.suite.choose!({ ...findLead, others: this.others(findLead) });
+    const chosen = await this.suite.choose!({ ...lead, others: this.others(lead) });
     if (chosen !== undefined) await this.suite.report(chosen);
     this.end();
   }
@@ -109,8 +109,8 @@ export class FirstFailure {
 
   /** Returns the first early run or test that fails. Returns undefined until everything before it has ended. */
   private findLead(): LeadingFailure | undefined {
-    for (; this.open.length > 0 && !this.isOver; this.open.shift()) {
-      const [next] = this.open;
+    for (; this.unresolved.length > 0 && !this.isOver; this.unresolved.shift()) {
+      const [next] = this.unresolved;
       if (!(next instanceof Tally ? next.isIdle : next.isDone)) return undefined;
       const findLead = next instanceof Tally ? this.findLeadInTest(next) : findLeadInEarlyRun(next);
       if (findLead !== undefined) return findLead;
@@ -134,11 +134,11 @@ export class FirstFailure {
 
   /** Yields the ordinary runs of the lab part's tests that come after the failure in its round. */
   private async *others({ tally: leadTally, failure }: LeadingFailure): AsyncGenerator<ScenarioResult> {
-    const { suite, open } = this;
+    const { suite, unresolved } = this;
     if (suite.endsAfter(failure)) return;
     for (const twin of twinsIn(suite.rounds)) {
       // Skip the tests that are already known to have no failure, the failed test itself, and other lab parts.
-      const isOpen = open.includes(leadTally.isTwin ? twin : twin.original!);
+      const isOpen = unresolved.includes(leadTally.isTwin ? twin : twin.original!);
       if (!isOpen || twin.scenario === leadTally.scenario || twin.scenario.lab !== failure.lab) continue;
       for (const seed of twin.firstSeeds(AUDITED_QUICK_SEEDS)) {
         const reply = await suite.run(twin, seed);

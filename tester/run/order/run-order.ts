@@ -36,7 +36,7 @@ export function planOrdinaryRunsFirst(tallies: readonly Tally[], early: readonly
     .filter(({ scenario }) => scenario.points > 0)
     .map((tally) => {
       const remembered = scheduleEarlyRuns(early, [tally]).map(({ position }) => position);
-      return tally.twin((position) => isTier || position === 0 || remembered.includes(position));
+      return tally.createTwin((position) => isTier || position === 0 || remembered.includes(position));
     });
   const parts = [...groupBy(tallies, ({ scenario }) => scenario.lab)];
   return parts.flatMap(([lab, partTallies], i): Round[] => [

@@ -45,7 +45,7 @@ export function nextSeed(
   // `afterFailure` is the public seed, which runs last so that the student may get a failure to replay.
   if (last.verdict === "unknown" || last.seed === afterFailure) return undefined;
   // Only the last planned seed and the retries so far count toward the goals.
-  const deciding = runs.slice(seeds.length - 1);
-  const retry = isLost || !hasOpenGoal(deciding) ? undefined : retries.at(deciding.length - 1);
+  const runsForGoals = runs.slice(seeds.length - 1);
+  const retry = isLost || !hasOpenGoal(runsForGoals) ? undefined : retries.at(runsForGoals.length - 1);
   return retry ?? (runs.some(isFailure) ? afterFailure : undefined);
 }

@@ -76,8 +76,8 @@ function countPasses(runs: readonly RunOutcome[]): number {
  */
 function varianceOf({ points, runs }: SampledTest, partPassRate: number): number {
   const passes = countPasses(runs) + partPassRate;
-  const all = runs.length + 1;
-  return (points * points * passes * (all - passes)) / (all * (all + 1));
+  const trials = runs.length + 1;
+  return (points * points * passes * (trials - passes)) / (trials * (trials + 1));
 }
 
 /** The seeds that a test is expected to need. `work` is that of one seed. */
@@ -97,13 +97,15 @@ function gainOf({ variance, seeds, work }: SeedPlan): number {
  * further seed can lower.
  */
 function allocateSeeds(plans: readonly SeedPlan[], budget: number): void {
-  for (let left = budget; ;) {
-    const open = plans.filter(({ seeds, variance, work }) => variance > 0 && seeds < SEEDS_MAX && work <= left);
-    if (sumBy(open, ({ variance, seeds }) => variance / seeds) <= ERROR_MAX * ERROR_MAX) return;
-    const best = open.reduce((a, b) => (gainOf(b) > gainOf(a) ? b : a));
+  for (let workLeft = budget; ;) {
+    const improvable = plans.filter(
+      ({ seeds, variance, work }) => variance > 0 && seeds < SEEDS_MAX && work <= workLeft,
+    );
+    if (sumBy(improvable, ({ variance, seeds }) => variance / seeds) <= ERROR_MAX * ERROR_MAX) return;
+    const best = improvable.reduce((a, b) => (gainOf(b) > gainOf(a) ? b : a));
     if (gainOf(best) < GAIN_MIN) return;
     best.seeds++;
-    left -= best.work;
+    workLeft -= best.work;
   }
 }
 
@@ -138,15 +140,15 @@ export function planSeedCounts(tests: readonly SampledTest[], eventWeight: numbe
     work: sumBy(test.runs, workOf) / test.runs.length,
   }));
   // First, give each failed test its public seed. Then spend the remaining work on steadying the score.
-  let left = EXTRA_WORK_MAX / eventWeight - sumBy(tests, extraWorkOf);
-  let needsReplay = !tests.some(hasPublicFailure);
+  let workLeft = EXTRA_WORK_MAX / eventWeight - sumBy(tests, extraWorkOf);
+  let needsPublicFailure = !tests.some(hasPublicFailure);
   for (const [i, { schedule, runs }] of tests.entries()) {
-    if ((left <= 0 && !needsReplay) || !lacksPublicRun(schedule, runs)) continue;
-    needsReplay = false;
+    if ((workLeft <= 0 && !needsPublicFailure) || !lacksPublicRun(schedule, runs)) continue;
+    needsPublicFailure = false;
     plans[i].seeds++;
-    left -= plans[i].work;
+    workLeft -= plans[i].work;
   }
-  if (tests.some(({ runs }) => runs.some(isFailure))) allocateSeeds(plans, left);
+  if (tests.some(({ runs }) => runs.some(isFailure))) allocateSeeds(plans, workLeft);
   return plans.map(({ seeds }, i) => Math.min(seeds, 2 * tests[i].runs.length));
 }
 

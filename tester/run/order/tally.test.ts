@@ -43,7 +43,7 @@ test.each<[EndingName[], TallyOverrides, string, number, number, number]>([
   for (const order of ORDERS) {
     const tally = tallyWith(options);
     SEEDS.forEach(() => tally.take());
-    for (const position of order) tally.put(position, reply(position, endings[position]));
+    for (const position of order) tally.recordReply(position, reply(position, endings[position]));
     const result = tally.result();
     expect(result).toMatchObject({ verdict, earned, isComplete: true, shown: { seed }, trace: `trace ${seed}` });
     expect(result.runs.map((run) => run.seed)).toEqual(SEEDS.slice(0, runs));
@@ -53,7 +53,8 @@ test.each<[EndingName[], TallyOverrides, string, number, number, number]>([
 
 test("a canceled run, or a plan without seeds, earns nothing", () => {
   const tally = tallyWith();
-  for (const position of SEEDS.keys()) tally.put(position, position === 1 ? undefined : reply(position, "pass"));
+  for (const position of SEEDS.keys())
+    tally.recordReply(position, position === 1 ? undefined : reply(position, "pass"));
   expect(tally.result()).toMatchObject({ verdict: "unknown", earned: 0, isComplete: false, seedsPlanned: 3 });
   expect(new Tally(TEST, { seeds: [] }, PLAIN).result()).toMatchObject({
     verdict: "unknown",
@@ -77,9 +78,9 @@ test("each seed is handed out once, even if it is taken early", () => {
 test("a test ends when no seed is left and no run is under way", async () => {
   const tally = new Tally(TEST, { seeds: [...SEEDS, 14] }, PLAIN);
   const hasEnded = () => Promise.race([tally.ended, "no"]).then((answer) => answer !== "no");
-  for (let i = 0; i < 3; i++) tally.put(tally.take()!.position, reply(0, "pass"));
+  for (let i = 0; i < 3; i++) tally.recordReply(tally.take()!.position, reply(0, "pass"));
   expect(await hasEnded()).toBe(false);
-  tally.put(tally.take()!.position, reply(0, "pass"));
+  tally.recordReply(tally.take()!.position, reply(0, "pass"));
   expect(await hasEnded()).toBe(true);
 });
 
@@ -87,17 +88,17 @@ test("after a failure, a test waits for an earlier seed but starts no later one"
   const tally = tallyWith();
   tally.end = jest.fn();
   tally.take();
-  tally.put(tally.take()!.position, reply(1, "fail"));
+  tally.recordReply(tally.take()!.position, reply(1, "fail"));
   expect(tally.take()).toBeUndefined();
   expect(tally.end).not.toHaveBeenCalled();
-  tally.put(0, reply(0, "pass"));
+  tally.recordReply(0, reply(0, "pass"));
   expect(tally.end).toHaveBeenCalled();
 });
 
 test("only the runs that count contribute their abstract states", () => {
   const tally = tallyWith({ notesAbstractStates: true });
   for (const id of [2, 1, 0])
-    tally.put(id, { ...reply(id, id === 1 ? "fail" : "pass"), abstractStates: [{ id }] } as RunReply);
+    tally.recordReply(id, { ...reply(id, id === 1 ? "fail" : "pass"), abstractStates: [{ id }] } as RunReply);
   expect(tally.result().abstractStates).toEqual([[0], [1]]);
   expect(tallyWith().result().abstractStates).toBeUndefined();
 });

@@ -92,12 +92,12 @@ export class Tally {
   private readonly outcomes: RunOutcome[] = [];
   private readonly abstractStates: number[][] = [];
   /** The position of the next seed to hand out, and the number of seeds without an outcome yet. */
-  private next = 0;
+  private nextPosition = 0;
   private pendingCount = 0;
   /** The positions that were handed out early. */
   private readonly takenEarly = new Set<number>();
   /** The position of the last seed that counts: the first seed whose failure stops the test, or else the final one. */
-  private last: number;
+  private lastPosition: number;
   /** The best run to report so far. Only this run's trace is kept. */
   private runToShow: { position: number; reply: RunReply } | undefined;
   /**
@@ -116,7 +116,7 @@ export class Tally {
     readonly original?: Tally,
   ) {
     this.seeds = [...schedule.seeds];
-    this.last = this.seeds.length - 1;
+    this.lastPosition = this.seeds.length - 1;
     this.takesSpares = options.takesSpares ?? false;
   }
 
@@ -127,7 +127,7 @@ export class Tally {
 
   /** The number of runs needed, based on the results so far. */
   get total(): number {
-    return this.last + 1;
+    return this.lastPosition + 1;
   }
 
   /** Returns -1 if the seed isn't planned. A retry gets the position of the seed that leads to it. */
@@ -145,7 +145,7 @@ export class Tally {
    * Returns a tally for the same test's ordinary runs, with the planned seeds at the positions that `isIncluded`
    * accepts.
    */
-  twin(isIncluded: (position: number) => boolean): Tally {
+  createTwin(isIncluded: (position: number) => boolean): Tally {
     const { seeds, retries } = this.schedule;
     const schedule = { seeds: seeds.filter((_, position) => isIncluded(position)), retries };
     return new Tally(this.scenario, schedule, { ...this.options, takesSpares: false }, this);
@@ -155,10 +155,10 @@ export class Tally {
    * Hands out the seed at a position, by default the next one. Returns undefined if it is already taken or isn't
    * needed.
    */
-  take(position = this.next): { position: number; seed: number } | undefined {
-    if (position < this.next || position > this.last || this.takenEarly.has(position)) return undefined;
+  take(position = this.nextPosition): { position: number; seed: number } | undefined {
+    if (position < this.nextPosition || position > this.lastPosition || this.takenEarly.has(position)) return undefined;
     this.takenEarly.add(position);
-    while (this.takenEarly.delete(this.next)) this.next++;
+    while (this.takenEarly.delete(this.nextPosition)) this.nextPosition++;
     this.pendingCount++;
     return { position, seed: this.seeds[position] };
   }
@@ -177,9 +177,9 @@ export class Tally {
    * Records a seed's reply, which is undefined if the run was canceled. Returns true if the test now needs one more
    * seed.
    */
-  put(position: number, reply: RunReply | undefined): boolean {
+  recordReply(position: number, reply: RunReply | undefined): boolean {
     this.pendingCount--;
-    if (reply !== undefined) this.add(position, reply);
+    if (reply !== undefined) this.storeOutcome(position, reply);
     return this.addSeedOrEnd();
   }
 
@@ -215,7 +215,7 @@ export class Tally {
     if (this.spares === undefined) return !this.isUnaudited;
     const runs = this.countedRuns();
     const { afterFailure } = this.schedule;
-    if (seed === afterFailure) return runs.some(hasFailedAuditOrWalk);
+    if (seed === afterFailure) return runs.some(isFailedAuditOrWalk);
     return runs.every((run) => isOrdinaryFailure(run) || run.seed === afterFailure);
   }
 
@@ -238,7 +238,7 @@ export class Tally {
 
   /** Whether all the runs that are known to be needed have finished. */
   get isIdle(): boolean {
-    return this.pendingCount === 0 && this.next > this.last;
+    return this.pendingCount === 0 && this.nextPosition > this.lastPosition;
   }
 
   /**
@@ -248,7 +248,7 @@ export class Tally {
   private addSeedOrEnd(): boolean {
     if (!this.isIdle) return false;
     const seed = this.chooseFurtherSeed();
-    if (seed !== undefined) this.last = this.seeds.push(seed) - 1;
+    if (seed !== undefined) this.lastPosition = this.seeds.push(seed) - 1;
     else if (!this.takesSpares) this.end();
     return seed !== undefined;
   }
@@ -267,15 +267,16 @@ export class Tally {
   }
 
   private countedRuns(): RunOutcome[] {
-    return this.outcomes.filter((_, position) => position <= this.last);
+    return this.outcomes.filter((_, position) => position <= this.lastPosition);
   }
 
-  private add(position: number, reply: RunReply): void {
+  private storeOutcome(position: number, reply: RunReply): void {
     this.outcomes[position] = reply.outcome;
     if (reply.abstractStates !== undefined) this.abstractStates[position] = reply.abstractStates.map(({ id }) => id);
-    if (this.shouldStopAfter(reply.outcome)) this.last = Math.min(this.last, position);
-    if (this.runToShow !== undefined && this.runToShow.position > this.last) this.runToShow = undefined;
-    if (position <= this.last && this.isWorseThanShown(position, reply.outcome)) this.runToShow = { position, reply };
+    if (this.shouldStopAfter(reply.outcome)) this.lastPosition = Math.min(this.lastPosition, position);
+    if (this.runToShow !== undefined && this.runToShow.position > this.lastPosition) this.runToShow = undefined;
+    if (position <= this.lastPosition && this.isBetterToShow(position, reply.outcome))
+      this.runToShow = { position, reply };
   }
 
   private shouldStopAfter(run: RunOutcome): boolean {
@@ -295,13 +296,13 @@ export class Tally {
    * Prefers a run that costs the test its points, then the worse verdict, a law that the course checks, the simpler
    * failure, and the public or earlier seed.
    */
-  private isWorseThanShown(position: number, run: RunOutcome): boolean {
+  private isBetterToShow(position: number, run: RunOutcome): boolean {
     if (this.runToShow === undefined) return true;
-    const before = this.runToShow.reply.outcome;
-    if (this.isDecisive(run) !== this.isDecisive(before)) return this.isDecisive(run);
-    if (run.verdict !== before.verdict) return worstVerdict([run.verdict, before.verdict]) === run.verdict;
-    if (breaksOnlyUnchecked(run) !== breaksOnlyUnchecked(before)) return breaksOnlyUnchecked(before);
-    const order = this.options.showsSimplest ? bySimplicity(run, before) : 0;
+    const current = this.runToShow.reply.outcome;
+    if (this.isDecisive(run) !== this.isDecisive(current)) return this.isDecisive(run);
+    if (run.verdict !== current.verdict) return worstVerdict([run.verdict, current.verdict]) === run.verdict;
+    if (breaksOnlyUnchecked(run) !== breaksOnlyUnchecked(current)) return breaksOnlyUnchecked(current);
+    const order = this.options.showsSimplest ? bySimplicity(run, current) : 0;
     return order === 0 ? position < this.runToShow.position || run.seed === this.schedule.afterFailure : order < 0;
   }
 
@@ -342,7 +343,7 @@ export class Tally {
       lacks: this.lacks(score, isComplete),
       seedsPlanned,
       ...(this.options.notesAbstractStates && {
-        abstractStates: this.abstractStates.filter((_, position) => position <= this.last),
+        abstractStates: this.abstractStates.filter((_, position) => position <= this.lastPosition),
       }),
       shown: this.runToShow?.reply.outcome,
       trace: this.runToShow?.reply.trace,
@@ -368,7 +369,7 @@ export class Tally {
  * Whether an audit or a walk failed. `isFailedFollowUp` alone also accepts a test's own run (one without edits) that
  * broke only laws that the course's original tests don't check.
  */
-function hasFailedAuditOrWalk(run: RunOutcome): boolean {
+function isFailedAuditOrWalk(run: RunOutcome): boolean {
   return isFailedFollowUp(run) && (run.edits !== "" || !breaksOnlyUnchecked(run));
 }
 

@@ -42,10 +42,10 @@ export class Meter {
    * Call this once per {@link WATCH_INTERVAL_MS}. Returns the CPU time since the first call, and the current memory.
    */
   sample(pid: number | undefined): Usage {
-    const now = pid === undefined ? undefined : this.gauge(pid, ++this.sampleCount);
+    const usage = pid === undefined ? undefined : this.gauge(pid, ++this.sampleCount);
     // The total drops when a subprocess exits, so ignore negative differences.
-    this.cpuMs += now === undefined ? WATCH_INTERVAL_MS : Math.max(0, now.cpuMs - (this.previous ?? now).cpuMs);
-    this.previous = now;
-    return { cpuMs: this.cpuMs, residentMb: now?.residentMb };
+    this.cpuMs += usage === undefined ? WATCH_INTERVAL_MS : Math.max(0, usage.cpuMs - (this.previous ?? usage).cpuMs);
+    this.previous = usage;
+    return { cpuMs: this.cpuMs, residentMb: usage?.residentMb };
   }
 }

@@ -70,10 +70,10 @@ export class ProcessGroup {
 
   private waitForEnd(): Promise<ProcessEnd> {
     return new Promise((resolve) => {
-      const done = (waitForEnd: ProcessEnd): void => {
+      const done = (processEnd: ProcessEnd): void => {
         running.delete(this);
         if (running.size === 0) process.removeListener("exit", killAll);
-        resolve(waitForEnd);
+        resolve(processEnd);
       };
       this.child.on("error", (error) => {
         if (!this.isStarted) done({ error: error.message });

@@ -87,12 +87,12 @@ function drawExtent(dimension: DimensionName, rng: Stream): Extent {
  * which costs little.
  */
 function largestWalks(test: Scenario, rng: Stream, tier: WalkOptions["walks"]): EditOf<"walk">[] {
-  const quick = ["delay", ...STORIES.flatMap(({ replacedBy = [] }) => replacedBy)];
+  const quickDimensions = ["delay", ...STORIES.flatMap(({ replacedBy = [] }) => replacedBy)];
   const all = dimensionsWalkedToEnd(test).map((dimension) => ({
     ...drawSmallWalk(test, rng, usualSizes(test).slice(0, 1)),
     extent: { dimension, size: DIMENSIONS[dimension].end },
   }));
-  return all.filter(({ extent }) => tier === "grade" || quick.includes(extent.dimension));
+  return all.filter(({ extent }) => tier === "grade" || quickDimensions.includes(extent.dimension));
 }
 
 function budgetOf(test: Scenario, tier: WalkOptions["walks"]): number {
@@ -149,18 +149,18 @@ export async function searchByWalks(
     const walk = new Simulation(loaded, test, seed, edits, options);
     await walk.runFromStart();
     const cost = costOf(walk) * weight;
-    const audits = auditor.count;
+    const auditsBefore = auditor.count;
     auditor.recordIfCutShort(walk, edits);
     if (walk.failure !== undefined) failed = await suspicions.suspect(edits, walk);
-    else if (test.abilities?.isAudited) failed = await auditor.audit(walk.trace.events, [edit]);
+    else if (test.abilities?.isAudited) failed = await auditor.findFirstFailure(walk.trace.events, [edit]);
     // An audit costs about half a walk.
-    costs.set(edits, cost * (1 + (auditor.count - audits) / 2));
+    costs.set(edits, cost * (1 + (auditor.count - auditsBefore) / 2));
     return costs.get(edits)!;
   };
   const search = async (tier: WalkOptions["walks"]): Promise<void> => {
     const rng = randomnessOf(seed).stream("search");
-    for (let left = budgetOf(test, tier); left > 0 && failed === undefined;)
-      left -= await playWalk(drawWalk(test, rng));
+    for (let budgetLeft = budgetOf(test, tier); budgetLeft > 0 && failed === undefined;)
+      budgetLeft -= await playWalk(drawWalk(test, rng));
     for (const size of extremeSizes(test))
       if (failed === undefined) await playWalk(drawSmallWalk(test, rng.restart(size), [size]));
     for (const edit of largestWalks(test, rng.restart(0, 1), tier)) if (failed === undefined) await playWalk(edit);

@@ -63,8 +63,8 @@ export class Reports {
     const { program, runner } = this.runnable;
     for (const [i, tally] of tallies.entries()) {
       const { lab } = tally.scenario;
-      const gap = tallies[i - 1]?.scenario.lab === lab ? undefined : whyUntestableInLab(program, lab);
-      if (gap !== undefined) throw new KitGap(gap);
+      const whyUntestable = tallies[i - 1]?.scenario.lab === lab ? undefined : whyUntestableInLab(program, lab);
+      if (whyUntestable !== undefined) throw new KitGap(whyUntestable);
       await waitUntilReportable(tally);
       const result = await this.addInspection(tally.result());
       this.reported.push(result);

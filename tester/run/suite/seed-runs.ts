@@ -20,7 +20,7 @@ import { isQuick, needsOnlyCounts, type RoleJob } from "./options";
 export class SeedRuns {
   coverage: Coverage | undefined;
   /** The twins' runs, by test and seed. A test asks for one again only to follow it up. */
-  private readonly ordinary = new Map<PlannedScenario, Map<number, Promise<RunReply | undefined>>>();
+  private readonly twinRuns = new Map<PlannedScenario, Map<number, Promise<RunReply | undefined>>>();
   /** The lab parts in which a twin's run has failed. */
   private readonly failedLabs = new Set<string>();
 
@@ -34,7 +34,7 @@ export class SeedRuns {
   /** Executes one seed. Returns undefined if the suite was canceled. */
   run(tally: Tally, seed: number): Promise<RunReply | undefined> {
     if (!tally.isTwin) return this.runInFull(tally, seed);
-    const runs = getOrInsert(this.ordinary, tally.scenario, () => new Map());
+    const runs = getOrInsert(this.twinRuns, tally.scenario, () => new Map());
     return getOrInsert(runs, seed, () => this.runOrdinary(tally.original!, seed));
   }
 
@@ -42,7 +42,7 @@ export class SeedRuns {
    * Plays a seed without its follow-ups, and asks the child process to cache the run for them.
    *
    * @param tally the test's own tally, not its twin. It shapes the request and counts the time, since it takes over the
-   * run.
+   *   run.
    */
   private async runOrdinary(tally: Tally, seed: number): Promise<RunReply | undefined> {
     const request = { ...this.buildRequest(tally, seed), followUpPlan: undefined, awaitsFollowUps: true } as const;
@@ -59,11 +59,11 @@ export class SeedRuns {
     const { lab, name: scenario } = tally.scenario;
     if (this.skipsFollowUps(lab)) tally.isUnaudited = true;
     const request = this.buildRequest(tally, seed);
-    const twinRun = this.ordinary.get(tally.scenario)?.get(seed);
+    const twinRun = this.twinRuns.get(tally.scenario)?.get(seed);
     const twinReply = twinRun && (await twinRun);
-    const isFinal =
+    const canReuseTwinReply =
       twinReply !== undefined && (request.followUpPlan === undefined || !passesCheckedLaws(twinReply.outcome));
-    const reply = isFinal ? twinReply : await this.execute(tally, request);
+    const reply = canReuseTwinReply ? twinReply : await this.execute(tally, request);
     if (reply?.branches !== undefined)
       addRun((this.coverage ??= emptyCoverage(this.runnable.program)), `${lab}/${scenario}`, reply.branches);
     return reply;
@@ -112,7 +112,7 @@ export class SeedRuns {
     };
   }
 
-  private isOnlyCounted(tally: Tally, seed: number): boolean {
+  private needsNoTrace(tally: Tally, seed: number): boolean {
     return tally.isOnlyCounted(seed) || this.options.needsOnlyScore?.() === true;
   }
 
@@ -128,7 +128,7 @@ export class SeedRuns {
       branches,
       skipsHash: this.skipsHash(scenario, seed),
     };
-    if (this.isOnlyCounted(tally, seed)) return { ...run, trace: "never" };
+    if (this.needsNoTrace(tally, seed)) return { ...run, trace: "never" };
     const abstractStates = (notesAbstractStates && tally.needsAbstractStates) || undefined;
     const traceMax = this.options.traceMax ?? languageOf(this.runnable.program)?.traceMax;
     return { ...run, abstractStates, ...(traceAlways ? { trace: "always" } : { trace: "unless passed", traceMax }) };

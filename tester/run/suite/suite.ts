@@ -192,10 +192,10 @@ class RoleSuite {
       this.started?.runnable.runner.close();
     };
     this.options.signal?.addEventListener("abort", stop);
-    let isDone = false;
+    let hasSucceeded = false;
     try {
       const problems = await this.runDuringTypecheck(typecheck);
-      isDone = true;
+      hasSucceeded = true;
       return problems;
     } catch (error) {
       if (error instanceof KitFault && this.options.signal?.aborted) return [];
@@ -204,7 +204,7 @@ class RoleSuite {
       this.isOver = true;
       this.started?.inspector.close();
       // A runner that the caller supplied stays open, unless the suite was canceled or threw.
-      if (!isDone || this.options.runner === undefined) stop();
+      if (!hasSucceeded || this.options.runner === undefined) stop();
       this.options.signal?.removeEventListener("abort", stop);
     }
   }
@@ -229,8 +229,8 @@ class RoleSuite {
       runner: this.options.runner ?? this.options.newRunner(program, confinement),
     });
     const saved = await this.playSavedFirst(started);
-    const first = this.createFirstFailure(started);
-    const work = this.createWorkers(started, first).runAll(typecheck?.problems);
+    const firstFailure = this.createFirstFailure(started);
+    const work = this.createWorkers(started, firstFailure).runAll(typecheck?.problems);
     // Avoid an unhandled rejection if it fails before it is awaited below.
     void Promise.allSettled([work]);
     const problems = (await typecheck?.problems) ?? [];
@@ -240,7 +240,7 @@ class RoleSuite {
     // If the workers fail, no test ends, so each wait also ends with them.
     await started.reports.reportAll(this.tallies, async (tally) => {
       await Promise.race([tally.ended, work]);
-      await Promise.race([first.waitUntilSettled(), work]);
+      await Promise.race([firstFailure.waitUntilSettled(), work]);
     });
     return [];
   }
@@ -291,10 +291,10 @@ class RoleSuite {
   /** Replays a lab part's saved extra runs, unless there is a failure to show already. */
   private async playSavedRest(
     { savedRuns, reports, runnable }: StartedSuite,
-    first: FirstFailure,
+    firstFailure: FirstFailure,
     lab: string,
   ): Promise<void> {
-    if (first.isOver || this.isOver || this.options.signal?.aborted || !this.options.savedRuns?.length) return;
+    if (firstFailure.isOver || this.isOver || this.options.signal?.aborted || !this.options.savedRuns?.length) return;
     const results = await reports.playSavedRuns((runner) => savedRuns.playRest(runner, lab));
     if (results === undefined) return;
     await this.typechecked.promise;
@@ -320,14 +320,14 @@ class RoleSuite {
     });
   }
 
-  private createWorkers(started: StartedSuite, first: FirstFailure): Workers {
+  private createWorkers(started: StartedSuite, firstFailure: FirstFailure): Workers {
     const work: Work = {
       tallies: this.tallies,
       rounds: this.rounds,
-      first,
+      first: firstFailure,
       eventWeight: languageOf(started.runnable.program)?.eventWeight,
       run: (tally, seed) => started.runs.run(tally, seed),
-      afterOrdinaryRuns: (lab) => this.playSavedRest(started, first, lab),
+      afterOrdinaryRuns: (lab) => this.playSavedRest(started, firstFailure, lab),
       progress: (done, total) => {
         if (!this.isOver) this.listener.progress?.(done, total);
       },

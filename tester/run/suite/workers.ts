@@ -50,8 +50,8 @@ export class Workers {
   private skipsEarlyRuns = false;
   /** The worker that has played the twin's run, by the test and the position of its seed. */
   private readonly playedBy = new Map<Tally, number[]>();
-  private done = 0;
-  private doneByTwins = 0;
+  private finishedRuns = 0;
+  private finishedTwinRuns = 0;
 
   constructor(
     private readonly work: Work,
@@ -84,11 +84,13 @@ export class Workers {
   ): Promise<void> {
     const { jobs } = this.options;
     const start = (worker: number): Promise<void> => this.runQueue(worker, queueOf(worker));
-    const atFirst = Array.from({ length: initialWorkerCount(jobs, this.work.rounds) }, (_, worker) => start(worker));
-    const later = Array.from({ length: jobs - atFirst.length }, (_, i) =>
-      Promise.race([typechecked, ...atFirst]).then(() => start(atFirst.length + i)),
+    const initialWorkers = Array.from({ length: initialWorkerCount(jobs, this.work.rounds) }, (_, worker) =>
+      start(worker),
     );
-    await Promise.all([...atFirst, ...later]);
+    const delayedWorkers = Array.from({ length: jobs - initialWorkers.length }, (_, i) =>
+      Promise.race([typechecked, ...initialWorkers]).then(() => start(initialWorkers.length + i)),
+    );
+    await Promise.all([...initialWorkers, ...delayedWorkers]);
   }
 
   /**
@@ -97,18 +99,18 @@ export class Workers {
    */
   private queuesOfRound(round: Round): (worker: number) => RunQueue {
     const early = this.earlyRuns(round.early);
-    const rest = this.steps(round, () => true);
-    const own = (worker: number): RunQueue =>
-      this.steps(round, (tally, position) => this.playedBy.get(tally)?.[position] === worker);
+    const rest = this.runsOfRound(round, () => true);
+    const followUpsOf = (worker: number): RunQueue =>
+      this.runsOfRound(round, (tally, position) => this.playedBy.get(tally)?.[position] === worker);
     return function* (worker): RunQueue {
       yield* early;
-      if (round.follows !== undefined) yield* own(worker);
+      if (round.follows !== undefined) yield* followUpsOf(worker);
       yield* rest;
     };
   }
 
   /** Yields the selected seeds that nobody has taken. */
-  private *steps(round: Round, isSelected: (tally: Tally, position: number) => boolean): RunQueue {
+  private *runsOfRound(round: Round, isSelected: (tally: Tally, position: number) => boolean): RunQueue {
     for (const tally of round.tallies) {
       for (const long of longTestsBefore(tally, round, this.options.jobs)) {
         const first = isSelected(long, 0) ? long.take(0) : undefined;
@@ -159,15 +161,15 @@ export class Workers {
 
   /** Records a run's reply. Returns its test's next run, if the test now needs a retry or a spare seed. */
   private finish({ tally, position, early }: NextRun, runReply: RunReply | undefined): NextRun | undefined {
-    const needsMore = tally.put(position, runReply);
+    const needsMore = tally.recordReply(position, runReply);
     // An early run that passes but misses a goal isn't done yet: its retry takes its place.
     const isRetried = needsMore && runReply?.outcome.verdict === "pass";
     if (early !== undefined && !isRetried) Object.assign(early, { isDone: true, reply: runReply });
     if (runReply === undefined) return undefined;
     if (early !== undefined && this.options.endsAfter?.(tally.resultOf(runReply))) this.skipsEarlyRuns = true;
-    if (tally.isTwin) this.doneByTwins++;
+    if (tally.isTwin) this.finishedTwinRuns++;
     else {
-      this.done++;
+      this.finishedRuns++;
       this.forgoSparesIfLast(tally);
     }
     this.reportProgress();
@@ -177,8 +179,8 @@ export class Workers {
   /** A seed is half done when its twin has played it. */
   private reportProgress(): void {
     const total = totalOf(this.work.tallies);
-    const done = Math.max(this.done, Math.floor((this.done + this.doneByTwins) / 2));
-    this.work.progress(Math.min(done, total), total);
+    const finishedRuns = Math.max(this.finishedRuns, Math.floor((this.finishedRuns + this.finishedTwinRuns) / 2));
+    this.work.progress(Math.min(finishedRuns, total), total);
   }
 
   /**

@@ -52,7 +52,7 @@ export interface FixFinding {
 
 export interface NoAnswer {
   answer?: undefined;
-  // `other stalls`: the run passed without the thread delays that its token lists. `not judged`: a run has no verdict.
+  // `firstCostly stalls`: the run passed without the thread delays that its token lists. `not judged`: a run has no verdict.
   why: "passed before" | "no failure seen" | "other stalls" | "not judged" | "stopped" | Doubt;
   /** The run that passed with the old code, that was never seen to fail, that has no verdict, or that is in doubt. */
   run?: RunOutcome;
@@ -117,7 +117,7 @@ class FixCheck {
     const failed = this.original.run;
     this.tried.push(this.compareWithOriginal(explainReply(edited)));
     if (isHarmless(edited.outcome)) await this.playFollowUps();
-    const doubt = this.isDecided ? undefined : await this.playFailure();
+    const doubt = this.isDecided ? undefined : await this.playOnOtherSeeds();
     const isComplete = this.isDecided || (await this.playLabPart());
     const found = decideAnswer(failed, this.tried);
     if (!isComplete && found.answer !== "masked") return { why: "stopped" };
@@ -145,7 +145,7 @@ class FixCheck {
   }
 
   /** Plays the counterexample, or else the failed test, on several seeds. */
-  private async playFailure(): Promise<Doubt | undefined> {
+  private async playOnOtherSeeds(): Promise<Doubt | undefined> {
     const { request, programs } = this;
     const found = findStepList(request.edits) === undefined ? await programs.counterexample() : request;
     // `found` is either a counterexample or a string that says why there is none.
@@ -220,22 +220,22 @@ function costsPoints(run: RunOutcome): boolean {
 function decideAnswer(failed: RunOutcome, tried: readonly ComparedRun[]): FixFinding | NoAnswer {
   const runs = tried.map(({ run }) => run);
   const facts = { failed, now: runs[0], runs: runs.length };
-  const alike = tried.find(({ likeness }) => likeness !== "different");
-  const other = runs.find(costsPoints);
-  const counted = tried.find(({ run, likeness }) => likeness !== "different" && costsPoints(run));
-  if (counted !== undefined) {
+  const firstAlike = tried.find(({ likeness }) => likeness !== "different");
+  const firstCostly = runs.find(costsPoints);
+  const alikeAndCostly = tried.find(({ run, likeness }) => likeness !== "different" && costsPoints(run));
+  if (alikeAndCostly !== undefined) {
     // If the edits differ, the run itself passes now, and a different audit of it fails.
-    const answer = alike === tried[0] && alike.run.edits === failed.edits ? "unchanged" : "masked";
-    return { ...facts, answer, shows: counted.run, isSameCause: counted.likeness === "same" };
+    const answer = firstAlike === tried[0] && firstAlike.run.edits === failed.edits ? "unchanged" : "masked";
+    return { ...facts, answer, shows: alikeAndCostly.run, isSameCause: alikeAndCostly.likeness === "same" };
   }
   // The original law is still broken, without harm, and some other failure costs points.
-  if (alike !== undefined && other !== undefined)
-    return { ...facts, answer: "masked", shows: other, isSameCause: false };
-  if (other !== undefined) return { ...facts, answer: "broken elsewhere", shows: other };
+  if (firstAlike !== undefined && firstCostly !== undefined)
+    return { ...facts, answer: "masked", shows: firstCostly, isSameCause: false };
+  if (firstCostly !== undefined) return { ...facts, answer: "broken elsewhere", shows: firstCostly };
   const unjudged = runs.find((run) => !isJudged(run));
   if (unjudged !== undefined) return { why: "not judged", run: unjudged };
   const warned =
-    alike?.run ?? collectWarnings(runs).find(({ law }) => law !== undefined && law === failed.violation?.law);
+    firstAlike?.run ?? collectWarnings(runs).find(({ law }) => law !== undefined && law === failed.violation?.law);
   if (warned !== undefined) return { ...facts, answer: "warning", warned: warned.token };
   // Without the old code, nothing shows that the run ever failed. The token may be mistyped.
   return failed.verdict === "fail" ? { ...facts, answer: "fixed" } : { why: "no failure seen", run: failed };

@@ -141,7 +141,7 @@ class CounterexampleSearch {
    * there.
    *
    * @param pacing `effects`: a timer step runs until it has the effect that it had in the run. `clock`: every step
-   * keeps its exact time.
+   *   keeps its exact time.
    */
   private async tryAsList(run: FailedRun, pacing: Pacing, seeds: readonly number[]): Promise<boolean> {
     const { events } = run;

@@ -76,11 +76,11 @@ class Recorder implements Recording {
   private readonly calls = new Map<number, RecordedCall>();
   /** The latest request on each link, and the text of the latest message that has arrived, for each method. */
   private readonly lastCalls = new Map<string, RecordedCall>();
-  private readonly lastTexts = new Map<string, string>();
+  private readonly lastMessageTexts = new Map<string, string>();
   // The delay of each timer, keyed by its server and its number.
   private readonly delaysUs = new Map<string, number>();
-  private readonly applied = new Map<NodeId, number[]>();
-  private readonly stalls = new Map<number, number>();
+  private readonly appliedIndexes = new Map<NodeId, number[]>();
+  private readonly stepOfStall = new Map<number, number>();
   private readonly leaders = new Set<NodeId>();
   // The servers that aren't paused. Their timers run during a `wait` step.
   private readonly running: Set<NodeId>;
@@ -88,8 +88,8 @@ class Recorder implements Recording {
    * For each client that isn't an ordinary clerk, such as a shard controller: the step of its pending operation
    * (`open`), and the step of its latest finished operation or crash (`over`).
    */
-  private readonly others = new Map<NodeId, { open?: number; over?: number | undefined }>();
-  private latest: RecordedTurn | undefined;
+  private readonly otherClients = new Map<NodeId, { open?: number; over?: number | undefined }>();
+  private latestTurn: RecordedTurn | undefined;
   private nowUs = 0;
 
   constructor(
@@ -123,12 +123,12 @@ class Recorder implements Recording {
     // a crash.
     const comesBack = (node: NodeId): boolean =>
       this.events.some((each) => each.n > event.n && each.kind === "return" && each.server === node);
-    for (const node of event.nodes) if (this.others.has(node) && !comesBack(node)) this.addCrash(node);
+    for (const node of event.nodes) if (this.otherClients.has(node) && !comesBack(node)) this.addCrash(node);
   }
 
   private addCrash(node: NodeId): void {
     const number = this.steps.push({ kind: "crash", node });
-    if (this.others.has(node)) this.others.set(node, { over: number });
+    if (this.otherClients.has(node)) this.otherClients.set(node, { over: number });
   }
 
   /** Adds the steps of a turn, and notes its effects for later steps to refer to. */
@@ -137,9 +137,9 @@ class Recorder implements Recording {
     const next = this.events.at((effects.at(-1) ?? trigger).n + 1);
     // The event right after the turn, if it is at the same server. It matters if it is a crash, an exception or an
     // exceeded budget.
-    const end = next !== undefined && "server" in next && next.server === server ? next : undefined;
-    if (!this.isImmediate(turn)) this.latest = { server, atUs: trigger.atUs, ...this.addSteps(turn, end) };
-    const { steps, number } = this.latest!;
+    const interruption = next !== undefined && "server" in next && next.server === server ? next : undefined;
+    if (!this.isImmediate(turn)) this.latestTurn = { server, atUs: trigger.atUs, ...this.addSteps(turn, interruption) };
+    const { steps, number } = this.latestTurn!;
     // `isCut` means that a crash or the end of the run interrupted the turn, so it may have mattered.
     if (effects.some(({ kind }) => !ROUTINE.includes(kind)) || turn.isCut)
       for (const step of steps) this.idle.delete(step);
@@ -152,34 +152,34 @@ class Recorder implements Recording {
    */
   private isImmediate({ server, trigger, isCut }: Turn): boolean {
     if (isCut || trigger.kind !== "fire" || this.delaysUs.get(`${server} ${trigger.timer}`) !== 0) return false;
-    return this.latest?.server === server && this.latest.atUs === trigger.atUs && this.latest.hasStep;
+    return this.latestTurn?.server === server && this.latestTurn.atUs === trigger.atUs && this.latestTurn.hasStep;
   }
 
-  private addSteps(turn: Turn, end: TraceEvent | undefined): Omit<RecordedTurn, "server" | "atUs"> {
+  private addSteps(turn: Turn, interruption: TraceEvent | undefined): Omit<RecordedTurn, "server" | "atUs"> {
     const { server, trigger, waited } = turn;
     const isTimer = trigger.kind === "fire";
     // A stall or a crash is planned just before its turn.
     this.waitUntil(trigger.atUs - (isTimer ? SLACK_US : 0));
-    this.addPlannedFaults(turn, end);
+    this.addPlannedFaults(turn, interruption);
     // A wait that ended exactly at a timer might end before it.
     this.waitUntil(trigger.atUs + (isTimer ? 1 : 0));
     if (server < this.run.servers) this.running.add(server);
 
-    const before = this.steps.length;
+    const stepsBefore = this.steps.length;
     // `waited` holds the inputs that arrived during a pause. Timers and a node's messages to itself are spontaneous,
     // and are no inputs.
     const inputs = [trigger, ...waited].filter((input) => !isSpontaneous(input));
     for (const input of inputs) this.input(input);
-    if (inputs.length === 0 && this.pacing === "effects") this.addTimer(turn, end);
-    const steps = this.steps.slice(before);
-    return { steps, number: before + Math.min(1, steps.length), hasStep: inputs.length + steps.length > 0 };
+    if (inputs.length === 0 && this.pacing === "effects") this.addTimer(turn, interruption);
+    const steps = this.steps.slice(stepsBefore);
+    return { steps, number: stepsBefore + Math.min(1, steps.length), hasStep: inputs.length + steps.length > 0 };
   }
 
-  private addPlannedFaults({ server: node, effects }: Turn, end: TraceEvent | undefined): void {
+  private addPlannedFaults({ server: node, effects }: Turn, interruption: TraceEvent | undefined): void {
     for (const stall of effects.filter((effect) => effect.kind === "stall"))
-      this.stalls.set(stall.stall, this.steps.push({ kind: "stall", node, segment: segmentHash(stall), nth: 0 }));
+      this.stepOfStall.set(stall.stall, this.steps.push({ kind: "stall", node, segment: segmentHash(stall), nth: 0 }));
     // The crash struck in the middle of the turn, and cut off some of its effects.
-    if (end?.kind === "crash" && end.cut > 0)
+    if (interruption?.kind === "crash" && interruption.cut > 0)
       this.steps.push({
         kind: "crashWithin",
         node,
@@ -187,10 +187,10 @@ class Recorder implements Recording {
       });
   }
 
-  private addTimer(turn: Turn, end: TraceEvent | undefined): void {
+  private addTimer(turn: Turn, interruption: TraceEvent | undefined): void {
     const { server, trigger, effects } = turn;
-    const isError = end?.kind === "throw" || end?.kind === "overrun";
-    const step = timerStepOf(isError ? [...effects, end] : effects, {
+    const isError = interruption?.kind === "throw" || interruption?.kind === "overrun";
+    const step = timerStepOf(isError ? [...effects, interruption] : effects, {
       node: server,
       isLeader: this.leaders.has(server),
       delayUs: trigger.kind === "fire" ? (this.delaysUs.get(`${server} ${trigger.timer}`) ?? 0) : 0,
@@ -208,19 +208,20 @@ class Recorder implements Recording {
     else if (input.kind === "boot") this.addBoot(input);
     else if (input.kind === "start") this.addCommand(node, input.command);
     else if (input.kind === "invoke") this.addOperation(input);
-    else if (input.kind === "unstall") steps.push({ kind: "unstall", node, step: this.stalls.get(input.stall) ?? 0 });
+    else if (input.kind === "unstall")
+      steps.push({ kind: "unstall", node, step: this.stepOfStall.get(input.stall) ?? 0 });
     else if (input.kind === "snapshot")
       steps.push({
         kind: "snapshot",
         node,
-        behind: this.applied.get(node)!.filter((index) => index > input.index).length,
+        behind: this.appliedIndexes.get(node)!.filter((index) => index > input.index).length,
       });
   }
 
   private addBoot({ server: node, incarnation, runs: client }: EventOf<"boot">): void {
-    this.applied.set(node, []);
+    this.appliedIndexes.set(node, []);
     this.leaders.delete(node);
-    if (client !== undefined) this.others.set(node, {});
+    if (client !== undefined) this.otherClients.set(node, {});
     if (node >= this.run.servers) this.steps.push({ kind: "clerk", node, client });
     else if (incarnation > 1) this.steps.push({ kind: "restart", node });
   }
@@ -237,9 +238,9 @@ class Recorder implements Recording {
   /** An operation may be valid only after those of the other clients, such as a lock's or a controller's. */
   private addOperation(invoke: EventOf<"invoke">): void {
     const { server: node, op } = invoke;
-    const after = [...this.others.values()].flatMap(({ over }) => over ?? []);
+    const after = [...this.otherClients.values()].flatMap(({ over }) => over ?? []);
     const open = this.steps.push({ kind: "ask", node, op, args: argumentsOf(invoke), after });
-    if (this.others.has(node)) this.others.get(node)!.open = open;
+    if (this.otherClients.has(node)) this.otherClients.get(node)!.open = open;
   }
 
   private addDelivery(input: EventOf<"deliver" | "return" | "noreply">): void {
@@ -252,7 +253,7 @@ class Recorder implements Recording {
       call.arrivedIn = this.steps.length;
     } else if (input.kind === "return") {
       this.addMessage({ kind: "reply", ...atCaller, step: call.answer!.step, nth: 0 }, call.answer!.texts);
-    // A failed call. With exact times, one that reached its deadline fails by itself and needs no step.
+      // A failed call. With exact times, one that reached its deadline fails by itself and needs no step.
     } else if (this.pacing === "effects" || input.atUs < send.atUs + CALL_DEADLINE_MS * 1_000) {
       this.addMessage({ kind: "noreply", ...atCaller, step, nth }, "");
       call.hasFailed = true;
@@ -264,8 +265,8 @@ class Recorder implements Recording {
     const key = `${kind} ${node} ${peer} ${method}`;
     this.steps.push(step);
     // A message between two servers that repeats the previous one is idle.
-    if (Math.max(node, peer) < this.run.servers && text === (this.lastTexts.get(key) ?? "")) this.idle.add(step);
-    this.lastTexts.set(key, text);
+    if (Math.max(node, peer) < this.run.servers && text === (this.lastMessageTexts.get(key) ?? "")) this.idle.add(step);
+    this.lastMessageTexts.set(key, text);
   }
 
   private effect(effect: TraceEvent, step: number): void {
@@ -282,15 +283,15 @@ class Recorder implements Recording {
         this.delaysUs.set(`${effect.server} ${effect.timer}`, effect.delayUs);
         break;
       case "apply":
-        getOrInsert(this.applied, effect.server, () => []).push(effect.index);
+        getOrInsert(this.appliedIndexes, effect.server, () => []).push(effect.index);
         break;
       case "state":
         if (effect.isLeader) this.leaders.add(effect.server);
         else this.leaders.delete(effect.server);
         break;
       case "ok":
-        if (this.others.has(effect.server))
-          this.others.set(effect.server, { over: this.others.get(effect.server)!.open });
+        if (this.otherClients.has(effect.server))
+          this.otherClients.set(effect.server, { over: this.otherClients.get(effect.server)!.open });
         break;
       default:
     }

@@ -42,7 +42,7 @@ function range(length: number): number[] {
 }
 
 /** Drops the matching steps. The final check always stays. */
-function without(list: StepList, isDropped: (step: Step, at: number) => boolean): StepList {
+function withoutSteps(list: StepList, isDropped: (step: Step, at: number) => boolean): StepList {
   return { ...list, steps: filterSteps(list.steps, (step, at) => step.kind === "check" || !isDropped(step, at)) };
 }
 
@@ -52,7 +52,7 @@ function nodesOf(step: Step): NodeId[] {
 }
 
 function withoutNodes(list: StepList, nodes: readonly NodeId[]): StepList {
-  return without(list, (step) => nodesOf(step).some((node) => nodes.includes(node)));
+  return withoutSteps(list, (step) => nodesOf(step).some((node) => nodes.includes(node)));
 }
 
 /** Leaves out all steps of one server or clerk. */
@@ -113,9 +113,9 @@ export function dropCycle(isStart: (step: Step) => boolean): Reduction {
       const to = keys.indexOf(keys[from], from + 1);
       if (to < 0 || !isStart(first)) return [];
       const clerks = nodesOf(first).filter((node) => node >= list.servers);
-      const all = (): StepList => without(list, (_, at) => at >= from && at < to);
+      const all = (): StepList => withoutSteps(list, (_, at) => at >= from && at < to);
       const own = (): StepList =>
-        without(list, (step, at) => at >= from && at < to && nodesOf(step).includes(clerks[0]));
+        withoutSteps(list, (step, at) => at >= from && at < to && nodesOf(step).includes(clerks[0]));
       return clerks.length > 0 ? [own, all] : [all];
     });
     return candidates.reverse();
@@ -131,19 +131,21 @@ export const dropLink: Reduction = (list) => {
           .join()} ${step.method}`
       : "";
   const keys = [...new Set(list.steps.map(keyOf))].filter((key) => key !== "");
-  return keys.map((key) => () => without(list, (step) => keyOf(step) === key));
+  return keys.map((key) => () => withoutSteps(list, (step) => keyOf(step) === key));
 };
 
 /** Leaves out all steps of one kind. */
 export const dropKind: Reduction = (list) =>
-  [...new Set(list.steps.map(({ kind }) => kind))].map((kind) => () => without(list, (step) => step.kind === kind));
+  [...new Set(list.steps.map(({ kind }) => kind))].map(
+    (kind) => () => withoutSteps(list, (step) => step.kind === kind),
+  );
 
 /** Leaves out `length` steps in a row, starting at the end and moving by `stride`. */
 export function dropConsecutive(length: number, stride = length): Reduction {
   return (list) =>
     range(Math.ceil(list.steps.length / stride)).map((i) => {
       const end = list.steps.length - i * stride;
-      return () => without(list, (_, at) => at >= end - length && at < end);
+      return () => withoutSteps(list, (_, at) => at >= end - length && at < end);
     });
 }
 
@@ -151,13 +153,13 @@ export function dropConsecutive(length: number, stride = length): Reduction {
  * Leaves out one step, and the messages that follow from it. A message step's `step` field is the number, from 1, of
  * the step that its message comes from.
  */
-export const exchange: Reduction = (list) =>
+export const dropExchange: Reduction = (list) =>
   range(list.steps.length)
     .reverse()
     .map((first) => () => {
       const gone = new Set([first]);
       for (const [at, step] of list.steps.entries()) if ("step" in step && gone.has(step.step - 1)) gone.add(at);
-      return without(list, (_, at) => gone.has(at));
+      return withoutSteps(list, (_, at) => gone.has(at));
     });
 
 function withStep(list: StepList, at: number, step: Step): StepList {
@@ -178,7 +180,7 @@ export const joinCommands: Reduction = (list) =>
       const steps = joined.steps.map((each) =>
         "nth" in each && "step" in each && each.step === first + 1 ? { ...each, nth: each.nth + step.count } : each,
       );
-      return without({ ...list, steps }, (_, i) => i === at);
+      return withoutSteps({ ...list, steps }, (_, i) => i === at);
     };
   });
 
@@ -231,6 +233,6 @@ export const joinWaits: Reduction = (list) => [
       steps[at + 1] = { ...next, us: step.us + next.us };
       gone.add(at);
     }
-    return without({ ...list, steps }, (_, at) => gone.has(at));
+    return withoutSteps({ ...list, steps }, (_, at) => gone.has(at));
   },
 ];

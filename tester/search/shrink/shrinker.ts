@@ -4,7 +4,7 @@
  */
 import type { StepList } from "../../engine/trace/steps";
 import {
-  exchange,
+  dropExchange,
   dropNode,
   joinCommands,
   joinWaits,
@@ -81,7 +81,7 @@ export class Shrinker {
       await this.apply(
         dropCycle(({ kind }) => kind === "request" || kind === "timer"),
         renameNodes,
-        exchange,
+        dropExchange,
         dropConsecutive(1),
         simplifyStep,
       );
@@ -96,8 +96,8 @@ export class Shrinker {
   }
 
   /** Looks for public seeds on which the list fails. The first one replaces a seed that may be secret. */
-  private async addSeeds(last: number): Promise<void> {
-    for (let seed = 1; seed <= last && this.best.seeds.length < SEEDS_NEEDED; seed++) {
+  private async addSeeds(lastSeed: number): Promise<void> {
+    for (let seed = 1; seed <= lastSeed && this.best.seeds.length < SEEDS_NEEDED; seed++) {
       const { list, seeds } = this.best;
       if (seeds.includes(seed) || !(await this.trials.test(list, seed))) continue;
       this.best = { list, seeds: [...seeds.filter((each) => each <= PUBLIC_SEEDS), seed] };

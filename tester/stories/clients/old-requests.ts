@@ -15,7 +15,7 @@ const REDELIVERIES_MAX = 8;
 /** About this many requests arrive again each of those times, and at the end. */
 const ECHOED = { atStep: 3, atEnd: 48 };
 
-const repeated = goal(
+const repeatedRequestGoal = goal(
   "a client's request reaches a leader again",
   (run) => run.deliveries.some((each) => each.from >= run.servers && each.before.isLeader && isCopy(each)),
   // The network refuses to repeat a request that the README says is never duplicated.
@@ -27,7 +27,7 @@ export const oldRequests: Story = {
   summary: "delivered old client requests again",
   family: "old messages",
   needs: ["repeatsRequests"],
-  goals: [repeated],
+  goals: [repeatedRequestGoal],
   keepsFaults: true,
   async play(context) {
     await context.waitForLeader(context.cluster.healthy(context.servers));
@@ -45,7 +45,7 @@ export const echoedRequests: Story = {
   summary: "delivered client requests again during later operations",
   family: "old messages",
   needs: ["repeatsRequests"],
-  goals: [repeated],
+  goals: [repeatedRequestGoal],
   audits: { service: [["loss"]], groups: [["silence"]] },
   async play(context, leader) {
     const sent = context.cluster.capture({ part: "request", where: (request) => isForLeader(context, request) });

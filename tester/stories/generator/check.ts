@@ -35,14 +35,14 @@ const COSTLY_CHECK_PPM = percent(8);
  * Checks a bare majority. It often consists of the leader and the server that lags most, because an election would free
  * a server that is stuck. Otherwise, it lacks the leader, which shows whether the others have what is committed.
  */
-export function checkMajority(schedule: WalkState): Promise<void> {
-  const { context } = schedule;
+export function checkMajority(walk: WalkState): Promise<void> {
+  const { context } = walk;
   const { cluster, rng } = context;
   const leader = context.latestLeader();
-  if (leader === undefined || !rng.chance(OFTEN)) return check(schedule, context.majorityWith([], leader));
+  if (leader === undefined || !rng.chance(OFTEN)) return check(walk, context.majorityWith([], leader));
   const others = rng.shuffle(context.except(leader));
   if (rng.chance(OFTEN)) others.sort((a, b) => cluster.server(a).applied - cluster.server(b).applied);
-  return check(schedule, context.majorityWith([leader, ...others]));
+  return check(walk, context.majorityWith([leader, ...others]));
 }
 
 /**
@@ -50,41 +50,41 @@ export function checkMajority(schedule: WalkState): Promise<void> {
  * sometimes injects one more fault, which finds the servers at rest, and checks once more. `late` holds the walk's
  * delayed messages, and `mix` has its random parameters.
  */
-export async function check(schedule: WalkState, members: readonly NodeId[]): Promise<void> {
-  const { context, late, mix, moves } = schedule;
+export async function check(walk: WalkState, members: readonly NodeId[]): Promise<void> {
+  const { context, late, mix, moves } = walk;
   const { cluster, rng } = context;
-  await restoreMajority(schedule, members);
+  await restoreMajority(walk, members);
   // The walks of version 0.7 aren't wide: they demand only progress.
-  await (schedule.isWide ? demandRandomRequirements(schedule, COSTLY_CHECK_PPM) : demandProgress(schedule));
+  await (walk.isWide ? demandRandomRequirements(walk, COSTLY_CHECK_PPM) : demandProgress(walk));
   if (rng.chance(USUALLY)) {
     late.release("all");
     if (rng.chance(EVENLY)) await late.repeat(rng.pick(members));
     await cluster.sleep(ROUND_TRIP_MS);
-    if (rng.chance(USUALLY)) await demandProgress(schedule);
+    if (rng.chance(USUALLY)) await demandProgress(walk);
   }
   if (rng.chance(cluster.hasService ? EVENLY : RARELY)) {
-    await rng.pick(moves)(schedule, rng.pick(members));
-    return checkMajority(schedule);
+    await rng.pick(moves)(walk, rng.pick(members));
+    return checkMajority(walk);
   }
   cluster.become(mix.network);
 }
 
 /** Checks these servers for every requirement. This is for a walk that was expensive to bring to this point. */
-export async function checkAll(schedule: WalkState, members: readonly NodeId[]): Promise<void> {
-  await restoreMajority(schedule, members);
+export async function checkAll(walk: WalkState, members: readonly NodeId[]): Promise<void> {
+  await restoreMajority(walk, members);
   // The program may have backed off, so it gets extra time.
-  const { cluster } = schedule.context;
+  const { cluster } = walk.context;
   await cluster.waitUpTo(BACK_OFF_MAX_MS, () => cluster.claimant(members) !== undefined);
-  await demand("leader", schedule.context);
-  await demandRandomRequirements(schedule, ALL_PPM);
+  await demand("leader", walk.context);
+  await demandRandomRequirements(walk, ALL_PPM);
 }
 
 /** Ends all faults, and returns the leader once the servers have caught up. */
-export async function recover(schedule: WalkState): Promise<NodeId> {
-  const { context, late } = schedule;
-  await restoreMajority(schedule, context.servers);
+export async function recover(walk: WalkState): Promise<NodeId> {
+  const { context, late } = walk;
+  await restoreMajority(walk, context.servers);
   late.release("all");
-  await demandProgress(schedule);
+  await demandProgress(walk);
   return context.waitForLeader();
 }
 
@@ -139,17 +139,17 @@ async function resume(context: StoryContext, [first, ...rest]: readonly NodeId[]
  * Checks a random subset of the requirements in requirements/list.ts. `demand` skips any that doesn't apply to the
  * test. New work comes late, because it may wake a stuck server.
  */
-async function demandRandomRequirements(schedule: WalkState, costlyPpm: number): Promise<void> {
-  const { context } = schedule;
+async function demandRandomRequirements(walk: WalkState, costlyPpm: number): Promise<void> {
+  const { context } = walk;
   const { rng } = context;
   if (rng.chance(costlyPpm)) await demand("calm", context);
   if (rng.chance(costlyPpm)) await demand("old-work", context);
   if (rng.chance(EVENLY)) await demand("leader", context);
   await sendClerkToOutsider(context);
-  await demandProgress(schedule);
+  await demandProgress(walk);
   for (const name of ["same-term", "short-log", "no-snapshot"] as const) await demand(name, context);
   if (rng.chance(costlyPpm)) await demand("heartbeats", context);
-  if (schedule.demandsChanges && rng.chance(EVENLY)) await demand("change", context);
+  if (walk.demandsChanges && rng.chance(EVENLY)) await demand("change", context);
   if (!rng.chance(costlyPpm)) return;
   await writeUntilSnapshots(context);
   await demand("short-log", context);

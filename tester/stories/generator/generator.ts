@@ -58,33 +58,33 @@ function createWalkState(context: StoryContext, { version = 0, extent }: EditOf<
 export async function playWalk(context: StoryContext, walk: EditOf<"walk">): Promise<WalkState> {
   const { cluster, rng, servers, traits } = context;
   const { extent } = walk;
-  const schedule = createWalkState(context, walk);
-  const { mix } = schedule;
+  const state = createWalkState(context, walk);
+  const { mix } = state;
   if (rng.chance(USUALLY)) await context.waitForLeader();
   cluster.become(mix.network);
   if (traits.subject === "log" && rng.chance(RARELY)) void pollFollowers(context);
-  if (extent) await playLarge(schedule, extent);
-  else if (mayStarve(context, walk) && rng.chance(STARVING_PPM)) await playStarved(schedule);
-  else await playRounds(schedule, mix.rounds);
-  await maybePlayStep(context, ALL_PPM, () => waitForMessages(schedule));
-  await maybePlayStep(context, 2 * RARELY, () => checkMajority(schedule));
+  if (extent) await playLarge(state, extent);
+  else if (mayStarve(context, walk) && rng.chance(STARVING_PPM)) await playStarved(state);
+  else await playRounds(state, mix.rounds);
+  await maybePlayStep(context, ALL_PPM, () => waitForMessages(state));
+  await maybePlayStep(context, 2 * RARELY, () => checkMajority(state));
   // End with a check of all servers.
   const leader = context.latestLeader() ?? servers[0];
-  await check(schedule, [leader, ...context.except(leader)]);
+  await check(state, [leader, ...context.except(leader)]);
   cluster.become(reliable);
-  schedule.late.release("all");
+  state.late.release("all");
   await context.endFaults();
   await context.workload.readRecentKeys?.("amidOthers");
-  return schedule;
+  return state;
 }
 
 /** Sometimes kills the servers, amid new faults or while one catches up. Nothing can follow that. */
-export async function endWalk(schedule: WalkState): Promise<void> {
-  const { context, isWide } = schedule;
+export async function endWalk(state: WalkState): Promise<void> {
+  const { context, isWide } = state;
   const { cluster, rng } = context;
   if (!isWide || !REQUIREMENTS.kill.applies(context) || !rng.chance(SOMETIMES)) return;
-  if (rng.chance(EVENLY)) await playRounds(schedule, rng.int(0, ROUNDS_AROUND_GROWTH));
-  else await interruptCatchingUp(schedule, rng.pick(context.servers), rng.int(1, 2));
+  if (rng.chance(EVENLY)) await playRounds(state, rng.int(0, ROUNDS_AROUND_GROWTH));
+  else await interruptCatchingUp(state, rng.pick(context.servers), rng.int(1, 2));
   cluster.callOffCrashes();
   await REQUIREMENTS.kill.demand(context);
 }
@@ -94,21 +94,21 @@ export async function endWalk(schedule: WalkState): Promise<void> {
  * and its own random choices, so omitting one leaves the others as they are.
  */
 async function maybePlayStep({ cluster, rng }: StoryContext, ppm: number, play: () => unknown): Promise<void> {
-  const next = rng.int(1, DRAW_MAX);
+  const nextSeed = rng.int(1, DRAW_MAX);
   if (rng.chance(ppm) && cluster.edits.next("step") !== undefined) await play();
-  rng.restart(0, next);
+  rng.restart(0, nextSeed);
 }
 
-async function playRounds(schedule: WalkState, rounds: number): Promise<void> {
-  for (let round = 0; round < rounds; round++) await playRound(schedule);
+async function playRounds(state: WalkState, rounds: number): Promise<void> {
+  for (let round = 0; round < rounds; round++) await playRound(state);
 }
 
-async function playLarge(schedule: WalkState, { dimension, size }: Extent): Promise<void> {
-  const { context } = schedule;
-  await playRounds(schedule, context.rng.int(0, ROUNDS_AROUND_GROWTH));
-  await GROWTHS[dimension].play(schedule, await recover(schedule), size);
-  context.cluster.become(schedule.mix.network);
-  await playRounds(schedule, ROUNDS_AROUND_GROWTH);
+async function playLarge(state: WalkState, { dimension, size }: Extent): Promise<void> {
+  const { context } = state;
+  await playRounds(state, context.rng.int(0, ROUNDS_AROUND_GROWTH));
+  await GROWTHS[dimension].play(state, await recover(state), size);
+  context.cluster.become(state.mix.network);
+  await playRounds(state, ROUNDS_AROUND_GROWTH);
 }
 
 /** In a larger cluster, starving finds far fewer bugs for its cost. */
@@ -120,8 +120,8 @@ function mayStarve({ traits, servers }: StoryContext, { version = 0 }: EditOf<"w
  * Plays the rounds while one server is starved: it gets every message but those with a command. It still votes, and
  * each entry rests on a bare majority, so one server's mistake is enough to lose it. No progress is required meanwhile.
  */
-async function playStarved(schedule: WalkState): Promise<void> {
-  const { context, mix } = schedule;
+async function playStarved(state: WalkState): Promise<void> {
+  const { context, mix } = state;
   const { cluster, servers, past } = context;
   const leader = await context.waitForLeader();
   const starved = context.except(...context.majorityWith([leader]));
@@ -129,7 +129,7 @@ async function playStarved(schedule: WalkState): Promise<void> {
   await context.commit(leader, 1);
   const stepPpm = { ...mix.stepPpm, check: 0, work: ALL_PPM };
   // Without checks and bursts, a round costs about half as much.
-  await playRounds({ ...schedule, burstsLeft: 0, mix: { ...mix, stepPpm } }, 2 * mix.rounds);
+  await playRounds({ ...state, burstsLeft: 0, mix: { ...mix, stepPpm } }, 2 * mix.rounds);
   commands.drop();
 }
 
@@ -137,14 +137,14 @@ async function playStarved(schedule: WalkState): Promise<void> {
  * Waits for some activity, picks a target server, and injects one fault. It may also give snapshots and work, deliver
  * old messages, and check progress.
  */
-async function playRound(schedule: WalkState): Promise<void> {
-  const { context, mix, moves, late } = schedule;
+async function playRound(state: WalkState): Promise<void> {
+  const { context, mix, moves, late } = state;
   const { cluster, rng, servers } = context;
   const { stepPpm } = mix;
   let [target] = servers;
   cluster.beginRandomFault();
   await maybePlayStep(context, ALL_PPM, async () => {
-    const active = await (rng.chance(SOMETIMES) ? waitForStateChange(context) : waitForMessages(schedule));
+    const active = await (rng.chance(SOMETIMES) ? waitForStateChange(context) : waitForMessages(state));
     target = rng.pick([active, cluster.claimant(servers) ?? active, rng.pick(servers)]);
   });
   await maybePlayStep(context, ALL_PPM, () => {
@@ -153,11 +153,11 @@ async function playRound(schedule: WalkState): Promise<void> {
   });
   for (const id of context.traits.snapshotEvery === undefined ? [] : servers)
     await maybePlayStep(context, stepPpm.snapshot, () => giveSnapshot(context, id));
-  await maybePlayStep(context, ALL_PPM, () => rng.pick(moves)(schedule, target));
-  await maybePlayStep(context, stepPpm.work, () => giveWork(schedule));
+  await maybePlayStep(context, ALL_PPM, () => rng.pick(moves)(state, target));
+  await maybePlayStep(context, stepPpm.work, () => giveWork(state));
   await maybePlayStep(context, stepPpm.release, () => late.release("some"));
   await maybePlayStep(context, stepPpm.repeat, () => late.repeat(target));
-  await maybePlayStep(context, stepPpm.check, () => checkMajority(schedule));
+  await maybePlayStep(context, stepPpm.check, () => checkMajority(state));
 }
 
 /** Offers commands to the servers that don't lead, like a service that looks for the leader, until the run ends. */
@@ -173,13 +173,12 @@ function giveSnapshot({ cluster, rng, traits }: StoryContext, id: NodeId): Promi
   return cluster.snapshot(id, cluster.server(id).applied - rng.pick(traits.hasContinuations ? [0, 0, 1, 3] : [0]));
 }
 
-function giveWork(schedule: WalkState): Promise<void> {
-  const { context, mix } = schedule;
+function giveWork(state: WalkState): Promise<void> {
+  const { context, mix } = state;
   const { cluster, rng, servers, workload } = context;
   const areAllHealthy = cluster.healthy(servers)?.length === servers.length;
   const hasRecipient = cluster.hasService || cluster.claimant(servers) !== undefined;
-  const isBurst =
-    hasRecipient && rng.chance(BURST_PPM[areAllHealthy ? "whole" : "divided"]) && schedule.burstsLeft-- > 0;
+  const isBurst = hasRecipient && rng.chance(BURST_PPM[areAllHealthy ? "whole" : "divided"]) && state.burstsLeft-- > 0;
   return workload.load(isBurst ? mix.burst : rng.int(1, 2), mix);
 }
 

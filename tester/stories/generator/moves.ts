@@ -29,7 +29,7 @@ export interface WalkState {
 }
 
 /** One fault. `target` is the leader, a server that has just been active, or any server. */
-type Move = (schedule: WalkState, target: NodeId) => unknown;
+type Move = (walk: WalkState, target: NodeId) => unknown;
 
 /** Connects these servers, and resumes or restarts them. The others are cut off from them, and may be paused. */
 function connect({ context, mix }: WalkState, members: readonly NodeId[]): Promise<void> {
@@ -43,9 +43,9 @@ function connect({ context, mix }: WalkState, members: readonly NodeId[]): Promi
 }
 
 /** Lets a server reach too few of the others, or just enough. */
-const confine: Move = (schedule, target) => {
-  const { context } = schedule;
-  return connect(schedule, [
+const confine: Move = (walk, target) => {
+  const { context } = walk;
+  return connect(walk, [
     target,
     ...context.rng.sample(context.except(target), context.rng.int(0, context.majority - 1)),
   ]);
@@ -57,16 +57,16 @@ function drawVoters({ rng, voters: { possible } }: StoryContext): Configurations
 }
 
 /** Lets a majority without the leader hold an election. One server has a head start, often a former leader. */
-const elect: Move = async (schedule) => {
-  const { context } = schedule;
+const elect: Move = async (walk) => {
+  const { context } = walk;
   const { cluster, rng, servers } = context;
-  const formers = rng.chance(EVENLY) ? servers.filter((id) => cluster.server(id).termsLed.size > 0) : [];
-  const members = context.majorityWith(rng.shuffle(formers), cluster.claimant(servers), drawVoters(context));
-  await connect(schedule, members);
+  const formerLeaders = rng.chance(EVENLY) ? servers.filter((id) => cluster.server(id).termsLed.size > 0) : [];
+  const members = context.majorityWith(rng.shuffle(formerLeaders), cluster.claimant(servers), drawVoters(context));
+  await connect(walk, members);
   await context.triggerElection(members);
   if (rng.chance(USUALLY)) await cluster.untilOver(() => cluster.claimant(members) !== undefined, 2 * HEARTBEAT_MS);
   const leader = cluster.claimant(members);
-  if (leader !== undefined && rng.chance(schedule.mix.confinePpm)) await confine(schedule, leader);
+  if (leader !== undefined && rng.chance(walk.mix.confinePpm)) await confine(walk, leader);
 };
 
 /** Lets a server start an election, and then pauses it and holds its requests. Another one may win that term. */
@@ -77,9 +77,9 @@ const interruptElection: Move = async ({ context, late }, target) => {
   cluster.pause(target);
 };
 
-const isolate: Move = (schedule, target) => connect(schedule, schedule.context.except(target));
+const isolate: Move = (walk, target) => connect(walk, walk.context.except(target));
 
-const heal: Move = (schedule) => connect(schedule, schedule.context.servers);
+const heal: Move = (walk) => connect(walk, walk.context.servers);
 
 /** Cuts one or all of a server's links in one direction. */
 const cut: Move = ({ context }, target) => {
@@ -117,15 +117,15 @@ const crash: Move = async ({ context: { cluster, rng, servers } }, target) => {
 const crashWithin: Move = ({ context }, target) => context.cluster.crashWithin(target, drawCrash(context.rng));
 
 /** Asks the leader to add or remove the target, and perhaps others after it. The last change may stay open. */
-const changeVoters: Move = async (schedule, target) => {
-  const { context, mix } = schedule;
+const changeVoters: Move = async (walk, target) => {
+  const { context, mix } = walk;
   const { cluster, rng, servers, workload } = context;
   const leader = cluster.claimant(servers) ?? target;
   for (const changed of [...rng.sample(servers, rng.pick([0, 0, 1, 2])), target]) {
     if (rng.chance(USUALLY)) await context.commit(leader, 1);
     await workload.offerChange?.(leader, changed);
   }
-  if (rng.chance(mix.confinePpm)) await confine(schedule, leader);
+  if (rng.chance(mix.confinePpm)) await confine(walk, leader);
 };
 
 /** The possible weights of a move. Most walks never use it, and some use it heavily. */

@@ -54,27 +54,30 @@ async function reelect(context: StoryContext, first: NodeId): Promise<void> {
   const minority = [first, ...rng.sample(context.except(first), servers.length - majority - 1)];
   const rest = rng.shuffle(context.except(...minority));
   // Clerks that ask as late as possible are still waiting when the leader applies other commands at their indexes.
-  const asksLate = cluster.hasService && rng.chance(EVENLY);
+  const clerksAskLate = cluster.hasService && rng.chance(EVENLY);
   context.split(minority, rest);
   // Only in an audit with stalls: delay some of the leader's threads until it is elected again, or until the story
   // ends.
   stallInjector.set(first, "elected", "end");
-  if (!asksLate) await workload.offer(first, rng.pick([1, 2, 4, 4]));
+  if (!clerksAskLate) await workload.offer(first, rng.pick([1, 2, 4, 4]));
   await cluster.sleep(rng.pick([2 * ROUND_TRIP_MS, HEARTBEAT_MS]));
   // A round with stalls that has delayed no thread is pointless.
   if (!stallInjector.remove()) return;
   const { next, nextMajority } = await replaceLeader(context, minority, rest);
   // If clerks ask late, the next leader must commit nothing, so that the first one applies nothing before it leads
   // again.
-  if (asksLate) for (const id of context.except(next)) cluster.cut(id, next);
-  await (asksLate ? workload.offer(next, rng.int(1, 2)) : context.commit(next, rng.pick([0, 1, 1, 2])));
+  if (clerksAskLate) for (const id of context.except(next)) cluster.cut(id, next);
+  await (clerksAskLate ? workload.offer(next, rng.int(1, 2)) : context.commit(next, rng.pick([0, 1, 1, 2])));
   cluster.resume(first);
-  if (asksLate) await workload.offer(first, rng.int(1, 2));
-  if (asksLate || rng.chance(USUALLY)) await context.connectBriefly(first, next);
-  const last = await context.electFirst(context.majorityWith([...minority, ...context.except(...nextMajority)], next));
+  if (clerksAskLate) await workload.offer(first, rng.int(1, 2));
+  if (clerksAskLate || rng.chance(USUALLY)) await context.connectBriefly(first, next);
+  const finalLeader = await context.electFirst(
+    context.majorityWith([...minority, ...context.except(...nextMajority)], next),
+  );
   // One server short of a majority, the leader can commit only by using stale state about a former follower.
-  if (minority.length > 1) context.split([last, ...rng.sample(context.except(last, ...minority), majority - 2)]);
-  await context.commit(last, rng.int(Number(minority.length > 1), 2));
+  if (minority.length > 1)
+    context.split([finalLeader, ...rng.sample(context.except(finalLeader, ...minority), majority - 2)]);
+  await context.commit(finalLeader, rng.int(Number(minority.length > 1), 2));
 }
 
 /** Elects a leader among the rest, and connects it to a different majority, which includes the minority's followers. */

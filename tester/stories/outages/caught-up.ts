@@ -39,13 +39,13 @@ export const caughtUp: Story = {
     groups: [OLD_REQUESTS, OLD_REQUESTS, OLD_REQUESTS],
   },
   prefers: "compacts",
-  async play(context, first) {
-    const { absent } = await playAbsence(context, first);
+  async play(context, firstLeader) {
+    const { absent } = await playAbsence(context, firstLeader);
     await context.endFaults();
     await demandCatchingUp(context);
-    const last = await context.waitForLeader();
-    await context.untilCaughtUp([absent], last, SETTLE_MS);
-    if (last !== absent) await context.electFirst(context.majorityWith([absent], last));
+    const currentLeader = await context.waitForLeader();
+    await context.untilCaughtUp([absent], currentLeader, SETTLE_MS);
+    if (currentLeader !== absent) await context.electFirst(context.majorityWith([absent], currentLeader));
   },
 };
 
@@ -60,8 +60,8 @@ export const halfCaughtUp: Story = {
     ),
   ],
   audits: { log: [["silence"], ["loss"]] },
-  async play(context, first) {
-    const { absent, leader } = await playAbsence(context, first);
+  async play(context, firstLeader) {
+    const { absent, leader } = await playAbsence(context, firstLeader);
     context.split();
     await context.cluster.sleep(ROUND_TRIP_MS);
     await context.connectBriefly(absent, leader);
@@ -69,16 +69,18 @@ export const halfCaughtUp: Story = {
 };
 
 /** Disconnects a server while the others continue. Returns that server, and the leader of the others. */
-async function playAbsence(context: StoryContext, first: NodeId): Promise<{ absent: NodeId; leader: NodeId }> {
+async function playAbsence(context: StoryContext, firstLeader: NodeId): Promise<{ absent: NodeId; leader: NodeId }> {
   const { cluster, rng, workload } = context;
   await workload.readRecentKeys?.();
   const wasBusy = !cluster.hasService && rng.chance(EVENLY);
-  if (wasBusy) await sendBurst(context, first);
+  if (wasBusy) await sendBurst(context, firstLeader);
   // A former leader also has the most old requests of clients that can arrive again.
-  const absent = rng.chance(wasBusy || cluster.hasService ? USUALLY : OFTEN) ? first : rng.pick(context.except(first));
+  const absent = rng.chance(wasBusy || cluster.hasService ? USUALLY : OFTEN)
+    ? firstLeader
+    : rng.pick(context.except(firstLeader));
   const rest = context.except(absent);
   context.split(rest);
-  if (absent === first && cluster.groups === undefined) await workload.offer(absent, rng.int(wasBusy ? 1 : 0, 2));
+  if (absent === firstLeader && cluster.groups === undefined) await workload.offer(absent, rng.int(wasBusy ? 1 : 0, 2));
   cluster.disconnect(absent);
   if (rng.chance(EVENLY)) cluster.pause(absent);
   const leader = await context.waitForLeader(rest);
@@ -100,10 +102,11 @@ async function sendBurst(context: StoryContext, leader: NodeId): Promise<void> {
   if (losesReplies) for (const id of context.except(leader)) cluster.cut(id, leader);
   const sent = cluster.capture({ from: leader, part: "request", where: ({ text }) => text.includes(past.label) });
   if (await workload.offer(leader, MANY_ENTRIES)) {
-    const last = past.events.filter((event) => event.kind === "start").at(-1)?.command ?? "";
+    const lastCommand = past.events.filter((event) => event.kind === "start").at(-1)?.command ?? "";
     await cluster.sleep(rng.pick([1, 3]) * HEARTBEAT_MS);
     // The leader hasn't sent its last command yet, so it is waiting for replies to its first batches.
-    if (losesReplies && !sent.seen.some(({ text }) => text.includes(last))) await loseReplies(context, leader, sent);
+    if (losesReplies && !sent.seen.some(({ text }) => text.includes(lastCommand)))
+      await loseReplies(context, leader, sent);
   }
   sent.close();
 }

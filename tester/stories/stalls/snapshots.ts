@@ -69,10 +69,10 @@ export const compaction: Story = {
     stallInjector.spareUsual(leader);
     await context.commit(leader, 1);
     await cluster.sleep(HEARTBEAT_MS);
-    const isAboutTaking = cluster.hasService || rng.chance(RARELY);
-    if (isAboutTaking) stallInjector.set(leader, "apply", "apply", "overtaken", "end");
+    const stallsWhileTaking = cluster.hasService || rng.chance(RARELY);
+    if (stallsWhileTaking) stallInjector.set(leader, "apply", "apply", "overtaken", "end");
     await extendLog(context, leader, [2]);
-    if (!isAboutTaking) stallInjector.set(leader, "end");
+    if (!stallsWhileTaking) stallInjector.set(leader, "end");
     await cluster.sleep(HEARTBEAT_MS);
     await workload.fill(leader, 1);
     // A delayed request must arrive before the leader's next one makes it obsolete.

@@ -29,7 +29,7 @@ export async function demandWakeUps(context: StoryContext, firstEventNumber: num
  */
 async function demandReplies({ cluster, past, workload }: StoryContext, firstEventNumber: number): Promise<void> {
   const round = past.events.slice(firstEventNumber);
-  for (const request of findUnansweredRequests(round, (invoke) => workload.isOwed?.(invoke) === true)) {
+  for (const request of findUnansweredRequests(round, (invoke) => workload.mustComplete?.(invoke) === true)) {
     const { to, call, server: clerk } = request;
     // The wait is over once the handler replies, or its server changes its term or role, or crashes.
     const isSettling = (event: TraceEvent): boolean =>

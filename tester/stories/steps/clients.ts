@@ -18,7 +18,7 @@ export class ListedClients {
    * The clients, by their numbers in the list, which stay the same if another client is left out. `client` names the
    * class of one that isn't an ordinary clerk, and `askedIn` is the step of its latest operation.
    */
-  private readonly all = new Map<NodeId, { clerk: Clerk; client: string | undefined; askedIn?: number }>();
+  private readonly clientsByNode = new Map<NodeId, { clerk: Clerk; client: string | undefined; askedIn?: number }>();
   /** For each step that an operation may depend on, a function that says whether it is over. */
   private readonly isStepOver = new Map<number, () => boolean>();
 
@@ -29,23 +29,25 @@ export class ListedClients {
 
   /** Returns the run's number for a node of the list, if that node exists. */
   idOf(node: NodeId): NodeId | undefined {
-    return node < this.cluster.size ? node : this.all.get(node)?.clerk.id;
+    return node < this.cluster.size ? node : this.clientsByNode.get(node)?.clerk.id;
   }
 
   of(kind: "clerks" | "other clients"): Clerk[] {
-    const chosen = [...this.all.values()].filter(({ client }) => (client === undefined) === (kind === "clerks"));
+    const chosen = [...this.clientsByNode.values()].filter(
+      ({ client }) => (client === undefined) === (kind === "clerks"),
+    );
     return chosen.map(({ clerk }) => clerk);
   }
 
   async boot({ node, client }: StepOf<"clerk">): Promise<boolean> {
     if (this.service === undefined || this.idOf(node) !== undefined) return false;
     if (client !== undefined && !Object.hasOwn(this.service.otherClients ?? {}, client)) return false;
-    this.all.set(node, { clerk: await this.cluster.clerk(client), client });
+    this.clientsByNode.set(node, { clerk: await this.cluster.clerk(client), client });
     return true;
   }
 
   mayAsk({ node, op, args, after }: StepOf<"ask">): boolean {
-    const { clerk, client, askedIn } = this.all.get(node) ?? {};
+    const { clerk, client, askedIn } = this.clientsByNode.get(node) ?? {};
     if (clerk === undefined || clerk.open !== undefined) return false;
     // Another client's operations may be valid only in their order, as with a lock.
     if (client !== undefined && askedIn !== undefined && !after.includes(askedIn)) return false;
@@ -62,14 +64,14 @@ export class ListedClients {
   private fitsControllers(client: string | undefined, args: readonly Json[], after: readonly number[]): boolean {
     if (client === undefined) return after.length > 0 || this.service!.otherClients === undefined;
     // The controllers' pending operations that have arguments. One without arguments is taken to change nothing.
-    const changes = [...this.all.values()].filter(
+    const changes = [...this.clientsByNode.values()].filter(
       (each) => each.client !== undefined && each.clerk.open !== undefined && argumentsOf(each.clerk.open).length > 0,
     );
     return args.length === 0 || changes.every(({ askedIn }) => after.every((step) => step < askedIn!));
   }
 
   ask({ node, op, args }: StepOf<"ask">, step: number): void {
-    const known = this.all.get(node)!;
+    const known = this.clientsByNode.get(node)!;
     const { clerk } = known;
     known.askedIn = step;
     void clerk.ask(op, ...args);

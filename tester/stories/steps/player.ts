@@ -70,7 +70,7 @@ export class Player {
       if (!(await this.playStep(step))) playback.skip(this.number);
       if (step.kind === "check" || playback.isHopeless) break;
     }
-    await this.timers.finishRound();
+    await this.timers.fireOverdueTimers();
     // A stall (a delay of one thread) whose thread never came counts as skipped.
     for (const number of this.stalls?.awaited.keys() ?? []) playback.skip(number);
   }
@@ -155,7 +155,7 @@ export class Player {
    * it has missed. If a planned crash strikes meanwhile, it gets no input.
    */
   private async giveInput(id: NodeId, give: () => unknown, fromUs?: number): Promise<true> {
-    await this.timers.prepare(id, fromUs);
+    await this.timers.waitUntilReadyForInput(id, fromUs);
     if (this.cluster.isUp(id)) await give();
     return true;
   }
@@ -166,7 +166,7 @@ export class Player {
     if (peer === undefined) return false;
     if (this.host.process(peer).incarnation === 0) await this.untilBooted([peer]);
     // The peer's overdue timers may be about to send this very message, so let them fire first.
-    if (this.timers.resumed === peer) await this.timers.finishRound();
+    if (this.timers.resumed === peer) await this.timers.fireOverdueTimers();
     const found = inTransit.find({ ...step, node, peer });
     if (found === undefined) return false;
     const { entry, ...reference } = found;
@@ -234,7 +234,7 @@ export class Player {
 
   private async restart(id: NodeId): Promise<boolean> {
     if (!this.rules.survivesCrashes) return false;
-    await this.timers.prepare(id, this.restartsFromUs[id]);
+    await this.timers.waitUntilReadyForInput(id, this.restartsFromUs[id]);
     this.restartsFromUs[id] = this.cluster.nowUs + RESTARTS_APART_US;
     await this.cluster.boot(id);
     return true;

@@ -41,7 +41,7 @@ export class Timers {
   }
 
   /** Fires the overdue timers of the server that has resumed last. */
-  async finishRound(): Promise<void> {
+  async fireOverdueTimers(): Promise<void> {
     if (this.resumed === undefined) return;
     this.host.fireOverdue(this.resumed);
     this.resumed = undefined;
@@ -50,9 +50,9 @@ export class Timers {
   }
 
   /** Waits until a node can get an input that arrives no earlier than `fromUs`. No two inputs are simultaneous. */
-  async prepare(node: NodeId, fromUs = 0): Promise<void> {
+  async waitUntilReadyForInput(node: NodeId, fromUs = 0): Promise<void> {
     const { cluster, host } = this;
-    if (this.resumed !== undefined && (this.resumed !== node || fromUs > cluster.nowUs)) await this.finishRound();
+    if (this.resumed !== undefined && (this.resumed !== node || fromUs > cluster.nowUs)) await this.fireOverdueTimers();
     await this.pass(Math.max(1, fromUs - cluster.nowUs));
     if (!host.process(node).paused) return;
     host.resumeInputs(node);
@@ -63,7 +63,7 @@ export class Timers {
 
   /** Lets the timers of these nodes run for `us`, or until `isOver`. */
   async run(nodes: readonly NodeId[], us: number, isOver = (): boolean => false): Promise<void> {
-    await this.finishRound();
+    await this.fireOverdueTimers();
     if (isOver()) return;
     this.allowOnly(nodes);
     for (const id of nodes) if (this.pausable.includes(id)) this.cluster.resume(id);
@@ -73,12 +73,12 @@ export class Timers {
 
   /** Whether a node has already done what a step waits for. */
   hasDone(step: TimerStep): boolean {
-    return this.turnsUpTo(step) > 0;
+    return this.countTurnsUpToEffect(step) > 0;
   }
 
   /** Returns a node's effects up to the turn that a step waits for. No later step can claim them. */
   claim(step: TimerStep): TraceEvent[] {
-    const count = this.turnsUpTo(step);
+    const count = this.countTurnsUpToEffect(step);
     return this.unclaimed.get(step.node)?.splice(0, count).flat() ?? [];
   }
 
@@ -86,7 +86,7 @@ export class Timers {
    * Returns how many of the node's unclaimed turns it takes to reach the effect that a step waits for, or 0 if that
    * hasn't happened.
    */
-  private turnsUpTo(step: TimerStep): number {
+  private countTurnsUpToEffect(step: TimerStep): number {
     const events = this.cluster.events!;
     for (; this.scannedCount < events.length; this.scannedCount++) this.trackEvent(events[this.scannedCount]);
     const turns = this.unclaimed.get(step.node) ?? [];

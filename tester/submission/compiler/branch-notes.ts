@@ -22,8 +22,8 @@ import { isExportList, isQuoted } from "./syntax";
  */
 const BRANCHES_MAX = 10_000;
 
-const LEAVES = /^(Return|Throw|Break|Continue)Statement$/;
-const WAITS = /^(Await|Yield)Expression$/;
+const EXIT_STATEMENT = /^(Return|Throw|Break|Continue)Statement$/;
+const WAIT_EXPRESSION = /^(Await|Yield)Expression$/;
 const SIMPLE = /^(ExpressionStatement|VariableDeclaration)$/;
 const LOOP = /^(While|DoWhile|For|ForIn|ForOf)Statement$/;
 
@@ -47,10 +47,10 @@ function isShortCircuit(node: AnyNode, right: Node): boolean {
 function isGuard(node: AnyNode): boolean {
   if (node.type !== "IfStatement" || node.alternate) return false;
   const last = node.consequent.type === "BlockStatement" ? node.consequent.body.at(-1) : node.consequent;
-  return LEAVES.test(last?.type ?? "");
+  return EXIT_STATEMENT.test(last?.type ?? "");
 }
 
-function isInList({ type }: AnyNode, field: string): boolean {
+function isInStatementList({ type }: AnyNode, field: string): boolean {
   return type === "BlockStatement" || (type === "SwitchCase" && field === "consequent");
 }
 
@@ -100,14 +100,14 @@ export class BranchNotes {
    *
    * @param within the number of the branch that contains the node
    * @param isInQuote whether V8 may quote this code in an error message, as in `a.b is not a function`. A note there
-   * would change the message, so such code gets none.
+   *   would change the message, so such code gets none.
    * @returns the branch that contains the code after the node
    */
   private visit(node: AnyNode, within: number | undefined, isInQuote: boolean): number | undefined {
     if (isExportList(node)) return within;
     this.holders.set(node, within);
     if (within !== undefined) this.addLine(node, this.branches[within]);
-    if (LEAVES.test(node.type) || WAITS.test(node.type)) this.exits++;
+    if (EXIT_STATEMENT.test(node.type) || WAIT_EXPRESSION.test(node.type)) this.exits++;
     const { exits } = this;
     this.path.push(node);
     this.visitChildren(node, within, isInQuote);
@@ -117,21 +117,22 @@ export class BranchNotes {
     return node.type === "IfStatement" && !node.alternate ? this.addElse(node, within) : within;
   }
 
-  private visitChildren(node: AnyNode, within: number | undefined, isInQuote: boolean): void {
+  private visitChildren(node: AnyNode, enclosingBranch: number | undefined, isInQuote: boolean): void {
     const children = childrenOf(node) as [string, AnyNode][];
-    let current = within;
+    let currentBranch = enclosingBranch;
     for (const [field, child] of children) {
       const kind = branchKindAt(node, field, child);
       // V8 quotes neither a function's body nor a call's arguments, so those may have notes again.
-      const isInner = kind !== "function" && field !== "arguments" && (isInQuote || isQuoted(node, field));
-      const own = kind === undefined || isInner ? undefined : this.add(kind, node, child, within, field);
-      if (own !== undefined) this.note(child, own);
+      const isChildQuoted = kind !== "function" && field !== "arguments" && (isInQuote || isQuoted(node, field));
+      const childBranch =
+        kind === undefined || isChildQuoted ? undefined : this.addBranch(kind, node, child, enclosingBranch, field);
+      if (childBranch !== undefined) this.insertNote(child, childBranch);
       const { exits } = this;
-      const after = this.visit(child, own ?? current, isInner);
+      const branchAfterChild = this.visit(child, childBranch ?? currentBranch, isChildQuoted);
       // After `if (x) return;`, the remaining statements belong to that `if`'s implicit `else`.
-      if (own === undefined && isGuard(child)) current = after;
-      else if (isInList(node, field))
-        current = this.addRest(child, current, this.exits > exits, child === children.at(-1)![1]);
+      if (childBranch === undefined && isGuard(child)) currentBranch = branchAfterChild;
+      else if (isInStatementList(node, field))
+        currentBranch = this.addRest(child, currentBranch, this.exits > exits, child === children.at(-1)![1]);
     }
   }
 
@@ -154,7 +155,7 @@ export class BranchNotes {
    * @param decision the node that decides whether the branch runs, such as an `if`
    * @param code the code of the branch, which is in `field` of `decision`
    */
-  private add(
+  private addBranch(
     kind: Branch["kind"],
     decision: AnyNode,
     code: Node,
@@ -174,7 +175,7 @@ export class BranchNotes {
 
   /** Adds the missing `else` to an `if`. */
   private addElse(node: IfStatement, within: number | undefined): number | undefined {
-    const number = this.add("no else", node, node, within);
+    const number = this.addBranch("no else", node, node, within);
     // The `else` must go inside any code that is wrapped around the whole statement.
     if (number !== undefined) this.insertAt(node.end, `else ${this.noteCode(number)};`, node.test);
     return number ?? within;
@@ -190,8 +191,8 @@ export class BranchNotes {
     // A statement in a `try` may throw and be caught, so the code after it may be skipped.
     const isInTry = (this.path.at(-2) as TryStatement).block === block;
     const hasWaited = hasExit && SIMPLE.test(statement.type);
-    const isNeeded = hasWaited || ((hasExit || isInTry) && !isLast && !LEAVES.test(statement.type));
-    const number = isNeeded ? this.add("rest", statement, statement, within) : undefined;
+    const isNeeded = hasWaited || ((hasExit || isInTry) && !isLast && !EXIT_STATEMENT.test(statement.type));
+    const number = isNeeded ? this.addBranch("rest", statement, statement, within) : undefined;
     if (number === undefined) return within;
     // The line of an `await` runs again when it resumes, so it belongs to this branch too.
     if (hasWaited) this.branches[number].moreLines = [this.branches[number].line];
@@ -200,7 +201,7 @@ export class BranchNotes {
   }
 
   /** Inserts a branch's note at the start of its code, and wraps the code in braces or parentheses if needed. */
-  private note(code: AnyNode, number: number): void {
+  private insertNote(code: AnyNode, number: number): void {
     const note = this.noteCode(number);
     if (code.type === "BlockStatement") return this.insertAt(code.start + 1, `${note};`, code);
     if (code.type === "SwitchCase") return this.insertAt(code.consequent[0].start, `${note};`, code);

@@ -86,8 +86,8 @@ function buildScript(
   // `name` is the counter of operations, and the prefix of the hooks that the loader passes in: `Over` (the count
   // passed its limit), `Ran` (a branch ran), `From` (the initial value of each branch's variable), `Probe`, `Caught` (a
   // `try` saw an error) and `TopLevel` (collects the values that servers may share).
-  const notes = branches.map((_, number) => `var ${name}${number}=${name}From;`).join("");
-  const before = `"use strict";{let ${name}=0;${isSecret ? HIDE_FUNCTIONS : ""}globalThis[Symbol.for("raftlab.load")]((${name}Over,${name}Ran,${name}From,${name}Probe,${name}Caught,${name}TopLevel) => {${notes}`;
+  const branchVariables = branches.map((_, number) => `var ${name}${number}=${name}From;`).join("");
+  const before = `"use strict";{let ${name}=0;${isSecret ? HIDE_FUNCTIONS : ""}globalThis[Symbol.for("raftlab.load")]((${name}Over,${name}Ran,${name}From,${name}Probe,${name}Caught,${name}TopLevel) => {${branchVariables}`;
   const after = `return ${EXPORTS_NAME};},${JSON.stringify(replica)},(steps) => {${name}=steps;},${JSON.stringify(service)},${isStateless});}`;
   const wrapped = ({ script, map }: MappedScript): MappedScript => ({
     script: before + nodeCodeFor(script) + script + after,
@@ -116,7 +116,7 @@ const USE_A_STATEMENT = "use an import statement at the top of the file";
  * Returns the source of the entry module, which exports each file that the role needs. The module of a missing optional
  * class is empty.
  */
-function entryCode(role: RoleInterface, { file }: ReplicaClass, sources: Sources): string {
+function buildEntryModule(role: RoleInterface, { file }: ReplicaClass, sources: Sources): string {
   if (role === "raft") return `export * as replica from "./${file}";`;
   return [...serversOf(role), ...clientsOf(role)]
     .map(([module, each]) =>
@@ -134,21 +134,26 @@ function whyNoCode(path: string, sources: Sources): string {
  * An esbuild plugin that resolves allowed imports, rejects all others, and records the submission's files as they are
  * read.
  */
-function allowList(sources: Sources, entry: string, files: Map<string, string>, { className }: ReplicaClass): Plugin {
+function createImportPlugin(
+  sources: Sources,
+  entry: string,
+  files: Map<string, string>,
+  { className }: ReplicaClass,
+): Plugin {
   const facadeFor = (file: string) => buildFacade(sources.findByName(file)!, className);
   const refusal = (text: string) => ({ errors: [{ text }] });
 
-  const resolveOwn = ({ path, importer, namespace, kind }: OnResolveArgs) => {
+  const resolveImport = ({ path, importer, namespace, kind }: OnResolveArgs) => {
     if (kind === "dynamic-import") return refusal(`imports "${path}" with import(): ${USE_A_STATEMENT}`);
     if (kind !== "import-statement") return refusal(`imports "${path}" with ${kind}: ${USE_A_STATEMENT}`);
     if (path === "raftlab") return { path: "api.ts", namespace: API };
     if (NODE_SPECIFIERS.includes(path)) return { path: withoutPrefix(path), namespace: NODE };
     if (!path.startsWith(".")) return refusal(describeRefusedImport(path));
     // Never look up a path outside the submission, so that an error can't reveal whether the file exists.
-    const own = resolveRelativePath(namespace === OWN ? importer : "", path);
-    if (own === undefined) return refusal(`imports "${path}", which is outside the submission; ${IMPORT_RULE}`);
-    const file = sources.resolveImport(own, "code");
-    if (file === undefined) return refusal(`imports "${path}", which ${whyNoCode(own, sources)}`);
+    const ownPath = resolveRelativePath(namespace === OWN ? importer : "", path);
+    if (ownPath === undefined) return refusal(`imports "${path}", which is outside the submission; ${IMPORT_RULE}`);
+    const file = sources.resolveImport(ownPath, "code");
+    if (file === undefined) return refusal(`imports "${path}", which ${whyNoCode(ownPath, sources)}`);
     // An import of a substitute file gets its facade. Only the facade itself imports the real file.
     return { path: file, namespace: namespace !== FACADE && facadeFor(file) !== undefined ? FACADE : OWN };
   };
@@ -163,7 +168,7 @@ function allowList(sources: Sources, entry: string, files: Map<string, string>, 
     name: "allow-list",
     setup(build) {
       build.onResolve({ filter: /^raftlab-entry$/, namespace: "" }, () => ({ path: "entry", namespace: ENTRY }));
-      build.onResolve({ filter: /.*/ }, resolveOwn);
+      build.onResolve({ filter: /.*/ }, resolveImport);
       build.onLoad({ filter: /.*/, namespace: ENTRY }, () => ({ contents: entry, loader: "ts" }));
       build.onLoad({ filter: /.*/, namespace: FACADE }, ({ path }) => ({ contents: facadeFor(path)!, loader: "js" }));
       build.onLoad({ filter: /.*/, namespace: NODE }, ({ path }) => ({
@@ -296,7 +301,7 @@ export async function compile(
       entryPoints: ["raftlab-entry"],
       outfile: join(folder, "submission.js"),
       absWorkingDir: folder,
-      plugins: [allowList(sources, entryCode(role, replica, sources), files, replica)],
+      plugins: [createImportPlugin(sources, buildEntryModule(role, replica, sources), files, replica)],
       ...SETTINGS,
     });
     const outputs = result.outputFiles;

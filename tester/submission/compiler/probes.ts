@@ -20,11 +20,25 @@ const TEXT_MAX = 200;
 
 const READS = /^(Identifier|(Member|Chain|Call)Expression)$/;
 /** The fields that hold a name or a target, and not a value. */
-const NO_VALUE = new Set(["id", "params", "param", "label", "meta", "superClass", "callee", "tag", "object", "body"]);
+const NON_VALUE_FIELDS = new Set([
+  "id",
+  "params",
+  "param",
+  "label",
+  "meta",
+  "superClass",
+  "callee",
+  "tag",
+  "object",
+  "body",
+]);
 
 /** Whether the child in this field is evaluated for a value that the code then uses. */
 function isValue(node: AnyNode, field: string): boolean {
-  if (NO_VALUE.has(field) || /^(ExpressionStatement|(Chain|Await|Update)Expression|RestElement)$/.test(node.type))
+  if (
+    NON_VALUE_FIELDS.has(field) ||
+    /^(ExpressionStatement|(Chain|Await|Update)Expression|RestElement)$/.test(node.type)
+  )
     return false;
   if (field === "key" || field === "property") return "computed" in node && node.computed;
   if (field === "left") return node.type === "BinaryExpression" || node.type === "LogicalExpression";
@@ -64,14 +78,14 @@ export class Probes {
   private visit(node: AnyNode, isInQuote: boolean): void {
     if (isExportList(node) || node.type.endsWith("Pattern") || node.type === "MetaProperty") return;
     if (node.type === "ObjectExpression") this.recordSpreadOwner(node);
-    if (node.type === "Property" && node.shorthand) return isInQuote ? undefined : this.readShorthand(node.key);
+    if (node.type === "Property" && node.shorthand) return isInQuote ? undefined : this.probeShorthand(node.key);
     // No probe may go into code that V8 quotes in an error message, since the message would change. V8 quotes neither a
     // function's body, nor a call's arguments, nor the operand of an `await`.
     const endsQuote = node.type.includes("Function") || node.type === "AwaitExpression";
     for (const [field, child] of childrenOf(node) as [string, AnyNode][]) {
-      const isInner = !endsQuote && field !== "arguments" && (isInQuote || isQuoted(node, field));
-      if (!isInner) this.probe(node, field, child);
-      this.visit(child, isInner);
+      const isChildQuoted = !endsQuote && field !== "arguments" && (isInQuote || isQuoted(node, field));
+      if (!isChildQuoted) this.probeChild(node, field, child);
+      this.visit(child, isChildQuoted);
     }
   }
 
@@ -99,13 +113,13 @@ export class Probes {
     // within a chain such as `a?.f().b`.
     const call = child.type === "ChainExpression" ? child.expression : child;
     if (call.type !== "CallExpression" || node.type === "ChainExpression" || field === "object") return;
-    const isPlain = call.arguments.length > 0 && call.arguments.at(-1)!.type !== "SpreadElement";
-    const number = isPlain ? undefined : this.add("call", call.callee, child);
+    const hasWrappedLastArgument = call.arguments.length > 0 && call.arguments.at(-1)!.type !== "SpreadElement";
+    const number = hasWrappedLastArgument ? undefined : this.addProbe("call", call.callee, child);
     if (number !== undefined) this.surround(child, `(${this.name}Probe.step(${number}),`, ")");
   }
 
   /** Adds every probe that applies to one child of a node. `field` is the property of `node` that holds the child. */
-  private probe(node: AnyNode, field: string, child: AnyNode): void {
+  private probeChild(node: AnyNode, field: string, child: AnyNode): void {
     if (node.type === "AwaitExpression") this.wrap("wait", child, child, "wait", `${this.name}Probe.mark(),`);
     if (isCondition(node, field) && child.type !== "Literal") this.wrap("test", child, child, "test");
     this.probeChange(node, field, child);
@@ -118,8 +132,9 @@ export class Probes {
    * Expands `{ term }` to `{ term: … }`, with a probe for the read and one for the field. `__proto__` is left alone,
    * because it means something else once expanded.
    */
-  private readShorthand(value: Node): void {
-    const numbers = this.sourceText(value) === "__proto__" ? [] : [this.add("field", value), this.add("read", value)];
+  private probeShorthand(value: Node): void {
+    const numbers =
+      this.sourceText(value) === "__proto__" ? [] : [this.addProbe("field", value), this.addProbe("read", value)];
     if (numbers[1] === undefined) return;
     const text = `:${this.name}Probe.write(${numbers[0]},${this.name}Probe.read(${numbers[1]},${this.sourceText(value)}))`;
     this.insertions.push({ from: value.end, to: value.end, text, opensAt: value.start });
@@ -132,7 +147,7 @@ export class Probes {
    * @param reporter the method of the realm's `Probe` object to call
    */
   private wrap(kind: Probe["kind"], node: Node, named: Node, reporter = "write", extraArguments = ""): void {
-    const number = this.add(kind, named, node);
+    const number = this.addProbe(kind, named, node);
     if (number !== undefined) this.surround(node, `${this.name}Probe.${reporter}(${number},${extraArguments}(`, "))");
   }
 
@@ -143,7 +158,7 @@ export class Probes {
   }
 
   /** Adds a probe and returns its number, or undefined for code that may not be shown. */
-  private add(kind: Probe["kind"], named: Node, node = named): number | undefined {
+  private addProbe(kind: Probe["kind"], named: Node, node = named): number | undefined {
     const origin = this.positions.exactly(named.loc!.start.line, named.loc!.start.column + 1);
     if (origin === undefined || !this.files.has(origin.file) || this.probes.length === PROBES_MAX) return undefined;
     const text = this.sourceText(named);

@@ -42,7 +42,7 @@ const REPLACEMENTS: ReadonlyMap<string, string> = new Map([
   ["asyncDispose", "try and finally"],
 ]);
 
-export function lacks(name: string): string {
+export function describeUnavailable(name: string): string {
   return `uses ${name}, which isn't available to submissions; see docs/students/interface.md#globals`;
 }
 
@@ -74,9 +74,9 @@ function rewordNameError(message: string): string | undefined {
   if (method !== undefined)
     return `calls ${method}, but a timer is a number here: ${method === "refresh" ? "clear it, and set a new one" : "remove the call"}`;
   const [, absent] = PLACEHOLDER.exec(message) ?? NAME_ADVICE.exec(message) ?? [];
-  if (absent !== undefined) return lacks(absent);
+  if (absent !== undefined) return describeUnavailable(absent);
   const [, name] = NAME.exec(message) ?? [];
-  return name !== undefined && name in globalThis ? lacks(name) : undefined;
+  return name !== undefined && name in globalThis ? describeUnavailable(name) : undefined;
 }
 
 /** @param known the RPC names that exist, such as `Raft.requestVote` */

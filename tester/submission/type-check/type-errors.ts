@@ -16,7 +16,7 @@ import { isMissingAwait, MISSING_AWAIT } from "./missing-await";
 import type { Problem } from "../compiler/problem";
 import { findPromiseWarnings } from "./promise-warnings";
 import { INTERFACES_FILE, createRestrictedHost, OWN_FOLDER } from "./type-host";
-import { rewordForStudents, lacks } from "./reword-errors";
+import { rewordForStudents, describeUnavailable } from "./reword-errors";
 
 export interface TypeErrors {
   /** The errors that tsc reports. */
@@ -77,7 +77,7 @@ class ContractChecker {
       const parameters = this.checker
         .signatureToString(expected.getConstructSignatures()[0]!)
         .replace(/: unknown$/, "");
-      this.add(symbol, file, `the constructor of class ${className} must accept ${parameters}`);
+      this.addProblem(symbol, file, `the constructor of class ${className} must accept ${parameters}`);
     }
     this.checkMembers(symbol, instance, required);
   }
@@ -92,7 +92,7 @@ class ContractChecker {
       if (found !== undefined) this.checkMember(found, expected, required);
       else if (!(expected.flags & ts.SymbolFlags.Optional)) {
         const kind = expected.flags & ts.SymbolFlags.Method ? "method" : "field";
-        this.add(owner, file, `class ${className} has no ${kind} ${name}`);
+        this.addProblem(owner, file, `class ${className} has no ${kind} ${name}`);
       }
     }
   }
@@ -106,7 +106,7 @@ class ContractChecker {
     const other = Object.entries(others).find(([, names]) => names.every(has));
     if (other === undefined) return;
     const [title, names] = other;
-    this.add(
+    this.addProblem(
       owner,
       file,
       `class ${className} implements ${title} (${names.join(", ")}), but this lab uses a different protocol`,
@@ -118,7 +118,7 @@ class ContractChecker {
     const declaration = found.valueDeclaration;
     const modifiers = declaration === undefined ? 0 : ts.getCombinedModifierFlags(declaration);
     if (modifiers & (ts.ModifierFlags.Private | ts.ModifierFlags.Protected)) {
-      this.add(found, file, `${member} must be public`);
+      this.addProblem(found, file, `${member} must be public`);
       return;
     }
     const type = this.typeOf(found);
@@ -126,7 +126,12 @@ class ContractChecker {
     if (this.checker.isTypeAssignableTo(type, expectedType)) return;
     // If a server's replica has the wrong type, report which of its members are wrong.
     if (expected.name === "replica") this.checkMembers(found, type, { ...this.replica, type: "Replica", file });
-    else this.add(found, file, `${member} must be ${this.formatType(expectedType)}, but is ${this.formatType(type)}`);
+    else
+      this.addProblem(
+        found,
+        file,
+        `${member} must be ${this.formatType(expectedType)}, but is ${this.formatType(type)}`,
+      );
   }
 
   private exportsOf(path: string): ts.Symbol[] {
@@ -144,7 +149,7 @@ class ContractChecker {
     return this.checker.typeToString(type, undefined, ts.TypeFormatFlags.NoTruncation);
   }
 
-  private add(symbol: ts.Symbol, file: string, text: string): void {
+  private addProblem(symbol: ts.Symbol, file: string, text: string): void {
     const declaration = symbol.declarations?.[0];
     const source = declaration?.getSourceFile();
     if (declaration === undefined || source === undefined || !source.fileName.startsWith(OWN_FOLDER)) {
@@ -168,7 +173,7 @@ const TEXT_MAX = 4_000;
 /**
  * Converts a diagnostic to a problem, without any path on this machine. Indented lines after the first give the cause.
  */
-function problemOf({ file, start, length = 0, messageText, code }: ts.Diagnostic): Problem {
+function toProblem({ file, start, length = 0, messageText, code }: ts.Diagnostic): Problem {
   const message = ts
     .flattenDiagnosticMessageText(messageText, "\n")
     .replaceAll(OWN_FOLDER, "")
@@ -197,7 +202,7 @@ function findAbsentNames(program: ts.Program, source: ts.SourceFile): Problem[] 
       const declarations = checker.getSymbolAtLocation(node)?.declarations ?? [];
       const isBuiltIn = declarations.some((each) => program.isSourceFileDefaultLibrary(each.getSourceFile()));
       if (isBuiltIn) {
-        problems.push({ ...placeOf(source, node.getStart(source)), text: lacks(node.text) });
+        problems.push({ ...placeOf(source, node.getStart(source)), text: describeUnavailable(node.text) });
       }
     }
     ts.forEachChild(node, visit);
@@ -245,7 +250,7 @@ export function findTypeErrors(
   if (sources.problem !== undefined) return { diagnostics: [{ text: sources.problem }], contract: [], warnings: [] };
   const role = withoutMissingClasses(required, sources);
   const requiredClassesFile = join(kit, "tester", "submission", "type-check", "required-classes.ts");
-  const entries = entriesOf(role, replica).map((file) => OWN_FOLDER + restoreSpelling(file, sources));
+  const entries = entriesOf(role, replica).map((file) => OWN_FOLDER + actualFileName(file, sources));
   const roots = [...entries, requiredClassesFile, INTERFACES_FILE, join(kit, "tester", "realm", "globals.d.ts")];
   const options = optionsFor(kit);
   const host = createRestrictedHost(options, sources, kit, interfacesSource(role));
@@ -272,7 +277,7 @@ function problemsIn({ diagnostics, contract }: TypeErrors): Problem[] {
 }
 
 /** Returns the name that a required file has in the submission, which may differ in case. */
-function restoreSpelling(file: string, sources: Sources): string {
+function actualFileName(file: string, sources: Sources): string {
   return sources.findByName(file)?.name ?? file;
 }
 
@@ -285,22 +290,24 @@ function collectErrors(
 ): TypeErrors {
   const fault = findServiceTypeError(program, role);
   if (fault !== undefined) return { diagnostics: [], contract: [], warnings: [], fault };
-  const own = program.getSourceFiles().filter(({ fileName }) => fileName.startsWith(OWN_FOLDER));
+  const submissionFiles = program.getSourceFiles().filter(({ fileName }) => fileName.startsWith(OWN_FOLDER));
   // One missing bracket causes errors throughout a file, so only the first is worth reporting.
-  const syntax = own.flatMap((source) => program.getSyntacticDiagnostics(source).slice(0, 1));
-  if (syntax.length > 0) return { diagnostics: syntax.map((each) => problemOf(each)), contract: [], warnings: [] };
-  const found = own
+  const syntax = submissionFiles.flatMap((source) => program.getSyntacticDiagnostics(source).slice(0, 1));
+  if (syntax.length > 0) return { diagnostics: syntax.map((each) => toProblem(each)), contract: [], warnings: [] };
+  const found = submissionFiles
     .flatMap((source) => program.getSemanticDiagnostics(source))
     .filter(({ code }) => code !== NEEDLESS_EXPECTATION);
   const diagnostics = found.slice(0, PROBLEMS_MAX).map((diagnostic) => {
-    const problem = problemOf(diagnostic);
+    const problem = toProblem(diagnostic);
     return isMissingAwait(program.getTypeChecker(), diagnostic) ? { ...problem, text: MISSING_AWAIT } : problem;
   });
-  for (const source of own) diagnostics.push(...findLibraryReferences(source), ...findAbsentNames(program, source));
+  for (const source of submissionFiles)
+    diagnostics.push(...findLibraryReferences(source), ...findAbsentNames(program, source));
   const contract = new ContractChecker(program, replica, requiredClassesFile);
   for (const requiredExport of listRequiredExports(role, replica))
-    contract.check({ ...requiredExport, file: restoreSpelling(requiredExport.file, sources) });
-  const warnings = diagnostics.length > 0 ? [] : own.flatMap((source) => findWarnings(program, source, role));
+    contract.check({ ...requiredExport, file: actualFileName(requiredExport.file, sources) });
+  const warnings =
+    diagnostics.length > 0 ? [] : submissionFiles.flatMap((source) => findWarnings(program, source, role));
   const notes = sources.notes.map((text) => ({ text }));
   return { diagnostics, contract: contract.problems, warnings: [...notes, ...warnings] };
 }

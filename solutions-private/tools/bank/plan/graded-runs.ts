@@ -111,7 +111,7 @@ export function testRunner(entry: Entry, child: WarmChild): RunTest {
         return { runs: [], problem, isFailed: ending.kind === "cpu" || ending.kind === "memory" };
       }
       noteBranches(program, ending.reply.branches, taken);
-      tally.put(next.position, ending.reply);
+      tally.recordReply(next.position, ending.reply);
     }
     const { runs, verdict, shown } = tally.result();
     const problem = verdict === "pass" ? undefined : `${shown?.token}: ${shown?.violation?.what ?? shown?.reason}`;

@@ -64,14 +64,14 @@ export function findGradedCopy(folder: string, grade: Grade): Copy {
 
 /** Returns the copy of a submission that has no grade to check it against. @throws UsageError */
 export function findUngradedCopy(folder: string, name: string, graded: readonly Grade[]): Copy {
-  const all = join(folder, "submissions");
-  const impl = findSubmissionFolder(all, name);
+  const submissionsFolder = join(folder, "submissions");
+  const impl = findSubmissionFolder(submissionsFolder, name);
   const warning = `${folder} has no readable grade for ${showName(name)}, so this may not be a graded run. Run the grade command again, or name the folder that has the grade.`;
   if (impl !== undefined) return { impl, warning };
-  const names = [...graded.map(({ submission }) => submission), ...listFolder(all)];
+  const names = [...graded.map(({ submission }) => submission), ...listFolder(submissionsFolder)];
   if (names.length === 0)
     throw new UsageError(`${folder} has no submissions. --grades takes the output folder of raftlab grade.`);
   throw new UsageError(
-    `${all} has no submission named ${showName(name)}. Did you mean ${findNearestName(name, names)}?`,
+    `${submissionsFolder} has no submission named ${showName(name)}. Did you mean ${findNearestName(name, names)}?`,
   );
 }

@@ -14,7 +14,7 @@ interface Conditions {
 }
 
 /** The settings that don't affect a run or its verdict. */
-const OTHER_SETTINGS = ["grading", "playground", "tests"];
+const IRRELEVANT_SETTINGS = ["grading", "playground", "tests"];
 
 const UNRECORDED =
   "An older version of raftlab graded this folder, and didn't record its kit or settings. To get the graded run, use that version.";
@@ -26,16 +26,19 @@ export function describeDifferences(
   labs: readonly string[],
 ): string[] {
   if (recorded === undefined) return [UNRECORDED];
-  const settings = changedSettings(recorded.settings, current.settings).join(", ");
+  const settings = findChangedSettings(recorded.settings, current.settings).join(", ");
   const settingsMessage = `These settings in ${SETTINGS_FILE} have changed since the grading: ${settings}. To get the graded run, restore them from provenance.settings in grades.json.`;
-  const codeMessages = settings === "" ? codeDifference(recorded.kit, current.kit, labs) : [settingsMessage];
+  const codeMessages = settings === "" ? describeCodeDifference(recorded.kit, current.kit, labs) : [settingsMessage];
   const isSameVersion = recorded.kit.version === current.kit.version;
   // The code hashes also change with the version and with the settings. So a different hash is reported only if both
   // are the same. Changed settings are always reported.
-  return [...versionDifferences(recorded.kit, current.kit), ...(isSameVersion || settings !== "" ? codeMessages : [])];
+  return [
+    ...describeVersionDifferences(recorded.kit, current.kit),
+    ...(isSameVersion || settings !== "" ? codeMessages : []),
+  ];
 }
 
-function versionDifferences(recorded: GraderKit, current: GraderKit): string[] {
+function describeVersionDifferences(recorded: GraderKit, current: GraderKit): string[] {
   const versions = [
     ["raftlab", recorded.version, current.version],
     ["Node", recorded.nodeMajor, current.nodeMajor],
@@ -53,7 +56,7 @@ function versionDifferences(recorded: GraderKit, current: GraderKit): string[] {
  * Returns a message if the code of these lab parts has changed. It compares each part's own hash, or the hash of the
  * whole kit if the grading recorded none for the parts.
  */
-function codeDifference(recorded: GraderKit, current: GraderKit, labs: readonly string[]): string[] {
+function describeCodeDifference(recorded: GraderKit, current: GraderKit, labs: readonly string[]): string[] {
   const changed = labs.filter(
     (lab) => recorded.labs?.[lab] !== undefined && recorded.labs[lab] !== current.labs?.[lab],
   );
@@ -64,10 +67,10 @@ function codeDifference(recorded: GraderKit, current: GraderKit, labs: readonly 
   ];
 }
 
-function changedSettings(recorded: unknown, current: unknown): string[] {
+function findChangedSettings(recorded: unknown, current: unknown): string[] {
   const [oldValue, newValue] = [recorded, current].map(withoutReasons);
   return Object.keys(oldValue).filter(
-    (name) => !OTHER_SETTINGS.includes(name) && !isDeepStrictEqual(oldValue[name], newValue[name]),
+    (name) => !IRRELEVANT_SETTINGS.includes(name) && !isDeepStrictEqual(oldValue[name], newValue[name]),
   );
 }
 

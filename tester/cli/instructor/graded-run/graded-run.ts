@@ -51,7 +51,7 @@ export async function useGradedRun(command: Command): Promise<void> {
   if (command.getOptionValueSource("impl") === "cli")
     printMessages(["--grades chooses the files, so --impl is ignored."]);
   // Without readable grades, carry on with an empty list: the submission's files may still be there.
-  const file = readableGrades(folder) ?? { format: "raftlab/grades/1", grades: [] };
+  const file = tryReadGrades(folder) ?? { format: "raftlab/grades/1", grades: [] };
   const { grades, provenance } = file;
   const name = findSubmissionName(typedName, buildClassList(file, submissionsOfOtherShards(file)));
   const grade = grades.find(({ submission }) => submission === name || folderName(submission) === name);
@@ -65,7 +65,7 @@ export async function useGradedRun(command: Command): Promise<void> {
 
   const tests = testsNamedBy(command);
   const labs = labsIn(tests.length > 0 ? tests : grade.labs);
-  printMessages(await notesOnConditions(provenance, impl, labs));
+  printMessages(await describeChangedConditions(provenance, impl, labs));
   useDialect(command, provenance?.submissions.find((each) => each.name === grade.submission)?.dialect, labs);
   // The replay of a student's counterexample may be sent to the student, so it must not name the secret run behind it.
   if (!isCounterexample(grade, command.processedArgs[0]))
@@ -73,7 +73,7 @@ export async function useGradedRun(command: Command): Promise<void> {
   command.setOptionValue("compareWithGrade", createGradeComparer(command, grade));
 }
 
-function readableGrades(folder: string): GradesFile | undefined {
+function tryReadGrades(folder: string): GradesFile | undefined {
   try {
     return hasGrades(folder) ? readGradesFile(folder) : undefined;
   } catch (error) {
@@ -98,7 +98,11 @@ function testsNamedBy(command: Command): TestName[] {
  * Returns warnings about how this machine's kit, settings and tools differ from those that the grading recorded, and
  * about files that hold the course's replica.
  */
-async function notesOnConditions(recorded: Provenance | undefined, impl: string, labs: string[]): Promise<string[]> {
+async function describeChangedConditions(
+  recorded: Provenance | undefined,
+  impl: string,
+  labs: string[],
+): Promise<string[]> {
   const files = readSubmittedFiles(impl);
   const language = languageOfFiles(files);
   const kit = graderKit(language === undefined ? [] : [await findInstalled(language)]);

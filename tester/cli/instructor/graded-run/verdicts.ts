@@ -28,7 +28,7 @@ function testIn({ labs }: Grade, { lab, scenario }: TestName): TestGrade | undef
  * ungraded.
  */
 export function describeRecordedResults(grade: Grade, names: readonly TestName[]): string[] {
-  const graded = names.filter((name) => isRecorded(grade, name));
+  const graded = names.filter((name) => hasRecordedResult(grade, name));
   return [
     ...new Set((graded.length > 0 ? graded : names).flatMap((name) => describeRecordedResult(grade, name) ?? [])),
   ];
@@ -40,9 +40,9 @@ export function isCounterexample(grade: Grade, token: unknown): boolean {
 }
 
 /** Whether the grade says anything about this test: either its result, or why its whole lab part wasn't graded. */
-function isRecorded(grade: Grade, name: TestName): boolean {
-  const isUntested = grade.labs.some(({ lab, status }) => lab === name.lab && status !== "graded");
-  return isUntested || testIn(grade, name) !== undefined;
+function hasRecordedResult(grade: Grade, name: TestName): boolean {
+  const isLabUngraded = grade.labs.some(({ lab, status }) => lab === name.lab && status !== "graded");
+  return isLabUngraded || testIn(grade, name) !== undefined;
 }
 
 /** Returns a test's recorded result in words, or undefined if it passed without a warning. */
@@ -71,23 +71,23 @@ function describeNonPass(test: TestGrade): string {
 
 /** Returns a message if these runs of one test give another result than the grade has. */
 export function describeDisagreement(grade: Grade, runs: readonly RunVerdict[]): string | undefined {
-  const name = runs.length === 0 ? undefined : parseToken(runs[0].token);
-  if (name === undefined || !isRecorded(grade, name)) return undefined;
-  const test = testIn(grade, name);
+  const testName = runs.length === 0 ? undefined : parseToken(runs[0].token);
+  if (testName === undefined || !hasRecordedResult(grade, testName)) return undefined;
+  const test = testIn(grade, testName);
   // The test passed in the grading, so any failure that would cost points is a disagreement.
   if (test?.verdict === "pass")
     return runs.some((run) => isFailure(run) && !isHarmless(run))
-      ? `This result differs from the grade. In the grading, ${name.lab}/${name.scenario} passed on all its seeds.`
+      ? `This result differs from the grade. In the grading, ${testName.lab}/${testName.scenario} passed on all its seeds.`
       : undefined;
   // From here on, the test didn't pass in the grading. Case 1: the grade's counterexample passes here.
   const counterexampleToken = test?.failure?.counterexample?.token;
   if (runs.some(({ token, verdict }) => token === counterexampleToken && verdict === "pass"))
     return "This result differs from the grade. In the grading, this counterexample failed.";
   // Case 2: the grade's failing run passes here, or breaks a different law (invariant).
-  const same = runs.find(({ token }) => token === test?.failure?.token);
-  if (same !== undefined && same.violation?.law !== test!.failure!.violation.law)
-    return `This result differs from the grade, although the token is the same. ${describeRecordedResult(grade, name)} The student's report page has its message.`;
+  const rerunOfFailure = runs.find(({ token }) => token === test?.failure?.token);
+  if (rerunOfFailure !== undefined && rerunOfFailure.violation?.law !== test!.failure!.violation.law)
+    return `This result differs from the grade, although the token is the same. ${describeRecordedResult(grade, testName)} The student's report page has its message.`;
   // Case 3: other runs all passed, which the instructor could mistake for the graded result.
   const hasPassed = runs.every(({ verdict }) => verdict === "pass");
-  return hasPassed ? `This pass is not the graded result. ${describeRecordedResult(grade, name)}` : undefined;
+  return hasPassed ? `This pass is not the graded result. ${describeRecordedResult(grade, testName)}` : undefined;
 }

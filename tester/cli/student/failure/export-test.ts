@@ -37,8 +37,8 @@ export async function exportTest(token: string, options: SubmissionOptions & { o
   const uninterrupted = { jobs: 1, signal: new AbortController().signal };
   const { outcome, trace } = await withPool(program, uninterrupted, (run) => obtainStepListRun(name, run));
   if (trace === undefined) throw new UsageError("This run takes too much time or memory to be exported.");
-  const story = buildNarrative(Trace.parse(trace).events, explain({ shown: outcome, trace }).failure?.origin?.n);
-  const text = renderOwnTest(scenario, findStepList(outcome.edits)!, outcome, story);
+  const narrative = buildNarrative(Trace.parse(trace).events, explain({ shown: outcome, trace }).failure?.origin?.n);
+  const text = renderOwnTest(scenario, findStepList(outcome.edits)!, outcome, narrative);
   const { out } = options;
   if (out === undefined) printData(shownLines(text));
   else {

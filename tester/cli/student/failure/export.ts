@@ -81,7 +81,7 @@ function chooseTimeRange(format: ExportFormat, { from, until }: ExportOptions): 
 }
 
 function renderSvg(
-  shown: RunOutcome,
+  outcome: RunOutcome,
   trace: string,
   states: DrawnRun["states"],
   impl: string,
@@ -91,7 +91,7 @@ function renderSvg(
   const endUs = events[events.length - 1].atUs;
   if ((range.fromUs ?? -1) >= endUs)
     throw new UsageError(`The run ends at ${formatSeconds(endUs)}. Use an earlier time for --from.`);
-  const { svg, cutAtUs } = renderRunSvg({ runReport: explain({ shown, trace }), events, states, impl }, range);
+  const { svg, cutAtUs } = renderRunSvg({ runReport: explain({ shown: outcome, trace }), events, states, impl }, range);
   if (cutAtUs !== undefined) {
     sayToStderr(
       line`The animation is limited to one minute, so it ends at ${formatSeconds(cutAtUs)}. Use --from for a later part.`,
@@ -121,7 +121,7 @@ export async function exportRun(token: string, options: ExportOptions): Promise<
   const topics = chooseTopics(format, options);
   const range = chooseTimeRange(format, options);
   if (format === "test") return exportTest(token, options);
-  const suite = isLiveRecord(token) ? loadRecordAsSuite(token, options.impl) : await simulatedRun(token, options);
+  const suite = isLiveRecord(token) ? loadRecordAsSuite(token, options.impl) : await rerunForExport(token, options);
   options.compareWithGrade?.(suite.scenarios);
   // `shown` is the outcome of the run, and `states` has the servers' fields over time, for the animation.
   const { shown, trace, states } = suite.scenarios[0] ?? {};
@@ -140,7 +140,7 @@ export async function exportRun(token: string, options: ExportOptions): Promise<
   return EXIT.pass;
 }
 
-function simulatedRun(token: string, options: ExportOptions): Promise<SuiteResult> {
+function rerunForExport(token: string, options: ExportOptions): Promise<SuiteResult> {
   const chosen = chooseRepeatableRun(token);
   const impl = submissionFolder(options, chosen.run.protocol);
   return rerunInChild(chosen, impl, options.to === "svg" ? "all" : undefined);

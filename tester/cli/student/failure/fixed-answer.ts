@@ -20,7 +20,7 @@ import { isOwnError } from "../../../run/order/simplicity";
 import { isHarmless, type RunOutcome } from "../../../run/outcome";
 
 /** Names a run at the start of a sentence. A counterexample's token is too long for that. */
-export function subjectOf({ token, edits }: Pick<RunOutcome, "token" | "edits">): Shown {
+export function nameRunAsSubject({ token, edits }: Pick<RunOutcome, "token" | "edits">): Shown {
   return findStepList(edits) === undefined ? shownLine(token) : line`The counterexample`;
 }
 
@@ -37,12 +37,15 @@ const DOUBTS: Readonly<Record<Doubt, Shown>> = {
   "none found": line`But the tester found no counterexample for this failure, and a change of timing may be enough to pass one run.`,
 };
 
-function doubtText(run: RunOutcome, doubt: Doubt, now?: RunOutcome): Shown {
+function describeDoubt(run: RunOutcome, doubt: Doubt, runWithNewCode?: RunOutcome): Shown {
   const also = doubt === "none found" || findStepList(run.edits) !== undefined ? "" : "its counterexample and ";
-  const passes = now && isHarmless(now) ? "only gives a warning now. Your code passes" : "passes now, and so do";
+  const passes =
+    runWithNewCode && isHarmless(runWithNewCode)
+      ? "only gives a warning now. Your code passes"
+      : "passes now, and so do";
   return paragraph([
     line`Nothing fails, but the tester can't tell whether the bug is fixed.`,
-    line`${subjectOf(run)} ${passes} ${also}all tests of Lab ${labName(run.lab)} on fresh seeds. ${DOUBTS[doubt]}`,
+    line`${nameRunAsSubject(run)} ${passes} ${also}all tests of Lab ${labName(run.lab)} on fresh seeds. ${DOUBTS[doubt]}`,
     line`If your edit corrects the mistake that the failure showed, you can go on.`,
   ]);
 }
@@ -55,8 +58,8 @@ export function describeMissedStalls(token: string): Shown {
 /** Explains why the command has no verdict. `run` is the run that prevents one, and is absent after Ctrl-C. */
 export function whyNoAnswer({ run, now, why }: NoAnswer): Shown {
   if (run === undefined) return line`No result: you stopped the command.`;
-  if (why === "steps skipped" || why === "by luck" || why === "none found") return doubtText(run, why, now);
-  const token = subjectOf(run);
+  if (why === "steps skipped" || why === "by luck" || why === "none found") return describeDoubt(run, why, now);
+  const token = nameRunAsSubject(run);
   const reason = shownLine(run.reason ?? "");
   if (why === "other stalls") return describeMissedStalls(run.token);
   if (why === "passed before" && run.verdict === "unknown")
@@ -97,48 +100,54 @@ const HEADINGS = {
 /** Describes a failure that isn't the original one. */
 function describeOtherFailure(run: RunOutcome, failed: RunOutcome): Record<"how" | "difference", Shown> {
   if (run.violation?.law !== failed.violation?.law)
-    return { how: line`breaks another law`, difference: line`${titleIn(run)}. No run had the original failure` };
+    return { how: line`breaks another law`, difference: line`${brokenLawTitle(run)}. No run had the original failure` };
   // The law is the same, but the student's code raised an error of its own, so quote that error.
   if (isOwnError(run)) {
     const what = shownLine(run.violation!.what.replace(/\.$/, ""));
     return { how: line`fails with another error`, difference: line`${what}. No run had the original error` };
   }
-  return { how: line`fails for another reason`, difference: line`${titleIn(run)}. No run showed the original mistake` };
+  return {
+    how: line`fails for another reason`,
+    difference: line`${brokenLawTitle(run)}. No run showed the original mistake`,
+  };
 }
 
 function explainAnswer({ answer, failed, now, shows, isSameCause, runs, counterexample }: FixFinding): Shown {
-  const token = subjectOf(failed);
+  const token = nameRunAsSubject(failed);
   // If `now` has other edits, the original run passed, and an extra run that adds faults to it failed in its place.
   const isPassing = now.verdict === "pass" || now.edits !== failed.edits;
   const how = isHarmless(now) ? line`only gives a warning` : describeOtherFailure(now, failed).how;
-  const state = isPassing ? line`${token} passes now` : line`${token} ${how} now`;
+  const originalRunClause = isPassing ? line`${token} passes now` : line`${token} ${how} now`;
   switch (answer) {
     case "unchanged":
-      return line`${token} still breaks the same law: ${titleIn(failed)}.`;
+      return line`${token} still breaks the same law: ${brokenLawTitle(failed)}.`;
     case "masked": {
       const other = nameOtherRun(shows!, failed);
-      const law = titleIn(shows!);
+      const law = brokenLawTitle(shows!);
       return isSameCause
-        ? line`${state}, but ${other} has the same mistake, and breaks the same law: ${law}.`
-        : line`${state}, but ${other} breaks a law: ${law}. The tester can't tell whether this is the same bug or another.`;
+        ? line`${originalRunClause}, but ${other} has the same mistake, and breaks the same law: ${law}.`
+        : line`${originalRunClause}, but ${other} breaks a law: ${law}. The tester can't tell whether this is the same bug or another.`;
     }
     case "broken elsewhere": {
       const { how, difference } = describeOtherFailure(shows!, failed);
-      const other = shows === now && !isPassing ? state : line`${state}, but ${nameOtherRun(shows!, failed)} ${how}`;
+      const other =
+        shows === now && !isPassing
+          ? originalRunClause
+          : line`${originalRunClause}, but ${nameOtherRun(shows!, failed)} ${how}`;
       return line`${other}: ${difference}, but the new failure may hide the old one. Fix this failure next.`;
     }
     case "warning":
-      return line`A run still breaks this law: ${titleIn(failed)}. But the tester sees no harm in it, and all tests of Lab ${labName(failed.lab)} pass on fresh seeds. ${REPEATS_RULE}`;
+      return line`A run still breaks this law: ${brokenLawTitle(failed)}. But the tester sees no harm in it, and all tests of Lab ${labName(failed.lab)} pass on fresh seeds. ${REPEATS_RULE}`;
     case "fixed": {
       const tests = line`All tests of Lab ${labName(failed.lab)} pass on fresh seeds (${counted(runs, "run")} in total).`;
       if (counterexample === undefined)
-        return line`${state}. ${tests} This kind of failure has no counterexample, so these runs are the only evidence.`;
+        return line`${originalRunClause}. ${tests} This kind of failure has no counterexample, so these runs are the only evidence.`;
       const also = counterexample.edits === failed.edits ? "" : ", and so does its counterexample";
-      return line`${state}${also}. Its steps still apply. ${tests}`;
+      return line`${originalRunClause}${also}. Its steps still apply. ${tests}`;
     }
   }
 }
 
-function titleIn({ violation, verdict }: RunOutcome): Shown {
+function brokenLawTitle({ violation, verdict }: RunOutcome): Shown {
   return shownLine(violation?.title ?? verdict);
 }

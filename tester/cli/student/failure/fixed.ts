@@ -38,13 +38,13 @@ export async function fixed(text: string | undefined, options: FixedOptions): Pr
   const saved = loadSavedFailure(impl, token);
   const width = widthOfOutput();
   // `gate` compiles and type-checks the current code.
-  const gated = await gate(impl, scenario.role ?? "raft", undefined, { protocol: run.protocol });
-  if ("problems" in gated) {
-    say(renderProblems(gated.problems, impl, paintOfOutput(), width));
+  const compiled = await gate(impl, scenario.role ?? "raft", undefined, { protocol: run.protocol });
+  if ("problems" in compiled) {
+    say(renderProblems(compiled.problems, impl, paintOfOutput(), width));
     return EXIT.fail;
   }
-  const { program } = gated;
-  const found = await checkWithProgress(saved?.program, program, {
+  const { program } = compiled;
+  const finding = await checkWithProgress(saved?.program, program, {
     failed: run,
     smaller: saved?.smaller === undefined ? undefined : parseToken(saved.smaller),
     seeds: { kind: "tier", tier: "grade" },
@@ -55,22 +55,22 @@ export async function fixed(text: string | undefined, options: FixedOptions): Pr
       if (!isHarmless(original)) saveRun(impl, smaller);
     },
   });
-  if (found.answer === undefined) {
-    sayWrapped(whyNoAnswer(found));
-    return found.run?.verdict === "not-started" ? EXIT["not-started"] : EXIT.unknown;
+  if (finding.answer === undefined) {
+    sayWrapped(whyNoAnswer(finding));
+    return finding.run?.verdict === "not-started" ? EXIT["not-started"] : EXIT.unknown;
   }
   // `shows` is a run that fails with the new code.
-  if (found.shows !== undefined) {
-    saveLongToken(found.shows.token, failuresFolder());
+  if (finding.shows !== undefined) {
+    saveLongToken(finding.shows.token, failuresFolder());
     // The run that still fails is the next one to fix. An unchanged failure keeps its saved code, and its smaller run.
-    if (saved === undefined || found.answer !== "unchanged")
-      saveFailure(impl, { verdict: "fail", shown: found.shows }, program);
-    saveRun(impl, found.shows.token);
-    saveLastShown({ token: found.shows.token, impl });
+    if (saved === undefined || finding.answer !== "unchanged")
+      saveFailure(impl, { verdict: "fail", shown: finding.shows }, program);
+    saveRun(impl, finding.shows.token);
+    saveLastShown({ token: finding.shows.token, impl });
   }
-  say(renderAnswer(found, impl, saved?.program.hash === program.hash, width));
-  writeJson(options.json, toJson(found));
-  return found.shows === undefined ? EXIT.pass : EXIT.fail;
+  say(renderAnswer(finding, impl, saved?.program.hash === program.hash, width));
+  writeJson(options.json, toJson(finding));
+  return finding.shows === undefined ? EXIT.pass : EXIT.fail;
 }
 
 async function checkWithProgress(

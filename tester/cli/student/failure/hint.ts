@@ -11,7 +11,7 @@ import { line, paragraph } from "../../../base/text/shown";
 import { UsageError } from "../../../base/usage-error";
 import { rerunInChild } from "../../rerun";
 import { chooseRepeatableRun } from "../../choose";
-import { subjectOf } from "./fixed-answer";
+import { nameRunAsSubject } from "./fixed-answer";
 import { computeHints, type Hints } from "./hints";
 import { chooseFailure, type FailureCommandOptions } from "./last-shown";
 import { adjustAuditForPrints } from "./moved-audits";
@@ -64,7 +64,7 @@ export async function hint(text: string | undefined, options: FailureCommandOpti
     return EXIT[verdict];
   }
   if (verdict !== "fail" || run === undefined) {
-    sayWrapped(line`${subjectOf({ ...chosen.run, token })} doesn't fail now, so there is no hint.`);
+    sayWrapped(line`${nameRunAsSubject({ ...chosen.run, token })} doesn't fail now, so there is no hint.`);
     return EXIT[verdict];
   }
   const hints = computeHints(withRunReport(scenarios[0]));

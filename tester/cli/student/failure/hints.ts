@@ -71,14 +71,14 @@ function* generateHints(result: HintInputs): Generator<Shown[]> {
   const { events } = traceOf(run, trace);
   // A README's hint points to one specific mistake, so it needs an event that shows that mistake. A mere observation
   // could have many causes. `readAgain` names the README's section, or is "" if there is none.
-  const isSupported = failure?.origin !== undefined && diagnosis.readAgain !== "";
-  const readmeText = isSupported ? findReadmeHint(diagnosis.broken[0].rule, protocolIn(events).name) : undefined;
+  const canUseReadmeHint = failure?.origin !== undefined && diagnosis.readAgain !== "";
+  const readmeText = canUseReadmeHint ? findReadmeHint(diagnosis.broken[0].rule, protocolIn(events).name) : undefined;
   if (readmeText !== undefined) yield [readmeText];
   // Without a proven rule, any choice of fields would be a guess.
   const [broken] = diagnosis.broken;
   const fields = failure?.origin?.isCertain ? fieldsOf(broken) : [];
   if (fields.length > 0 && usesPaperNames(result, fields))
-    yield* fieldHints(result, { fields, server: broken.servers[0], n: broken.n }, buildCodeContext(result));
+    yield* generateFieldHints(result, { fields, server: broken.servers[0], n: broken.n }, buildCodeContext(result));
 }
 
 /** If the student's fields have other names than the paper's, a list of them would be wrong or incomplete. */
@@ -91,19 +91,22 @@ function usesPaperNames({ code }: HintInputs, fields: readonly string[]): boolea
  * Yields up to two hints: the fields to look at, and the lines that last changed them. Each is skipped if the failure's
  * report already shows as much.
  */
-function* fieldHints(result: HintInputs, subject: HintSubject, codeContext: CodeContext): Generator<Shown[]> {
+function* generateFieldHints(result: HintInputs, subject: HintSubject, codeContext: CodeContext): Generator<Shown[]> {
   const { fields, n } = subject;
   const report = renderFailure(result.runReport!, { impl: "", paint: createPaint(false), codeContext });
   const names = joinShown(fields.map(shownLine), ", ");
   if (!fields.some((field) => new RegExp(`\\b${field}\\b`).test(report)))
     yield [line`Find every place in your code that reads or changes: ${names}.`];
   const changes = findLastChanges(result, subject);
-  const isFramed = (each: FieldChange): boolean =>
+  const isInCodeExcerpt = (each: FieldChange): boolean =>
     each.file === codeContext.site?.file && report.includes(` ${each.line} | `);
-  if (changes.every(isFramed)) return;
+  if (changes.every(isInCodeExcerpt)) return;
   const server = shownLine(nameOf(subject.server, result.runReport!.run.stats.servers));
   const heading = line`These lines change a field that matters here (${names}). The mistake appears at event ${n}.`;
-  yield [line`${heading} Here is when ${server} last ran each one, up to that event:`, ...changes.flatMap(changeLines)];
+  yield [
+    line`${heading} Here is when ${server} last ran each one, up to that event:`,
+    ...changes.flatMap(formatChange),
+  ];
 }
 
 /** Returns the latest changes of the subject's fields, oldest turn first. */
@@ -113,21 +116,21 @@ function findLastChanges(
 ): FieldChange[] {
   if (!runReport || !trace || !states || !code) return [];
   const { events } = traceOf(runReport.run, trace);
-  const run = new RunLines(events, states, code);
+  const executedLines = new RunLines(events, states, code);
   const changes = new Map<string, FieldChange>();
   for (const event of events.slice(0, n + 1)) {
-    const turn = run.turnAt(event.n);
+    const turn = executedLines.turnAt(event.n);
     // Visit each turn of this server once, at the event that starts it.
     if (turn?.trigger !== event || turn.server !== server) continue;
-    const writes = run.stepsOf(turn).filter(({ probe }) => fields.includes(changedField(probe) ?? ""));
-    for (const ran of run.linesOf(turn))
+    const writes = executedLines.stepsOf(turn).filter(({ probe }) => fields.includes(changedField(probe) ?? ""));
+    for (const ran of executedLines.linesOf(turn))
       if (writes.some(({ probe }) => probe.file === ran.file && probe.line === ran.line))
         changes.set(`${ran.file}:${ran.line}`, { ...ran, n: event.n, atUs: event.atUs });
   }
   return [...changes.values()].sort((a, b) => a.n - b.n).slice(-CHANGES_MAX);
 }
 
-function changeLines({ file, line: number, text, within, n, atUs }: FieldChange): Shown[] {
+function formatChange({ file, line: number, text, within, n, atUs }: FieldChange): Shown[] {
   const place = `${file}:${number}${within.name === undefined ? "" : `, in ${within.name}`}`;
   return [line`  ${formatSeconds(atUs)}, event ${n}: ${shownLine(place)}`, line`      ${shownLine(text.trim())}`];
 }

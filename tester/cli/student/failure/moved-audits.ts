@@ -24,13 +24,13 @@ export async function adjustAuditForPrints(chosen: ChosenRun, impl: string): Pro
   const { run, scenario } = chosen;
   const saved = parseEdits(run.edits).some(isAudit) ? loadSavedFailure(impl, tokenOf(run)) : undefined;
   if (saved === undefined) return chosen;
-  const gated = await gate(impl, scenario.role ?? "raft", undefined, { protocol: run.protocol });
-  if ("problems" in gated || gated.program.hash === saved.program.hash) return chosen;
+  const compiled = await gate(impl, scenario.role ?? "raft", undefined, { protocol: run.protocol });
+  if ("problems" in compiled || compiled.program.hash === saved.program.hash) return chosen;
   const plan = { jobs: 1, signal: interruptSignal() };
   const traceOf = async (program: Program, edits: string): Promise<string | undefined> =>
     (await withPool(program, plan, (execute) => execute({ ...run, edits, trace: "always" })))?.trace;
   const before = await traceOf(saved.program, run.edits);
-  const edits = await renumberAudits(run.edits, before, (each) => traceOf(gated.program, each));
+  const edits = await renumberAudits(run.edits, before, (each) => traceOf(compiled.program, each));
   if (edits === printEdits(parseEdits(run.edits))) return chosen;
   const moved = { ...run, edits };
   sayToStderr(line`tester: Your code's output has changed, so this run's token is ${shownLine(tokenOf(moved))}.`);
@@ -49,15 +49,18 @@ export async function renumberAudits(
   traceWith: (edits: string) => Promise<string | undefined>,
 ): Promise<string> {
   const all = parseEdits(edits);
-  const moved: Edit[] = all.filter((edit) => !isAudit(edit));
+  const renumbered: Edit[] = all.filter((edit) => !isAudit(edit));
   for (const audit of all.filter(isAudit).sort((a, b) => a.n - b.n)) {
     // Leaving out printed lines, the audit starts at the k-th event of the old run. Use the number of the k-th event of
     // the new run, if that happens at the same time.
-    const before = withoutLogs(trace).filter(({ n }) => n <= audit.n);
-    const now = withoutLogs(await traceWith(printEdits(moved))).at(before.length - 1);
-    moved.push({ ...audit, n: now !== undefined && now.atUs === before.at(-1)?.atUs ? now.n : audit.n });
+    const eventsUpToAudit = withoutLogs(trace).filter(({ n }) => n <= audit.n);
+    const counterpart = withoutLogs(await traceWith(printEdits(renumbered))).at(eventsUpToAudit.length - 1);
+    renumbered.push({
+      ...audit,
+      n: counterpart !== undefined && counterpart.atUs === eventsUpToAudit.at(-1)?.atUs ? counterpart.n : audit.n,
+    });
   }
-  return printEdits(moved);
+  return printEdits(renumbered);
 }
 
 function withoutLogs(trace: string | undefined): TraceEvent[] {

@@ -58,11 +58,11 @@ async function showFailure(trial: Shown, failure: ScenarioResult, setup: TrialSe
   const heading = fitToWidth(line`${trial} FAILED: ${failureName(failure.title, failure.shown!)}`, width);
   say(paintOfOutput().bad(heading));
   if (signal.aborted) return say(briefReplayLine(token, impl, width));
-  const { result, ending } = await explainFailure(failure, setup);
+  const { result, ending: closingLines } = await explainFailure(failure, setup);
   // A violation that is harmless once costs points if several extra runs (runs with added faults) repeat it. The
   // explained run was replayed on its own and doesn't know of the others, so add that note from the original failure.
   if (failure.shown!.harm === "repeated" && result.shown!.harm !== "repeated")
-    ending.unshift(describeHarm(failure.shown!)!);
+    closingLines.unshift(describeHarm(failure.shown!)!);
   const problems = signal.aborted ? [] : await typeWarnings(failure.lab, setup);
   const warnings = problems.map((each) => renderWarnings([each], impl, width));
   const offers = offersHint(result) ? [line`Hint: ${hintCommand()}`] : [];
@@ -78,9 +78,9 @@ async function showFailure(trial: Shown, failure: ScenarioResult, setup: TrialSe
   };
   const rows = Math.min(
     rowsLeft(),
-    FAILURE_ROWS - OTHER_ROWS - countRows([heading, ...ending, ...takeStderrLines()], width),
+    FAILURE_ROWS - OTHER_ROWS - countRows([heading, ...closingLines, ...takeStderrLines()], width),
   );
-  say(paragraph([...renderBriefFailure(result.runReport!, options, rows), ...ending]));
+  say(paragraph([...renderBriefFailure(result.runReport!, options, rows), ...closingLines]));
 }
 
 function typeWarnings(lab: string, { impl, program: { protocol } }: TrialSetup): Promise<Problem[]> {

@@ -37,14 +37,14 @@ type CheckedLabPart = ReturnType<typeof labPart>;
 const programKeyOf = ({ role, protocol }: CheckedLabPart): string => `${role} ${protocol}`;
 
 /** Turns an unsupported lab part into a problem, so that the other parts are still checked. */
-function gapAsProblem(error: unknown): { ok: false; problems: Problem[] } {
+function unsupportedAsProblem(error: unknown): { ok: false; problems: Problem[] } {
   if (error instanceof KitGap) return { ok: false, problems: [{ text: `${error.message} ${GAP_ADVICE}` }] };
   throw error;
 }
 
 /** Returns a program's compile errors or, if it compiles, its type errors and warnings. */
 async function checkProgram(folder: string, { role, protocol }: CheckedLabPart): Promise<CheckedProgram> {
-  const compiled = await compileIn({ kind: "none" }, folder, role, { protocol }).catch(gapAsProblem);
+  const compiled = await compileIn({ kind: "none" }, folder, role, { protocol }).catch(unsupportedAsProblem);
   if (!compiled.ok) return { problems: compiled.problems, warnings: [] };
   const typecheck = new Typecheck(folder, role, { kind: "none" }, { protocol });
   const { program } = compiled;
@@ -53,7 +53,7 @@ async function checkProgram(folder: string, { role, protocol }: CheckedLabPart):
 }
 
 /** Checks each program in a scratch folder that holds only the accepted files. */
-function problemsByProgram(
+function checkEachProgram(
   files: readonly SubmittedFile[],
   parts: readonly CheckedLabPart[],
 ): Promise<Map<string, CheckedProgram>> {
@@ -80,15 +80,15 @@ export async function checkAcceptance(
   const partOf = (lab: string): CheckedLabPart => ({ ...labPart(lab), protocol: protocolIn(lab) });
   const { files, problem } = submission;
   const gaps = findGaps(files);
-  const byProgram = problem === undefined ? await problemsByProgram(files, labs.map(partOf)) : undefined;
+  const byProgram = problem === undefined ? await checkEachProgram(files, labs.map(partOf)) : undefined;
   const parts = labs.map((lab) => {
-    const found = byProgram?.get(programKeyOf(partOf(lab)));
+    const checked = byProgram?.get(programKeyOf(partOf(lab)));
     // A program that compiles may still be unusable for this lab part. This is the reason, if so.
     const gap =
-      found?.program &&
-      (whyProtocolIsUngradable(protocolOverrideFor(lab, submission)) ?? whyUntestableInLab(found.program, lab));
+      checked?.program &&
+      (whyProtocolIsUngradable(protocolOverrideFor(lab, submission)) ?? whyUntestableInLab(checked.program, lab));
     // Report that reason, or else the program's errors. If nothing was compiled, report why the files were refused.
-    const problems = (gap === undefined ? found?.problems : undefined) ?? [{ text: gap ?? problem! }];
+    const problems = (gap === undefined ? checked?.problems : undefined) ?? [{ text: gap ?? problem! }];
     return { lab, isGradable: problems.length === 0, problems, gaps: gaps.filter((gap) => gap.lab === lab) };
   });
   // The programs of several labs share files, so the same warning can appear more than once.

@@ -47,14 +47,14 @@ function createHintCycler(failure: ExplainedResult): () => Shown {
 }
 
 /** The suite has already replayed the run, to find its code frame. */
-function replayText(failure: ExplainedResult, impl: string): Shown {
+function renderReplay(failure: ExplainedResult, impl: string): Shown {
   const width = widthOfOutput();
   const options = { impl, paint: paintOfOutput(), width, codeContext: buildCodeContext(failure) };
   const note = indentLines([describeTest(failure.shown!)]).map((text) => fitToWidth(text, width));
   return paragraph([...note, renderFailureWithoutCommands(failure.runReport!, options)]);
 }
 
-async function counterexampleText(token: string, impl: string, signal: AbortSignal): Promise<Shown | undefined> {
+async function shrinkAndRender(token: string, impl: string, signal: AbortSignal): Promise<Shown | undefined> {
   const { run } = chooseRepeatableRun(token);
   const program = await compileOrReport(run.lab, impl, run.protocol);
   if (program === undefined) return undefined;
@@ -62,8 +62,8 @@ async function counterexampleText(token: string, impl: string, signal: AbortSign
   const { searched, diagnosed } = await searchAndSave(run, { impl, program, seconds: SHRINK_BUDGET_S, signal });
   const width = widthOfOutput();
   if (diagnosed === undefined) return fitToWidth(whyNoCounterexample(searched), width);
-  const story = renderCounterexample(diagnosed.result, diagnosed.original, { impl, paint: paintOfOutput(), width });
-  return paragraph([fitToWidth(describeCounterexampleSize(searched), width), ...story]);
+  const narrative = renderCounterexample(diagnosed.result, diagnosed.original, { impl, paint: paintOfOutput(), width });
+  return paragraph([fitToWidth(describeCounterexampleSize(searched), width), ...narrative]);
 }
 
 async function showTimeline(path: string): Promise<Shown> {
@@ -77,10 +77,10 @@ export function actionsFor(failure: ExplainedResult, impl: string): Action[] {
   if (failure.verdict !== "fail") return [];
   const run = failure.shown!;
   const page = timelinePath(failure, impl, failuresFolder());
-  const shrink: Action["run"] = (signal) => counterexampleText(run.token, impl, signal);
+  const shrink: Action["run"] = (signal) => shrinkAndRender(run.token, impl, signal);
   return [
     ...(offersHint(failure) ? [{ key: line`h`, label: line`hint`, run: createHintCycler(failure) }] : []),
-    { key: line`r`, label: line`replay`, run: () => replayText(failure, impl) },
+    { key: line`r`, label: line`replay`, run: () => renderReplay(failure, impl) },
     ...(!isStepListRun(run) && canShrink(failure) ? [{ key: line`s`, label: line`shrink`, run: shrink }] : []),
     ...(page === undefined ? [] : [{ key: line`t`, label: line`timeline`, run: () => showTimeline(page) }]),
   ];

@@ -41,7 +41,7 @@ export interface CheckContext {
 const FOOTER = line``;
 
 /** Returns the tests that belong to a lab step (a stage in the suggested order of work). */
-export function testsOfSteps(tests: readonly ListedScenario[]): ListedScenario[] {
+export function testsInLabSteps(tests: readonly ListedScenario[]): ListedScenario[] {
   return tests.filter((test) => labStepOfTest(test) !== AFTER_STEPS);
 }
 
@@ -52,16 +52,16 @@ export function testsOfSteps(tests: readonly ListedScenario[]): ListedScenario[]
 export function checkOwnRuns(tests: readonly ListedScenario[], context: CheckContext): Promise<PartStatus> {
   const suite = buildSuiteOptions(sortByOrderOfWork(tests), context.options);
   // Passing runs get extra runs only if `edits` is undefined, so "" turns those off.
-  return check({ ...suite, edits: "", savedRuns: [], startsWithLastFailure: false }, context);
+  return runCheck({ ...suite, edits: "", savedRuns: [], startsWithLastFailure: false }, context);
 }
 
 /** Plays all tests with their extra runs, as `raftlab test` does. */
 export function checkAll(tests: readonly ListedScenario[], context: CheckContext): Promise<PartStatus> {
-  return check(buildSuiteOptions(tests, context.options), context);
+  return runCheck(buildSuiteOptions(tests, context.options), context);
 }
 
 /** Marks a pass as provisional, because its extra runs weren't made. */
-function withoutAudits(result: ScenarioResult): ScenarioResult {
+function markAuditsMissing(result: ScenarioResult): ScenarioResult {
   return result.verdict === "pass" ? { ...result, lacks: "audits" } : result;
 }
 
@@ -69,13 +69,13 @@ function withoutAudits(result: ScenarioResult): ScenarioResult {
  * Runs the suite, and resolves as soon as a failure has been printed, or else when the suite ends. After a failure, the
  * suite goes on silently. That keeps its processes warm, and `raftlab progress` up to date.
  */
-function check(
+function runCheck(
   suiteOptions: StudentSuite & { protocol: string },
   { warm, signal, suites }: CheckContext,
 ): Promise<PartStatus> {
   const { impl, protocol } = suiteOptions;
   const firstShown = defer<PartStatus>();
-  const guide = (first: ExplainedResult): void => {
+  const onFirstFailure = (first: ExplainedResult): void => {
     // A key may end the suite before it stores its results.
     if (report.savedRunFailure === undefined) saveLatestResults({ impl, scenarios: [first] });
     firstShown.resolve({ kind: "unfinished", first, headlines: report.headlines });
@@ -83,7 +83,7 @@ function check(
   const hasTimelineKey = process.stdin.isTTY && process.stdout.isTTY;
   const report = createTerminalReport(
     impl,
-    { verbose: false, guide, hasTimelineKey },
+    { verbose: false, guide: onFirstFailure, hasTimelineKey },
     { footer: FOOTER, parts: 1, protocol },
   );
   const finished = runForStudent({ ...suiteOptions, isOneScreen: true, signal }, report, warm).then(
@@ -91,11 +91,11 @@ function check(
       report.abandon();
       if (signal.aborted) return { kind: "undecided" };
       // `edits` is undefined for the final check, and "" for the fast check without extra runs.
-      const known =
-        suiteOptions.edits === undefined ? suite : { ...suite, scenarios: suite.scenarios.map(withoutAudits) };
-      saveLatestResults(known);
+      const suiteToSave =
+        suiteOptions.edits === undefined ? suite : { ...suite, scenarios: suite.scenarios.map(markAuditsMissing) };
+      saveLatestResults(suiteToSave);
       report.endPart();
-      report.tidyUp(known);
+      report.tidyUp(suiteToSave);
       if (suiteOptions.edits === undefined) saveCoverage(suite, widthOfOutput());
       if (report.firstToFix !== undefined)
         return { kind: "unfinished", first: report.firstToFix, headlines: report.headlines };

@@ -10,13 +10,13 @@ import { AFTER_STEPS } from "../../../course/order-of-work";
 import { currentScope, useScope } from "../../../course/registry";
 import { labStepOfRun } from "../../../run/order/step-of-run";
 import { EXIT } from "../../../run/outcome";
-import { explain } from "../../ending";
+import { reportError } from "../../ending";
 import { say } from "../../say";
 import { rehearseUntil } from "../rehearse";
 import { onSave } from "../saves";
 import type { TestOptions } from "../test";
 import { actionsFor, type Action } from "./actions";
-import { checkAll, checkOwnRuns, testsOfSteps, type CheckContext, type PartStatus } from "./check-part";
+import { checkAll, checkOwnRuns, testsInLabSteps, type CheckContext, type PartStatus } from "./check-part";
 import { Pages } from "./pages";
 import {
   currentPart,
@@ -42,10 +42,10 @@ class Guide {
   /** What the keys do now. There are none while tests run. */
   private actions: Action[] = [];
   /** The outcome on the screen. There is none while tests run. */
-  private standing: PartStatus | undefined;
+  private status: PartStatus | undefined;
   private readonly pages = new Pages();
   private readonly suites: CheckContext["suites"] = [];
-  private isActing = false;
+  private isActionRunning = false;
 
   constructor(
     private readonly parts: readonly WatchedPart[],
@@ -61,7 +61,7 @@ class Guide {
     this.pages.forget();
     this.start(async (signal) => {
       const context = { options: this.options, warm: this.session.warm, signal, suites: this.suites };
-      while ((await this.round(context, skipsPassed)) === "passed" && skipsPassed && this.next !== undefined)
+      while ((await this.runRound(context, skipsPassed)) === "passed" && skipsPassed && this.next !== undefined)
         this.part = this.next;
     });
   }
@@ -69,10 +69,10 @@ class Guide {
   press(key: string): void {
     const action = this.actions.find((each) => each.key === key);
     // An empty task only ends the action, which then shows what it has found so far.
-    if (key === "ctrl-c" && this.isActing) this.start(() => Promise.resolve());
+    if (key === "ctrl-c" && this.isActionRunning) this.start(() => Promise.resolve());
     else if (key === "return") this.test();
     else if (key === "m" && this.pages.keys.length > 0) this.start(() => this.showMore());
-    else if (action !== undefined) this.start((signal) => this.act(action, signal));
+    else if (action !== undefined) this.start((signal) => this.runAction(action, signal));
     else this.session.press(key, () => this.test());
   }
 
@@ -81,7 +81,7 @@ class Guide {
    * round or an action, such as a search.
    */
   resize(): void {
-    if (!this.isActing && this.standing?.kind === "unfinished") this.test();
+    if (!this.isActionRunning && this.status?.kind === "unfinished") this.test();
   }
 
   private get next(): WatchedPart | undefined {
@@ -89,8 +89,8 @@ class Guide {
   }
 
   private get heading(): Shown[] {
-    const { standing } = this;
-    return standing?.kind === "unfinished" ? pageHeading(standing.headlines, standing.first) : [];
+    const { status } = this;
+    return status?.kind === "unfinished" ? pageHeading(status.headlines, status.first) : [];
   }
 
   private showMore(): Promise<void> {
@@ -103,17 +103,17 @@ class Guide {
   /** Replaces the running task with this one, and then shows the available keys. */
   private start(task: (signal: AbortSignal) => Promise<void>): void {
     this.session.start(async (signal) => {
-      await task(signal).catch(explain);
+      await task(signal).catch(reportError);
       if (!signal.aborted) {
         this.pages.end();
         showKeys([...this.pages.keys, ...this.actions]);
       }
-      await Promise.all(this.suites.splice(0)).catch(explain);
+      await Promise.all(this.suites.splice(0)).catch(reportError);
     });
   }
 
-  private async act(action: Action, signal: AbortSignal): Promise<void> {
-    this.isActing = true;
+  private async runAction(action: Action, signal: AbortSignal): Promise<void> {
+    this.isActionRunning = true;
     this.pages.end();
     say(line``);
     this.pages.begin(action.key);
@@ -123,47 +123,47 @@ class Guide {
       this.pages.begin(action.key, this.heading);
       say(text);
     } finally {
-      this.isActing = false;
+      this.isActionRunning = false;
     }
   }
 
-  private async round(context: CheckContext, skipsPassed: boolean): Promise<PartStatus["kind"]> {
+  private async runRound(context: CheckContext, skipsPassed: boolean): Promise<PartStatus["kind"]> {
     this.actions = [];
-    this.standing = undefined;
+    this.status = undefined;
     this.pages.beginRound();
     clearScreen();
     const partStatus = await this.checkPart(context);
-    const standing = partStatus.kind === "passed" ? ((await this.recheckEarlier(context)) ?? partStatus) : partStatus;
+    const status = partStatus.kind === "passed" ? ((await this.recheckEarlier(context)) ?? partStatus) : partStatus;
     if (context.signal.aborted) return "undecided";
-    this.standing = standing;
-    if (standing.kind === "unfinished") {
+    this.status = status;
+    if (status.kind === "unfinished") {
       // `AFTER_STEPS` means that the failed run belongs to no lab step, only to the final check.
-      this.inFinalCheck = labStepOfRun(standing.first.shown!) === AFTER_STEPS ? this.part : undefined;
-      this.actions = actionsFor(standing.first, programOf(this.part, this.options).impl);
-      if (this.canSkip(standing.first)) this.actions.push(...this.nextPartActions(line`skip this part`));
+      this.inFinalCheck = labStepOfRun(status.first.shown!) === AFTER_STEPS ? this.part : undefined;
+      this.actions = actionsFor(status.first, programOf(this.part, this.options).impl);
+      if (this.canSkip(status.first)) this.actions.push(...this.nextPartActions(line`skip this part`));
     }
-    if (standing.kind === "passed") {
+    if (status.kind === "passed") {
       // The result belongs on a terminal's first page, and at the end of a file.
-      if (!process.stdout.isTTY) showWarnings(standing.warnings);
+      if (!process.stdout.isTTY) showWarnings(status.warnings);
       const isStaying = !skipsPassed || this.next === undefined || !process.stdout.isTTY;
       showPassed(this.part, this.next, this.options, { isStaying });
-      if (process.stdout.isTTY) showWarnings(standing.warnings);
+      if (process.stdout.isTTY) showWarnings(status.warnings);
       this.actions = [
         { key: line`g`, label: line`rehearse`, run: (signal) => this.rehearse(signal) },
         ...this.nextPartActions(line`next part`),
       ];
     }
-    return standing.kind;
+    return status.kind;
   }
 
   private async checkPart(context: CheckContext): Promise<PartStatus> {
     const { part } = this;
     showTesting(part.lab, this.options.impl);
-    const stepTests = testsOfSteps(part.tests);
+    const stepTests = testsInLabSteps(part.tests);
     // The final check starts with the saved runs of earlier failures, which would hide a lab step that has broken.
     if (stepTests.length > 0 && (this.inFinalCheck !== part || savedRunsOf(part, this.options).length > 0)) {
-      const standing = await checkOwnRuns(stepTests, context);
-      if (standing.kind !== "passed") return standing;
+      const status = await checkOwnRuns(stepTests, context);
+      if (status.kind !== "passed") return status;
       this.inFinalCheck = part;
       showTesting(part.lab, this.options.impl, line` in full, as a final check`);
     }
@@ -174,9 +174,9 @@ class Guide {
   private async recheckEarlier(context: CheckContext): Promise<PartStatus | undefined> {
     for (const part of await partsToRecheck(this.part.lab, this.parts, this.options)) {
       showTesting(part.lab, this.options.impl, line` again, because your code has changed`);
-      const standing = await checkAll(part.tests, context);
-      if (standing.kind === "unfinished") this.part = part;
-      if (standing.kind !== "passed") return standing;
+      const status = await checkAll(part.tests, context);
+      if (status.kind === "unfinished") this.part = part;
+      if (status.kind !== "passed") return status;
     }
     return undefined;
   }

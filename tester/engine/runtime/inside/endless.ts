@@ -19,7 +19,7 @@ function depthOf(frames: string): number {
   return depth;
 }
 
-function newPlace(number: number, header: string): RunningCode {
+function addPlace(number: number, header: string): RunningCode {
   const { overrun } = node;
   const frames = extractFrames(new ErrorBuiltin());
   overrun.latest = { number, header, frames, depth: depthOf(frames), last: 0, before: overrun.latest };
@@ -54,7 +54,7 @@ export function onStepBeyondLimit(number: number, header: string): void {
 function observeStep(number: number, header: string): void {
   const { overrun } = node;
   if (overrun.steps === 0) overrun.readingsBefore = clockReadings();
-  const place = mapGet(overrun.places, number) ?? newPlace(number, header);
+  const place = mapGet(overrun.places, number) ?? addPlace(number, header);
   place.last = ++overrun.steps;
   if (overrun.steps < WATCHED_STEPS) return;
   endSteps();

@@ -9,25 +9,25 @@ import { node } from "./node";
 
 type SetSteps = (steps: number) => void;
 
-let set: SetSteps = () => undefined;
+let setCounter: SetSteps = () => undefined;
 
 export function registerStepSetter(setSteps: SetSteps): void {
-  set = setSteps;
+  setCounter = setSteps;
 }
 
 export function resetSteps(): void {
-  set(node.isStopped ? Infinity : 0);
+  setCounter(node.isStopped ? Infinity : 0);
 }
 
 /** Moves the step counter to its limit, so that the following steps are checked for an endless loop. */
 export function exhaustSteps(): void {
-  set(STEPS_MAX);
+  setCounter(STEPS_MAX);
 }
 
 /** Makes every further step of the submission throw. Anything that it does afterward is ignored. */
 export function endSteps(): void {
   node.isStopped = true;
-  set(Infinity);
+  setCounter(Infinity);
 }
 
 /**

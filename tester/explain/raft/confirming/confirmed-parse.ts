@@ -39,19 +39,19 @@ export class ConfirmedParse extends TraceIndex {
     this.parsed = parsed;
     const { checks, states } = compactionChecks(parsed);
     this.compacted = states;
-    this.test("a compacted log", checks);
-    this.test("votedFor", savedVoteChecks(parsed));
-    this.test("prevLogIndex", prevIndexChecks(parsed));
-    this.test("success", successChecks(parsed));
-    this.test("leaderCommit", commitChecks(parsed));
-    this.test("lastIncludedIndex", snapshotIndexChecks(parsed));
-    this.test(
+    this.confirmField("a compacted log", checks);
+    this.confirmField("votedFor", savedVoteChecks(parsed));
+    this.confirmField("prevLogIndex", prevIndexChecks(parsed));
+    this.confirmField("success", successChecks(parsed));
+    this.confirmField("leaderCommit", commitChecks(parsed));
+    this.confirmField("lastIncludedIndex", snapshotIndexChecks(parsed));
+    this.confirmField(
       "lastLogIndex",
       lastIndexChecks(parsed, (state) => this.read(state)),
     );
   }
 
-  private test(field: EncodedField, checks: readonly Check[]): void {
+  private confirmField(field: EncodedField, checks: readonly Check[]): void {
     if (!isConfirmed(checks)) this.unconfirmed.add(field);
   }
 

@@ -39,14 +39,15 @@ function acceptedRequestOf(answer: EventOf<"answer">, { messages, replies }: Par
 export function commitChecks({ events, messages, evidence }: ParsedRun): Check[] {
   const applies = new Set(events.flatMap((each) => (each.kind === "apply" ? `${each.server} ${each.index}` : [])));
   const checks = new Map<string, Check>();
-  let isEmpty = evidence.hasCommands;
+  let areLogsEmpty = evidence.hasCommands;
   for (const send of events.filter((event) => event.kind === "send")) {
     const request = messages.requestOf(send.call);
     if (request?.kind !== "append" && request?.kind !== "heartbeat") continue;
     const { term, leaderCommit } = request;
-    isEmpty &&= request.kind === "heartbeat" ? !request.isLoaded : request.entries.length + request.prevLogTerm === 0;
+    areLogsEmpty &&=
+      request.kind === "heartbeat" ? !request.isLoaded : request.entries.length + request.prevLogTerm === 0;
     if (typeof leaderCommit !== "number") continue;
-    if (isEmpty && checks.size === 0) checks.set("", check("empty log", leaderCommit === 0));
+    if (areLogsEmpty && checks.size === 0) checks.set("", check("empty log", leaderCommit === 0));
     // `applied` is a range, and this is its upper end: the most that the sender may have applied when it built the
     // request.
     const [, applied] = evidence.at(send.n).applied;

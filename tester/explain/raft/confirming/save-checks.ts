@@ -39,16 +39,16 @@ class DiskHistory {
    * For each saved number whose meaning we don't know, whether it is in use, which means neither 0 nor `base`. For
    * example, `false,true`. A number in use may hold the real start of the log.
    */
-  private extras = "";
+  private extraNumbersInUse = "";
 
   constructor(
     events: readonly TraceEvent[],
     private readonly parsed: ParsedRun,
   ) {
-    for (const event of events) this.take(event);
+    for (const event of events) this.handleEvent(event);
   }
 
-  private take(event: TraceEvent): void {
+  private handleEvent(event: TraceEvent): void {
     const request = event.kind === "deliver" ? this.parsed.messages.requestOf(event.call) : undefined;
     const { snapshots } = this.parsed.evidence;
     if (request?.kind === "install" && (snapshots.size === 0 || snapshots.has(request.lastIncludedIndex)))
@@ -68,7 +68,7 @@ class DiskHistory {
     else if (
       this.disk.base === index - 1 &&
       this.snapshotEnds.every((end) => end >= index) &&
-      !this.extras.includes("true")
+      !this.extraNumbersInUse.includes("true")
     )
       last.result = "acted on";
   }
@@ -77,31 +77,32 @@ class DiskHistory {
     const { savedStates, evidence } = this.parsed;
     const previous = this.disk;
     const current = savedStates.read(state);
-    const isNew = snapshot !== this.snapshot && snapshot !== "";
+    const isNewSnapshot = snapshot !== this.snapshot && snapshot !== "";
     this.disk = current;
     this.snapshot = snapshot;
     // The tester doesn't see a student's service make a snapshot. Most services make one right after they apply an
     // entry.
-    if (isNew) this.snapshotEnds = evidence.endsOf(snapshot).length > 0 ? evidence.endsOf(snapshot) : [this.applied];
+    if (isNewSnapshot)
+      this.snapshotEnds = evidence.endsOf(snapshot).length > 0 ? evidence.endsOf(snapshot) : [this.applied];
     if (current === undefined || (current.base === 0 && snapshot === "")) return;
     this.states.push(state);
     const numbers = savedStates.unreadNumbers(state);
-    const extras = numbers.map((value) => value !== 0 && value !== current.base).join();
+    const extraNumbersInUse = numbers.map((value) => value !== 0 && value !== current.base).join();
     const moved = current.base - (previous?.base ?? 0);
-    const isChanged = isNew || moved > 0 || (moved === 0 && extras !== this.extras);
-    this.extras = extras;
+    const isChanged = isNewSnapshot || moved > 0 || (moved === 0 && extraNumbersInUse !== this.extraNumbersInUse);
+    this.extraNumbersInUse = extraNumbersInUse;
     if (!isChanged) return;
     // Programs may encode the log differently with a new snapshot, with a snapshot that they haven't applied yet, or
     // with other numbers in use. Each combination is judged separately.
-    const situation = [isNew, this.snapshotEnds.some((end) => end <= this.applied), extras].join();
-    this.checks.push({ situation, result: this.resultOf(current, previous, numbers) });
+    const situation = [isNewSnapshot, this.snapshotEnds.some((end) => end <= this.applied), extraNumbersInUse].join();
+    this.checks.push({ situation, result: this.judgeSave(current, previous, numbers) });
   }
 
   /**
    * Compares one save with its snapshot. A wrong term for the snapshot counts against the inferred format only if the
    * right term is elsewhere in the save.
    */
-  private resultOf(
+  private judgeSave(
     { base, baseTerm, entries }: SavedState,
     previous: SavedState | undefined,
     numbers: readonly number[],

@@ -18,22 +18,22 @@ import { entriesText } from "../entries-text";
  * Returns the calls that count toward the exceeded limit: those on one link if the violation names a link, or else all
  * calls between servers.
  */
-function countedCalls(end: Ending): readonly ObservedCall[] {
-  const link = end.violation.traffic?.link;
-  if (link === undefined) return end.rpcs;
-  return end.rpcs.filter(({ send }) => send.server === link.from && send.to === link.to);
+function countedCalls(ending: Ending): readonly ObservedCall[] {
+  const link = ending.violation.traffic?.link;
+  if (link === undefined) return ending.rpcs;
+  return ending.rpcs.filter(({ send }) => send.server === link.from && send.to === link.to);
 }
 
 /** Describes the recent traffic of the method and the link with the most counted requests. */
-export function trafficFacts(end: Ending): Fact[] {
-  const recent = countedCalls(end).filter(({ send }) => end.isRecent(send));
+export function trafficFacts(ending: Ending): Fact[] {
+  const recent = countedCalls(ending).filter(({ send }) => ending.isRecent(send));
   const links = groupBy(recent, ({ send }) => `${send.server} ${send.to} ${send.method}`);
   const [busiest = []] = [...links.values()].sort((a, b) => b.length - a.length);
   if (busiest.length < REPEATS_MIN) return [];
   const { server, to, method } = busiest[0].send;
-  const onLink = end.rpcs.filter(({ send }) => send.server === server && send.to === to && send.method === method);
-  const refused = describeRefusals(end, { follower: end.world.server(to), sent: onLink });
-  const sent = `${end.name(server)} sent ${busiest.length} ${methodName(method)} requests to ${end.name(to)} ${IN_LAST_2_S}`;
+  const onLink = ending.rpcs.filter(({ send }) => send.server === server && send.to === to && send.method === method);
+  const refused = describeRefusals(ending, { follower: ending.world.server(to), sent: onLink });
+  const sent = `${ending.name(server)} sent ${busiest.length} ${methodName(method)} requests to ${ending.name(to)} ${IN_LAST_2_S}`;
   const [count, what] = countByKind(busiest).find(([count]) => 2 * count >= busiest.length) ?? [];
   const text = count === undefined ? sent : `${sent}, and ${count} of them ${what}`;
 
@@ -60,12 +60,12 @@ function countByKind(calls: readonly ObservedCall[]): [count: number, what: stri
 }
 
 /** Compares the last snapshot that a server received from its service with the server's saved state. */
-export function compactionFacts(end: Ending): Fact[] {
-  const [id = 0] = end.violation.servers;
-  const snapshots = end.eventsOf("snapshot", id);
-  if (snapshots.length === 0 || id >= end.servers) return [];
-  const { savedLog: disk, snapshot } = end.world.server(id);
-  const receivedText = `${end.name(id)} received ${counted(snapshots.length, "snapshot")} from its service, most recently up to index ${snapshots.at(-1)!.index}`;
+export function compactionFacts(ending: Ending): Fact[] {
+  const [id = 0] = ending.violation.servers;
+  const snapshots = ending.eventsOf("snapshot", id);
+  if (snapshots.length === 0 || id >= ending.servers) return [];
+  const { savedLog: disk, snapshot } = ending.world.server(id);
+  const receivedText = `${ending.name(id)} received ${counted(snapshots.length, "snapshot")} from its service, most recently up to index ${snapshots.at(-1)!.index}`;
   if (!snapshot) return fact("no-compaction", `${receivedText}. It never passed a snapshot to the persister`, [id]);
   if (disk === undefined) return [];
   return fact("no-compaction", `${receivedText}. Its saved log holds ${entriesText(disk.base + 1, lastIndex(disk))}`, [

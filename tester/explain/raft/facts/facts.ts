@@ -21,9 +21,9 @@ import { replicationFacts, findSilentLeader } from "./replication";
  * Returns the facts of one kind, or none. An `Ending` is a view of the run up to its failure: `rpcs` are the calls
  * between servers, `up` are the running servers, and "recent" means the last 2 s.
  */
-type FactFinder = (end: Ending) => Fact[];
+type FactFinder = (ending: Ending) => Fact[];
 
-const PROGRESS_FINDERS: readonly FactFinder[] = [describeUnsettled, replicationFacts];
+const PROGRESS_FINDERS: readonly FactFinder[] = [describeUnstableLeadership, replicationFacts];
 
 /**
  * The finders for each law (an invariant) or demand (progress required in time), in the order in which the report lists
@@ -39,14 +39,14 @@ const FINDERS_BY_LAW: Readonly<Partial<Record<string, readonly FactFinder[]>>> =
   traffic: [trafficFacts],
   budget: [overrunFacts],
   "state-size": [compactionFacts],
-  "shows-its-point": [(end) => (end.violation.point === "compaction" ? compactionFacts(end) : [])],
+  "shows-its-point": [(ending) => (ending.violation.point === "compaction" ? compactionFacts(ending) : [])],
   "one-leader-a-term": [describeVotesOfTerm],
   "elected-by-a-majority": [
-    (end) => (end.rpcs.length === 0 ? fact("no-candidate", "No server ever asked for a vote") : []),
+    (ending) => (ending.rpcs.length === 0 ? fact("no-candidate", "No server ever asked for a vote") : []),
   ],
   "same-command-same-index": [describeLostEntry],
   "only-started-commands": [describeStartAtIndex],
-  "snapshots-cover-what-was-applied": [foreignSnapshot],
+  "snapshots-cover-what-was-applied": [describeForeignSnapshot],
 };
 
 const ELECTION_LAWS = ["one-leader-a-term", "elected-by-a-majority"];
@@ -64,11 +64,11 @@ const INDEX_FACTS = [
 
 /** @param isRenumbered whether the service and the log give a command different indices */
 export function collectFacts(world: World, violation: Violation, isRenumbered: boolean): Fact[] {
-  const end = new Ending(world, violation);
+  const ending = new Ending(world, violation);
   const facts = [
-    ...findVoterMismatch(end),
-    ...misplacedLog(end),
-    ...(FINDERS_BY_LAW[violation.law] ?? []).flatMap((find) => find(end)),
+    ...findVoterMismatch(ending),
+    ...describeMisplacedLog(ending),
+    ...(FINDERS_BY_LAW[violation.law] ?? []).flatMap((find) => find(ending)),
   ];
   return facts.filter(({ kind }) => !isRenumbered || !INDEX_FACTS.includes(kind));
 }
@@ -83,70 +83,73 @@ export function describeNeedlessElection(world: World, violation: Violation): Fa
 }
 
 /** Returns facts about elections, but only if the run ends with no leader or with leadership still changing. */
-function describeUnsettled(end: Ending): Fact[] {
-  if (end.eventsOf("state").some((state) => state.isLeader && end.isRecent(state))) return lostLeaderFacts(end);
-  const { events, violation, world } = end;
-  const highestTerm = Math.max(...end.up.map(({ id, term }) => (violation.servers.includes(id) ? term : 0)));
+function describeUnstableLeadership(ending: Ending): Fact[] {
+  if (ending.eventsOf("state").some((state) => state.isLeader && ending.isRecent(state)))
+    return lostLeaderFacts(ending);
+  const { events, violation, world } = ending;
+  const highestTerm = Math.max(...ending.up.map(({ id, term }) => (violation.servers.includes(id) ? term : 0)));
   // Where the voters may change, a leader rightly ignores candidates with higher terms.
   const isReachable = (id: NodeId): boolean =>
     world.voters.mayChange && !absencesAt(events, events.length, violation.servers[0]).has(id);
-  return end.up.some(({ id, isLeader, term }) => isLeader && (term >= highestTerm || isReachable(id)))
+  return ending.up.some(({ id, isLeader, term }) => isLeader && (term >= highestTerm || isReachable(id)))
     ? []
-    : electionFacts(end);
+    : electionFacts(ending);
 }
 
 /**
  * Describes the traffic of a run that exceeded a budget, but only if recent requests number over a quarter of the
  * limit, so that they may be the cause.
  */
-function overrunFacts(end: Ending): Fact[] {
-  const overrun = end.events[end.violation.n];
-  return overrun?.kind === "overrun" && end.rpcs.filter(({ send }) => end.isRecent(send)).length > overrun.limit / 4
-    ? trafficFacts(end)
+function overrunFacts(ending: Ending): Fact[] {
+  const overrun = ending.events[ending.violation.n];
+  return overrun?.kind === "overrun" &&
+    ending.rpcs.filter(({ send }) => ending.isRecent(send)).length > overrun.limit / 4
+    ? trafficFacts(ending)
     : [];
 }
 
 /** Lists the votes of a term that has two leaders. */
-function describeVotesOfTerm(end: Ending): Fact[] {
-  const last = end.events[end.violation.n];
+function describeVotesOfTerm(ending: Ending): Fact[] {
+  const last = ending.events[ending.violation.n];
   if (last?.kind !== "state") return [];
-  const granted = end.rpcs.filter(
+  const granted = ending.rpcs.filter(
     ({ request, reply, mayBePreVote }) =>
       request?.kind === "vote" && request.term === last.term && reply?.isSuccess === true && !mayBePreVote,
   );
   const votes = granted.map(
-    ({ send, answer }) => `${end.name(send.to)} voted for ${end.name(send.server)} at ${formatSeconds(answer!.atUs)}`,
+    ({ send, answer }) =>
+      `${ending.name(send.to)} voted for ${ending.name(send.server)} at ${formatSeconds(answer!.atUs)}`,
   );
   return votes.length === 0 ? [] : fact("votes", `In term ${last.term}, ${votes.join(", ")}`);
 }
 
 /** Quotes the command that a leader accepted at an index where a different command was applied. */
-function describeStartAtIndex(end: Ending): Fact[] {
-  const applied = end.events[end.violation.n];
+function describeStartAtIndex(ending: Ending): Fact[] {
+  const applied = ending.events[ending.violation.n];
   if (applied?.kind !== "apply") return [];
-  const started = end.eventsOf("started").findLast(({ isLeader, index }) => isLeader && index === applied.index);
-  const start = started && end.eventsOf("start", started.server, 0, started.n).at(-1);
+  const started = ending.eventsOf("started").findLast(({ isLeader, index }) => isLeader && index === applied.index);
+  const start = started && ending.eventsOf("start", started.server, 0, started.n).at(-1);
   if (start === undefined) return [];
   return fact(
     "other-command",
-    `On ${end.name(start.server)}, start returned index ${applied.index} for ${brief(start.command)}`,
+    `On ${ending.name(start.server)}, start returned index ${applied.index} for ${brief(start.command)}`,
     undefined,
     { method: "start" },
   );
 }
 
-function foreignSnapshot({ world, violation }: Ending): Fact[] {
+function describeForeignSnapshot({ world, violation }: Ending): Fact[] {
   const sent = findForeignSnapshot(world, violation);
   return sent === undefined ? [] : fact("other-snapshot", sent.what, sent.servers, { at: [sent.n] });
 }
 
 /** Reports a saved log whose first entry doesn't follow the snapshot index saved with it. */
-function misplacedLog(end: Ending): Fact[] {
-  if (end.world.savedStates.misplaced === undefined) return [];
-  const { server, first, base } = end.world.savedStates.misplaced;
+function describeMisplacedLog(ending: Ending): Fact[] {
+  if (ending.world.savedStates.misplaced === undefined) return [];
+  const { server, first, base } = ending.world.savedStates.misplaced;
   return fact(
     "misplaced-log",
-    `${end.name(server)} saved a log that starts with the command for index ${first}, but its snapshot ends at index ${base}`,
+    `${ending.name(server)} saved a log that starts with the command for index ${first}, but its snapshot ends at index ${base}`,
     [server],
   );
 }

@@ -38,12 +38,12 @@ const CHECKS = new Map([
  * only the server that violated the law. `ending` is a view of the run up to its failure, in which "recent" means the
  * last 2 s.
  */
-export function findVoterMismatch(end: Ending): Fact[] {
-  const { world, events, violation } = end;
+export function findVoterMismatch(ending: Ending): Fact[] {
+  const { world, events, violation } = ending;
   if (!world.voters.haveChanged) return [];
   const isStuck = isAboutProgress(violation);
   const absent = absencesAt(events, events.length, violation.servers[0]);
-  const suspects = end.up.filter(({ id }) => (isStuck ? !absent.has(id) : id === violation.servers[0]));
+  const suspects = ending.up.filter(({ id }) => (isStuck ? !absent.has(id) : id === violation.servers[0]));
   for (const server of suspects.sort((a, b) => Number(b.isLeader) - Number(a.isLeader))) {
     const { id, savedLog, incarnation } = server;
     if (savedLog === undefined || savedLog.entries.some(({ command }) => command === undefined)) continue;
@@ -53,13 +53,13 @@ export function findVoterMismatch(end: Ending): Fact[] {
     const savedVoters = logged
       ? new Majority(logged)
       : world.voters.history.findLast(({ index }) => index <= savedLog.base)!.majority;
-    const sent = end.rpcs.filter((call) => call.send.server === id && call.incarnation === incarnation);
+    const sent = ending.rpcs.filter((call) => call.send.server === id && call.incarnation === incarnation);
     const check = isStuck ? (server.isLeader ? checkStuckLeader : checkStuckCandidate) : CHECKS.get(violation.law);
-    const deviation = check?.(end, { server, savedVoters, sent });
+    const deviation = check?.(ending, { server, savedVoters, sent });
     const unlogged =
       savedLog.base > 0 ? `snapshot ends at index ${savedLog.base}, where` : "saved log has no change, so";
     const source = logged ? "saved log names the voters" : `${unlogged} the voters are`;
-    const voters = formatConfiguration(end.run, savedVoters.voters);
+    const voters = formatConfiguration(ending.run, savedVoters.voters);
     if (deviation) return fact("other-voters", `${server.name}'s ${source} ${voters}. But it ${deviation}`, [id]);
   }
   return [];
@@ -69,66 +69,66 @@ export function findVoterMismatch(end: Ending): Fact[] {
  * Checks a stable leader for two things: it sends nothing to one of its voters, or it doesn't apply an entry of its
  * term that a majority of its voters confirmed.
  */
-function checkStuckLeader(end: Ending, member: Member): string | undefined {
+function checkStuckLeader(ending: Ending, member: Member): string | undefined {
   const { server, savedVoters, sent } = member;
-  if (end.isRecent(end.last(server.id, "state")!)) return undefined;
+  if (ending.isRecent(ending.last(server.id, "state")!)) return undefined;
   // A leader may wait for a reply before it sends again.
-  const receivers = receiversOf(sent.filter(({ send, isSettled }) => end.isRecent(send) || !isSettled));
+  const receivers = receiversOf(sent.filter(({ send, isSettled }) => ending.isRecent(send) || !isSettled));
   const missingVoters = savedVoters.voters.filter((id) => id !== server.id && !receivers.includes(id));
   if (missingVoters.length > 0 && receivers.length > 0)
-    return `leads, and sent ${namesOf(end, missingVoters)} nothing ${IN_LAST_2_S}. It called ${namesOf(end, receivers)}`;
-  const index = Math.max(0, ...sent.filter(({ send }) => !end.isRecent(send)).map(confirmedBy));
+    return `leads, and sent ${namesOf(ending, missingVoters)} nothing ${IN_LAST_2_S}. It called ${namesOf(ending, receivers)}`;
+  const index = Math.max(0, ...sent.filter(({ send }) => !ending.isRecent(send)).map(confirmedBy));
   const holders = holdersOf(member, index);
   const isDue = index > appliedBy(server) && termOfEntry(server.savedLog!, index) === server.term;
   if (!isDue || !savedVoters.isMadeBy(holders)) return undefined;
   const others = receivers.filter((id) => !savedVoters.voters.includes(id));
-  const extra = others.length === 0 ? "" : `. It still calls ${namesOf(end, others)}`;
-  return `hasn't applied index ${index}, although it knows that ${namesOf(end, holders)}, a majority of them, stored that entry${extra}`;
+  const extra = others.length === 0 ? "" : `. It still calls ${namesOf(ending, others)}`;
+  return `hasn't applied index ${index}, although it knows that ${namesOf(ending, holders)}, a majority of them, stored that entry${extra}`;
 }
 
 /** Checks the server's last finished election. In the current one, requests may still be on their way. */
-function checkStuckCandidate(end: Ending, member: Member): string | undefined {
+function checkStuckCandidate(ending: Ending, member: Member): string | undefined {
   const { server, savedVoters, sent } = member;
   const last = sent
     .filter(isVoteCall)
-    .findLast(({ request, send }) => request.term < server.term && end.isRecent(send));
+    .findLast(({ request, send }) => request.term < server.term && ending.isRecent(send));
   if (last === undefined || server.led.has(last.request.term)) return undefined;
   const { term } = last.request;
   const receivers = receiversOf(sent.filter(({ request }) => request?.kind === "vote" && request.term === term));
   const missingVoters = savedVoters.voters.filter((id) => id !== server.id && !receivers.includes(id));
   if (missingVoters.length > 0)
-    return `didn't ask ${namesOf(end, missingVoters)} for a vote in term ${term}. It asked ${namesOf(end, receivers)}`;
-  const votes = votesOf(end, member, term);
+    return `didn't ask ${namesOf(ending, missingVoters)} for a vote in term ${term}. It asked ${namesOf(ending, receivers)}`;
+  const votes = votesOf(ending, member, term);
   return savedVoters.isMadeBy(votes)
-    ? `didn't win term ${term} with the votes of ${namesOf(end, votes)}, a majority of them`
+    ? `didn't win term ${term} with the votes of ${namesOf(ending, votes)}, a majority of them`
     : undefined;
 }
 
-function checkWin(end: Ending, member: Member): string | undefined {
-  const votes = votesOf(end, member, member.server.term);
-  return member.savedVoters.isMadeBy(votes) || !end.world.canReadVoteReplies
+function checkWin(ending: Ending, member: Member): string | undefined {
+  const votes = votesOf(ending, member, member.server.term);
+  return member.savedVoters.isMadeBy(votes) || !ending.world.canReadVoteReplies
     ? undefined
-    : `won when ${describeTooFew(end, votes)} had voted for it`;
+    : `won when ${describeTooFew(ending, votes)} had voted for it`;
 }
 
-function checkCommit(end: Ending, member: Member): string | undefined {
-  const last = end.events[end.violation.n];
-  if (last.kind !== "apply" || !member.server.isLeader || !end.world.canReadAppendReplies) return undefined;
+function checkCommit(ending: Ending, member: Member): string | undefined {
+  const last = ending.events[ending.violation.n];
+  if (last.kind !== "apply" || !member.server.isLeader || !ending.world.canReadAppendReplies) return undefined;
   const holders = holdersOf(member, last.index);
   return member.savedVoters.isMadeBy(holders)
     ? undefined
-    : `applied index ${last.index} when ${describeTooFew(end, holders)} had confirmed it`;
+    : `applied index ${last.index} when ${describeTooFew(ending, holders)} had confirmed it`;
 }
 
 /** Returns the voters whose votes reached a candidate within its term, including itself. */
-function votesOf(end: Ending, { server: { id }, savedVoters, sent }: Member, term: number): NodeId[] {
-  const termByThen = ({ n }: TraceEvent): number | undefined => end.eventsOf("state", id, 0, n).at(-1)?.term;
+function votesOf(ending: Ending, { server: { id }, savedVoters, sent }: Member, term: number): NodeId[] {
+  const termByThen = ({ n }: TraceEvent): number | undefined => ending.eventsOf("state", id, 0, n).at(-1)?.term;
   const granted = sent
     .filter(isVoteCall)
     .filter(({ request, reply, isReturned }) => request.term === term && reply?.isSuccess && isReturned);
   return savedVoters.votersAmong(
     receiversOf(
-      granted.filter((call) => termByThen(end.returnOf(call)!) === term),
+      granted.filter((call) => termByThen(ending.returnOf(call)!) === term),
       id,
     ),
   );
@@ -146,10 +146,10 @@ function receiversOf(calls: readonly ObservedCall[], ...more: NodeId[]): NodeId[
   return [...new Set([...more, ...calls.map(({ send }) => send.to)])].sort((a, b) => a - b);
 }
 
-function describeTooFew(end: Ending, voters: readonly NodeId[]): string {
-  return voters.length === 0 ? "none of them" : `only ${namesOf(end, voters)}`;
+function describeTooFew(ending: Ending, voters: readonly NodeId[]): string {
+  return voters.length === 0 ? "none of them" : `only ${namesOf(ending, voters)}`;
 }
 
-function namesOf(end: Ending, ids: readonly NodeId[]): string {
-  return listed(ids.map(end.name));
+function namesOf(ending: Ending, ids: readonly NodeId[]): string {
+  return listed(ids.map(ending.name));
 }

@@ -18,18 +18,21 @@ type Refused = ObservedCall & { request: AppendRequest };
  *
  * @param link a follower, and the RPCs that its leader sent it
  */
-export function describeRefusals(end: Ending, link: { follower: ObservedNode; sent: readonly ObservedCall[] }): Fact[] {
+export function describeRefusals(
+  ending: Ending,
+  link: { follower: ObservedNode; sent: readonly ObservedCall[] },
+): Fact[] {
   const { follower, sent } = link;
   const refused = sent.filter(
     (call): call is Refused =>
-      call.request?.kind === "append" && call.reply?.isSuccess === false && end.isRecent(call.answer!),
+      call.request?.kind === "append" && call.reply?.isSuccess === false && ending.isRecent(call.answer!),
   );
   if (refused.length < REPEATS_MIN) return [];
   const { send, request, reply, delivery, answer } = refused.at(-1)!;
   const prev = request.prevLogIndex;
   const nodes = [follower.id, send.server];
   const at = [delivery!.at.n];
-  const count = `${follower.name} rejected ${refused.length} AppendEntries from ${end.name(send.server)} ${IN_LAST_2_S}`;
+  const count = `${follower.name} rejected ${refused.length} AppendEntries from ${ending.name(send.server)} ${IN_LAST_2_S}`;
   if (reply!.term !== undefined && reply!.term !== request.term)
     return fact(
       "refusals",
@@ -41,12 +44,12 @@ export function describeRefusals(end: Ending, link: { follower: ObservedNode; se
   if (same < REPEATS_MIN)
     return fact(
       "refusals",
-      `${count}, while prevLogIndex went from ${end.world.describeNumber(refused[0].request.prevLogIndex, "index")} to ${end.world.describeNumber(prev, "index")}`,
+      `${count}, while prevLogIndex went from ${ending.world.describeNumber(refused[0].request.prevLogIndex, "index")} to ${ending.world.describeNumber(prev, "index")}`,
       nodes,
       { at },
     );
   const where = `${same === refused.length ? "all" : `${same} of them`} with prevLogIndex ${describePrevious(request)}`;
-  const { text, subcase } = describeOwnEntry(end, follower, request);
+  const { text, subcase } = describeOwnEntry(ending, follower, request);
   // A number in the reply may tell the leader where to retry. One above prevLogIndex can't make the leader back up.
   const hints = Object.entries(parseFields(answer!.reply)).filter(([name]) => !/term/i.test(name));
   const isSameHint = hints.some(([, value]) => typeof value === "number" && value > prev);
@@ -61,7 +64,7 @@ export function describeRefusals(end: Ending, link: { follower: ObservedNode; se
  * the follower has confirmed. A saved log's `base` is the last index of its snapshot.
  */
 function describeOwnEntry(
-  end: Ending,
+  ending: Ending,
   follower: ObservedNode,
   { prevLogIndex: prev, prevLogTerm, term }: AppendRequest,
 ): Observation {
@@ -71,7 +74,7 @@ function describeOwnEntry(
       ? { text: ". Every log matches at that index", subcase: "has-entry" }
       : { text: ". No log has an entry at that index", subcase: "impossible-entry" };
   if (disk === undefined) {
-    const confirmed = end.rpcs.filter(
+    const confirmed = ending.rpcs.filter(
       ({ send, request, reply }) => send.to === id && request?.term === term && reply?.isSuccess === true,
     );
     const upTo = confirmed.reduce((most, { request }) => Math.max(most, endOf(request) ?? 0), 0);
@@ -81,7 +84,7 @@ function describeOwnEntry(
   }
   const own = termOfEntry(disk, prev);
   if (prev < disk.base) return { text: `. Its saved snapshot covers up to index ${disk.base}`, subcase: "has-entry" };
-  if (own === undefined) return describeShortLog(end, follower);
+  if (own === undefined) return describeShortLog(ending, follower);
   if (own !== prevLogTerm) return { text: `. Its saved entry at that index has term ${own}` };
   if (prev === disk.base) return { text: ". That is the last entry of its saved snapshot", subcase: "has-entry" };
   return incarnation > 1 && !hasSaved
@@ -90,8 +93,8 @@ function describeOwnEntry(
 }
 
 /** Says where a follower's saved log ends, and mentions the last snapshot that it received if that goes further. */
-function describeShortLog(end: Ending, { id, disk }: ObservedNode): Observation {
-  const installs = end.rpcs.filter(
+function describeShortLog(ending: Ending, { id, disk }: ObservedNode): Observation {
+  const installs = ending.rpcs.filter(
     ({ send, request, delivery }) => send.to === id && request?.kind === "install" && delivery,
   );
   const index = endOf(installs.at(-1)?.request) ?? 0;

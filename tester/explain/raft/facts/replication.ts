@@ -35,9 +35,9 @@ const FOLLOWER_BEHIND = ["not-offered", "commit-not-told", "not-applied", "follo
  * Collects the facts. If no follower has ever applied an entry, a first fact about a follower that is behind starts by
  * saying so.
  */
-export function replicationFacts(end: Ending): Fact[] {
-  const noFollowerApplied = !hasFollowerApplied(end.events);
-  return findStuckStage(end).map((each, i) =>
+export function replicationFacts(ending: Ending): Fact[] {
+  const noFollowerApplied = !hasFollowerApplied(ending.events);
+  return findStuckStage(ending).map((each, i) =>
     noFollowerApplied && i === 0 && FOLLOWER_BEHIND.includes(each.kind)
       ? { ...each, text: `No follower has ever applied an entry. ${each.text}` }
       : each,
@@ -50,30 +50,30 @@ export function replicationFacts(end: Ending): Fact[] {
  * this file. `ending` is a view of the run up to its failure: `rpcs` are the calls between servers, and `up` are the
  * running servers.
  */
-function findStuckStage(end: Ending): Fact[] {
-  const leader = newestLeader(end);
-  if (leader === undefined || end.isRecent(end.last(leader.id, "state")!)) return [];
-  const links = end.up.filter((each) => each !== leader).map((follower) => linkOf(end, leader, follower));
+function findStuckStage(ending: Ending): Fact[] {
+  const leader = newestLeader(ending);
+  if (leader === undefined || ending.isRecent(ending.last(leader.id, "state")!)) return [];
+  const links = ending.up.filter((each) => each !== leader).map((follower) => linkOf(ending, leader, follower));
   const relevantLinks = links.filter(
-    ({ follower, recent }) => recent.length > 0 || end.violation.servers.includes(follower.id),
+    ({ follower, recent }) => recent.length > 0 || ending.violation.servers.includes(follower.id),
   );
-  const first = (findFacts: (end: Ending, link: FollowerCalls) => Fact[]): Fact[] =>
-    relevantLinks.flatMap((link) => findFacts(end, link)).slice(0, 1);
-  const startRefusals = findRefusedStart(end, leader);
-  const silences = first(findMissingMessages);
-  const refused = first(describeRefusals);
-  const orElse = (facts: Fact[]): Fact[] =>
-    facts.length > 0 ? facts : describeWaitingServer(end, leader, relevantLinks);
+  const firstFactOf = (findFacts: (ending: Ending, link: FollowerCalls) => Fact[]): Fact[] =>
+    relevantLinks.flatMap((link) => findFacts(ending, link)).slice(0, 1);
+  const startRefusals = findRefusedStart(ending, leader);
+  const silences = firstFactOf(findMissingMessages);
+  const refused = firstFactOf(describeRefusals);
+  const orWaitingServer = (facts: Fact[]): Fact[] =>
+    facts.length > 0 ? facts : describeWaitingServer(ending, leader, relevantLinks);
   // The later stages depend on what the followers confirmed.
-  if (!end.world.canReadAppendReplies) return orElse([...startRefusals, ...silences]);
-  const sending = [...startRefusals, ...silences, ...refused, ...first(findRepeatedSnapshot)];
-  const stuck = [...findUnsentCommand(end, leader, relevantLinks), ...findUnappliedEntry(end, leader, links)];
+  if (!ending.world.canReadAppendReplies) return orWaitingServer([...startRefusals, ...silences]);
+  const sending = [...startRefusals, ...silences, ...refused, ...firstFactOf(findRepeatedSnapshot)];
+  const stuck = [...findUnsentCommand(ending, leader, relevantLinks), ...findUnappliedEntry(ending, leader, links)];
   if (sending.length + stuck.length > 0) return [...sending, ...stuck];
-  return orElse([...first(findUnofferedEntries), ...first(findFollowerBehind)]);
+  return orWaitingServer([...firstFactOf(findUnofferedEntries), ...firstFactOf(findFollowerBehind)]);
 }
 
-function linkOf(end: Ending, leader: ObservedNode, follower: ObservedNode): FollowerCalls {
-  const sent = end.rpcs.filter(({ send, request, isByLeader }) => {
+function linkOf(ending: Ending, leader: ObservedNode, follower: ObservedNode): FollowerCalls {
+  const sent = ending.rpcs.filter(({ send, request, isByLeader }) => {
     const isOfTerm = request === undefined ? isByLeader : request.kind !== "vote" && request.term === leader.term;
     return send.server === leader.id && send.to === follower.id && isOfTerm;
   });
@@ -81,56 +81,58 @@ function linkOf(end: Ending, leader: ObservedNode, follower: ObservedNode): Foll
     leader,
     follower,
     sent,
-    recent: sent.filter(({ delivery }) => delivery !== undefined && end.isRecent(delivery.at)),
+    recent: sent.filter(({ delivery }) => delivery !== undefined && ending.isRecent(delivery.at)),
   };
 }
 
-function findRefusedStart(end: Ending, { id, term }: ObservedNode): Fact[] {
-  const last = end.eventsOf("started", id).at(-1);
+function findRefusedStart(ending: Ending, { id, term }: ObservedNode): Fact[] {
+  const last = ending.eventsOf("started", id).at(-1);
   // A leader may refuse a change of voters.
-  if (parseVoterChange(end.eventsOf("start", id).at(-1)?.command ?? "null") !== undefined) return [];
-  if (last === undefined || last.isLeader || last.n < end.last(id, "state")!.n) return [];
+  if (parseVoterChange(ending.eventsOf("start", id).at(-1)?.command ?? "null") !== undefined) return [];
+  if (last === undefined || last.isLeader || last.n < ending.last(id, "state")!.n) return [];
   return fact(
     "start-refuses",
-    `getState says that ${end.name(id)} leads term ${term}, but its start returned isLeader: false`,
+    `getState says that ${ending.name(id)} leads term ${term}, but its start returned isLeader: false`,
     [id],
     { method: "start" },
   );
 }
 
 /** Reports the newest leader, if it has stopped sending to a server that the violation names. */
-export function findSilentLeader(end: Ending): Fact[] {
-  const leader = newestLeader(end);
+export function findSilentLeader(ending: Ending): Fact[] {
+  const leader = newestLeader(ending);
   if (leader === undefined) return [];
-  const others = end.up.filter((each) => each !== leader && end.violation.servers.includes(each.id));
-  const links = others.map((follower) => linkOf(end, leader, follower));
-  const link = links.find((each) => end.violation.atUs - lastSend(end, each).atUs > SILENCE_US);
-  return link === undefined ? [] : describeSilence(end, link);
+  const others = ending.up.filter((each) => each !== leader && ending.violation.servers.includes(each.id));
+  const links = others.map((follower) => linkOf(ending, leader, follower));
+  const link = links.find((each) => ending.violation.atUs - lastSend(ending, each).atUs > SILENCE_US);
+  return link === undefined ? [] : describeSilence(ending, link);
 }
 
-function newestLeader(end: Ending): ObservedNode | undefined {
-  return end.up
+function newestLeader(ending: Ending): ObservedNode | undefined {
+  return ending.up
     .filter(({ isLeader }) => isLeader)
     .sort((a, b) => b.term - a.term)
     .at(0);
 }
 
-function lastSend(end: Ending, { leader, sent }: FollowerCalls): TraceEvent {
-  return sent.at(-1)?.send ?? end.last(leader.id, "state")!;
+function lastSend(ending: Ending, { leader, sent }: FollowerCalls): TraceEvent {
+  return sent.at(-1)?.send ?? ending.last(leader.id, "state")!;
 }
 
-function describeSilence(end: Ending, link: FollowerCalls): Fact[] {
+function describeSilence(ending: Ending, link: FollowerCalls): Fact[] {
   const { leader, follower } = link;
-  const since = lastSend(end, link);
+  const since = lastSend(ending, link);
   const text = `${leader.name}, leader of term ${leader.term}, has sent ${follower.name} nothing since ${formatSeconds(since.atUs)}`;
-  return fact("no-heartbeat", text, [leader.id, follower.id], { at: [end.violation.n, since.n] });
+  return fact("no-heartbeat", text, [leader.id, follower.id], { at: [ending.violation.n, since.n] });
 }
 
-function findMissingMessages(end: Ending, { leader, follower, sent, recent }: FollowerCalls): Fact[] {
-  if (!sent.some(({ send }) => end.isRecent(send))) return describeSilence(end, { leader, follower, sent, recent });
-  if (recent.length < REPEATS_MIN || end.world.isOneWay || recent.some(({ answer }) => answer !== undefined)) return [];
+function findMissingMessages(ending: Ending, { leader, follower, sent, recent }: FollowerCalls): Fact[] {
+  if (!sent.some(({ send }) => ending.isRecent(send)))
+    return describeSilence(ending, { leader, follower, sent, recent });
+  if (recent.length < REPEATS_MIN || ending.world.isOneWay || recent.some(({ answer }) => answer !== undefined))
+    return [];
   const text = `${follower.name} received ${recent.length} requests from ${leader.name} ${IN_LAST_2_S} and replied to none`;
-  return fact("no-reply", text, [follower.id], { at: [end.violation.n, recent[0].delivery!.at.n] });
+  return fact("no-reply", text, [follower.id], { at: [ending.violation.n, recent[0].delivery!.at.n] });
 }
 
 function findRepeatedSnapshot(_: Ending, { leader, follower, recent }: FollowerCalls): Fact[] {
@@ -148,14 +150,14 @@ function findRepeatedSnapshot(_: Ending, { leader, follower, recent }: FollowerC
 }
 
 /** Returns the commands that a leader has accepted in its current term. */
-function acceptedBy(end: Ending, { id, term }: ObservedNode): EventOf<"started">[] {
-  return end.eventsOf("started", id).filter((each) => each.isLeader && each.term === term);
+function acceptedBy(ending: Ending, { id, term }: ObservedNode): EventOf<"started">[] {
+  return ending.eventsOf("started", id).filter((each) => each.isLeader && each.term === term);
 }
 
 /** Reports a leader that never sent the last command it accepted. */
-function findUnsentCommand(end: Ending, leader: ObservedNode, links: readonly FollowerCalls[]): Fact[] {
-  const started = acceptedBy(end, leader).at(-1);
-  const start = end.eventsOf("start", leader.id, 0, started?.n).at(-1);
+function findUnsentCommand(ending: Ending, leader: ObservedNode, links: readonly FollowerCalls[]): Fact[] {
+  const started = acceptedBy(ending, leader).at(-1);
+  const start = ending.eventsOf("start", leader.id, 0, started?.n).at(-1);
   if (started === undefined || start === undefined) return [];
   const since = links.flatMap(({ sent }) => sent.filter(({ send }) => send.n > start.n));
   const mayCarry = ({ request }: ObservedCall): boolean => {
@@ -168,7 +170,7 @@ function findUnsentCommand(end: Ending, leader: ObservedNode, links: readonly Fo
   const last = since.at(-1)!.request!;
   const form =
     last.kind === "append"
-      ? `. The last one has ${counted(last.entries.length, "entry", "entries")} after index ${end.world.describeNumber(last.prevLogIndex, "index")}`
+      ? `. The last one has ${counted(last.entries.length, "entry", "entries")} after index ${ending.world.describeNumber(last.prevLogIndex, "index")}`
       : "";
   return fact(
     "not-sent",
@@ -179,23 +181,23 @@ function findUnsentCommand(end: Ending, leader: ObservedNode, links: readonly Fo
 }
 
 /** Reports an entry from the leader's term that a majority has confirmed, but that the leader hasn't applied. */
-function findUnappliedEntry(end: Ending, leader: ObservedNode, links: readonly FollowerCalls[]): Fact[] {
+function findUnappliedEntry(ending: Ending, leader: ObservedNode, links: readonly FollowerCalls[]): Fact[] {
   const confirmedIndices = links.map(({ sent }) =>
-    highest(
+    maxOverCalls(
       sent.filter(({ isReturned }) => isReturned),
       confirmedBy,
     ),
   );
   const sent = links.flatMap((link) => link.sent);
-  const started = acceptedBy(end, leader);
+  const started = acceptedBy(ending, leader);
   // `isMadeBy` says whether some servers are a majority of every membership that may be in force.
-  const { possible } = end.world.voters;
+  const { possible } = ending.world.voters;
   const holdersOf = (at: number): ObservedNode[] =>
     links.filter((_, i) => confirmedIndices[i] >= at).map(({ follower }) => follower);
   const isAlone = possible.isMadeBy([leader.id]);
   const isStored = (at: number): boolean => possible.isMadeBy([leader, ...holdersOf(at)].map(({ id }) => id));
   const index = isAlone ? (started.at(-1)?.index ?? 0) : Math.max(0, ...confirmedIndices.filter(isStored));
-  const isOwn = ({ request }: ObservedCall): boolean =>
+  const carriesOwnTermEntry = ({ request }: ObservedCall): boolean =>
     request?.kind === "append" && request.entries[index - request.prevLogIndex - 1]?.term === leader.term;
   const name = leader.name;
   const applied = appliedBy(leader);
@@ -203,19 +205,19 @@ function findUnappliedEntry(end: Ending, leader: ObservedNode, links: readonly F
   if (isAlone)
     return fact(
       "alone",
-      `${name} is the only ${end.servers === 1 ? "server, so it never gets a reply" : "voter, so it needs no reply"}. It accepted a command at index ${index}, but has applied only up to index ${applied}`,
+      `${name} is the only ${ending.servers === 1 ? "server, so it never gets a reply" : "voter, so it needs no reply"}. It accepted a command at index ${index}, but has applied only up to index ${applied}`,
       [leader.id],
     );
   // Replicating an entry from an earlier term doesn't commit it (Raft §5.4.2).
-  if (!sent.some(isOwn)) return [];
+  if (!sent.some(carriesOwnTermEntry)) return [];
   const holderNames = holdersOf(index).map((follower) => follower.name);
   const confirmations = sent.filter((call) => call.isReturned && confirmedBy(call) >= index);
   const firsts = links.flatMap(({ follower }) => confirmations.find(({ send }) => send.to === follower.id) ?? []);
-  const [lastReply] = firsts.map((call) => end.returnOf(call)!).sort((a, b) => b.n - a.n);
-  const sentCommit = highest(sent, commitIn);
+  const [lastReply] = firsts.map((call) => ending.returnOf(call)!).sort((a, b) => b.n - a.n);
+  const sentCommit = maxOverCalls(sent, commitIn);
   const commit = Number.isNaN(sentCommit)
     ? ""
-    : `, and its highest leaderCommit is ${end.world.describeNumber(sentCommit, "commit")}`;
+    : `, and its highest leaderCommit is ${ending.world.describeNumber(sentCommit, "commit")}`;
   return fact(
     "not-committed",
     `${listed(holderNames)} confirmed index ${index} to ${name}, leader of term ${leader.term}. ${name} has applied up to index ${applied}${commit}`,
@@ -227,47 +229,47 @@ function findUnappliedEntry(end: Ending, leader: ObservedNode, links: readonly F
 /**
  * Reports a leader that has applied entries but doesn't send them to a follower, or doesn't report them as committed.
  */
-function findUnofferedEntries(end: Ending, { leader, follower, sent, recent }: FollowerCalls): Fact[] {
+function findUnofferedEntries(ending: Ending, { leader, follower, sent, recent }: FollowerCalls): Fact[] {
   const from = leader.name;
   const to = follower.name;
   const applied = appliedBy(leader);
   if (recent.length < REPEATS_MIN) return [];
   // The leader has had no chance to report what it applied after its last request.
-  const since = end.eventsOf("apply", leader.id, recent.at(-1)!.send.n).at(0);
-  const due = since === undefined ? applied : since.index - 1;
-  if (appliedBy(follower) >= due) return [];
+  const since = ending.eventsOf("apply", leader.id, recent.at(-1)!.send.n).at(0);
+  const expectedIndex = since === undefined ? applied : since.index - 1;
+  if (appliedBy(follower) >= expectedIndex) return [];
   const sentenceStart = `${from} has applied up to index ${applied}, but`;
   // A request that may carry unreadable entries gives NaN, which suppresses the fact.
-  const offered = highest(
+  const offered = maxOverCalls(
     recent,
     ({ request }) => endOf(request) ?? (request?.kind === "heartbeat" && !request.isLoaded ? 0 : NaN),
   );
-  if (Math.max(offered, highest(sent, confirmedBy)) < due)
+  if (Math.max(offered, maxOverCalls(sent, confirmedBy)) < expectedIndex)
     return fact(
       "not-offered",
       `${sentenceStart} its ${recent.length} requests that reached ${to} ${IN_LAST_2_S} ${offered === 0 ? "had no entries" : `went only up to index ${offered}`}`,
       [leader.id],
     );
-  const sentCommit = highest(recent, commitIn);
-  return sentCommit < due
+  const sentCommit = maxOverCalls(recent, commitIn);
+  return sentCommit < expectedIndex
     ? fact(
         "commit-not-told",
-        `${sentenceStart} ${IN_LAST_2_S} ${to} received no leaderCommit above ${end.world.describeNumber(sentCommit, "commit")}`,
+        `${sentenceStart} ${IN_LAST_2_S} ${to} received no leaderCommit above ${ending.world.describeNumber(sentCommit, "commit")}`,
         [leader.id],
       )
     : [];
 }
 
-function findFollowerBehind(end: Ending, { follower, recent }: FollowerCalls): Fact[] {
+function findFollowerBehind(ending: Ending, { follower, recent }: FollowerCalls): Fact[] {
   const accepted = recent.filter(
     ({ reply, delivery }) => reply?.isSuccess === true && delivery!.incarnation === follower.incarnation,
   );
-  const confirmed = highest(accepted, confirmedBy);
-  const sentCommit = highest(accepted, commitIn);
+  const confirmed = maxOverCalls(accepted, confirmedBy);
+  const sentCommit = maxOverCalls(accepted, commitIn);
   if (accepted.length < REPEATS_MIN || !(Math.min(confirmed, sentCommit) > appliedBy(follower))) return [];
   return fact(
     "not-applied",
-    `${follower.name} confirmed index ${confirmed} and received leaderCommit ${end.world.describeNumber(sentCommit, "commit")}, but has applied only up to index ${appliedBy(follower)}`,
+    `${follower.name} confirmed index ${confirmed} and received leaderCommit ${ending.world.describeNumber(sentCommit, "commit")}, but has applied only up to index ${appliedBy(follower)}`,
     [follower.id],
     { at: [accepted.at(-1)!.delivery!.at.n] },
   );
@@ -276,20 +278,21 @@ function findFollowerBehind(end: Ending, { follower, recent }: FollowerCalls): F
 /**
  * Names the server that is behind, if its messages don't show why. It relies only on `start` and on what was applied.
  */
-function describeWaitingServer(end: Ending, leader: ObservedNode, links: readonly FollowerCalls[]): Fact[] {
+function describeWaitingServer(ending: Ending, leader: ObservedNode, links: readonly FollowerCalls[]): Fact[] {
   const name = leader.name;
   const applied = appliedBy(leader);
-  const own = acceptedBy(end, leader);
-  const open = own.find((each) => each.index > applied && !end.isRecent(each));
-  const reply = end.last(leader.id, "return");
+  const own = acceptedBy(ending, leader);
+  const open = own.find((each) => each.index > applied && !ending.isRecent(each));
+  const reply = ending.last(leader.id, "return");
   if (open !== undefined && reply !== undefined) {
     const text = `${name}, leader of term ${leader.term}, accepted a command for index ${open.index} at ${formatSeconds(open.atUs)}, but has applied only up to index ${applied}`;
     return fact("leader-waits", text, [leader.id], { at: [reply.n], index: open.index });
   }
-  const due = end.eventsOf("apply", leader.id, leader.bootAt).findLast((each) => !end.isRecent(each))?.index ?? 0;
-  const behind = links.find(({ follower, recent }) => appliedBy(follower) < due && recent.length > 0);
+  const expectedIndex =
+    ending.eventsOf("apply", leader.id, leader.bootAt).findLast((each) => !ending.isRecent(each))?.index ?? 0;
+  const behind = links.find(({ follower, recent }) => appliedBy(follower) < expectedIndex && recent.length > 0);
   if (behind === undefined) return [];
-  const { follower, recent: recent } = behind;
+  const { follower, recent } = behind;
   const text = `${follower.name} waits to apply index ${appliedBy(follower) + 1}. It hears from ${name}, the leader, which has applied up to index ${applied}`;
   return fact("follower-waits", text, [follower.id], { at: [recent.at(-1)!.delivery!.at.n] });
 }
@@ -297,7 +300,7 @@ function describeWaitingServer(end: Ending, leader: ObservedNode, links: readonl
 /**
  * Returns the maximum, or NaN if any number is unreadable. Comparisons with NaN are false, so no fact is reported then.
  */
-function highest(calls: readonly ObservedCall[], numberOf: (call: ObservedCall) => number): number {
+function maxOverCalls(calls: readonly ObservedCall[], numberOf: (call: ObservedCall) => number): number {
   return calls.reduce((most, call) => Math.max(most, numberOf(call)), 0);
 }
 

@@ -14,8 +14,8 @@ export function describeVoters(run: TraceIndex, violation: Violation): string | 
   if (!voters.mayChange) return undefined;
   // Skip the turn of the violation, which may have wrongly accepted or committed a change.
   const last = run.events.at(violation.n);
-  const end = (last && run.turnOf(last)?.trigger.n) ?? violation.n;
-  for (const event of run.events.slice(0, end)) voters.see(event);
+  const violatingTurnStart = (last && run.turnOf(last)?.trigger.n) ?? violation.n;
+  for (const event of run.events.slice(0, violatingTurnStart)) voters.see(event);
   return voters.haveChanged
     ? [describeCommittedVoters(run, voters), ...describeLaterChange(run, voters, violation)].join(" ")
     : undefined;

@@ -44,7 +44,7 @@ export function withAcknowledgements(
   const candidates = findCandidates(events, servers, messages, evidence);
   if (candidates.size === 0) return events;
   const commits = collectCommits(events, candidates);
-  const answered = new Map<number, number>();
+  const requestByAcknowledgement = new Map<number, number>();
   for (const sameForm of groupBy(candidates.values(), ({ form }) => form).values()) {
     const path = findIndexPath(sameForm, commits);
     if (path === undefined) continue;
@@ -53,10 +53,12 @@ export function withAcknowledgements(
       // furthest.
       const isBeyond = (numbers.get(path) ?? 0) > last.end;
       const request = isBeyond ? last.call : ends.get(path);
-      if (request !== undefined) answered.set(call, request);
+      if (request !== undefined) requestByAcknowledgement.set(call, request);
     }
   }
-  return answered.size === 0 ? events : rewriteAsReplies(events, answered, (call) => messages.formOf(call)!);
+  return requestByAcknowledgement.size === 0
+    ? events
+    : rewriteAsReplies(events, requestByAcknowledgement, (call) => messages.formOf(call)!);
 }
 
 /**
@@ -73,12 +75,13 @@ function findCandidates(
     events.flatMap((event) => (event.kind === "answer" && !isEmptyReply(event.reply) ? [event.call] : [])),
   );
   /** Keyed by `leader follower`. */
-  const sent = new Map<string, Unanswered>();
+  const unansweredByLink = new Map<string, Unanswered>();
   const candidates = new Map<number, PossibleAcknowledgement>();
   for (const event of events) {
-    if (event.kind === "deliver") noteDelivery(sent, event, messages.requestOf(event.call), replied.has(event.call));
+    if (event.kind === "deliver")
+      noteDelivery(unansweredByLink, event, messages.requestOf(event.call), replied.has(event.call));
     if (event.kind !== "send" || event.server >= servers || messages.requestOf(event.call) !== undefined) continue;
-    const unanswered = sent.get(`${event.to} ${event.server}`);
+    const unanswered = unansweredByLink.get(`${event.to} ${event.server}`);
     if (unanswered === undefined || unanswered.ends.size === 0 || unanswered.term !== evidence.at(event.n).term)
       continue;
     candidates.set(event.call, candidateOf(event, messages.formOf(event.call)!, unanswered.ends));
@@ -96,17 +99,17 @@ interface Unanswered {
 }
 
 function noteDelivery(
-  sent: Map<string, Unanswered>,
+  unansweredByLink: Map<string, Unanswered>,
   { from, server, call }: EventOf<"deliver">,
   request: RaftRequest | undefined,
   isReplied: boolean,
 ): void {
   const end = endOf(request);
   if (request === undefined || end === undefined) return;
-  const known = sent.get(`${from} ${server}`);
+  const known = unansweredByLink.get(`${from} ${server}`);
   const unanswered: Unanswered =
     known !== undefined && known.term >= request.term ? known : { term: request.term, ends: new Map() };
-  sent.set(`${from} ${server}`, unanswered);
+  unansweredByLink.set(`${from} ${server}`, unanswered);
   if (unanswered.term === request.term && !isReplied) unanswered.ends.set(end, call);
 }
 

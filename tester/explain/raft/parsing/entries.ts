@@ -42,8 +42,8 @@ export function inferEntryShape(lists: readonly List[], evidence: Evidence): Ent
   const items = lists.flatMap((list) => list.items.map(([, item]) => item));
   if (items.length === 0) return { command: "command", term: "term" };
   // Look for known commands as they are, and then as JSON inside a string.
-  const plain = findProvenItems(items, evidence, (value) => value);
-  const proven = plain.length > 0 ? plain : findProvenItems(items, evidence, decodeJson);
+  const plainMatches = findProvenItems(items, evidence, (value) => value);
+  const proven = plainMatches.length > 0 ? plainMatches : findProvenItems(items, evidence, decodeJson);
   const names = new Set(items.flatMap((item) => fieldsOf(item).map(([name]) => name)));
   const command =
     mostCommon(proven.map(({ name }) => name))?.value ??
@@ -53,9 +53,11 @@ export function inferEntryShape(lists: readonly List[], evidence: Evidence): Ent
   const others = [...names].filter((name) => name !== command);
   const term = inferTermField(others, proven, evidence);
   if (term === undefined) return undefined;
-  const isRead =
-    plain.length > 0 || !evidence.knowsCommands || findStartedField(items, new Set([command]), evidence) !== undefined;
-  return { command, term, code: isRead ? undefined : proven.length > 0 ? "text" : "unknown" };
+  const areCommandsPlain =
+    plainMatches.length > 0 ||
+    !evidence.knowsCommands ||
+    findStartedField(items, new Set([command]), evidence) !== undefined;
+  return { command, term, code: areCommandsPlain ? undefined : proven.length > 0 ? "text" : "unknown" };
 }
 
 /** Chooses the field that holds an entry's term, from the fields that don't hold its command. */

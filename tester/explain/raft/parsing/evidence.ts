@@ -42,9 +42,9 @@ interface TurnContext {
 export class Evidence {
   /** All commands passed to `start`, however short. */
   private readonly started = new Set<string>();
-  private readonly indices = new Map<string, Set<number>>();
+  private readonly knownIndices = new Map<string, Set<number>>();
   /** The term of each command that a leader accepted, keyed by `index command`. */
-  private readonly terms = new Map<string, number>();
+  private readonly termsByIndexAndCommand = new Map<string, number>();
   private readonly termsOfIndices = new Map<number, Set<number>>();
   /** The last index of each snapshot. */
   readonly snapshots = new Set<number>();
@@ -67,8 +67,8 @@ export class Evidence {
         commands.set(event.server, event.command);
         this.started.add(canonical(event.command));
       }
-      if (event.kind === "started" && event.isLeader) this.learn(commands.get(event.server), event);
-      else if (event.kind === "apply") this.learn(event.command, event);
+      if (event.kind === "started" && event.isLeader) this.recordCommand(commands.get(event.server), event);
+      else if (event.kind === "apply") this.recordCommand(event.command, event);
       else if ("snapshot" in event && event.snapshot !== undefined) this.learnSnapshot(event, event.snapshot);
     }
     this.learnTurns(turns);
@@ -92,13 +92,13 @@ export class Evidence {
     return this.indicesBySnapshot.get(snapshot) ?? [];
   }
 
-  private learn(command: JsonText | undefined, { index, term }: { index: number; term?: number }): void {
+  private recordCommand(command: JsonText | undefined, { index, term }: { index: number; term?: number }): void {
     if (command === undefined || command.length < COMMAND_LENGTH_MIN || command === "null") return;
     const key = canonical(command);
-    const known = this.indices.get(key) ?? new Set();
-    this.indices.set(key, known.add(index));
+    const known = this.knownIndices.get(key) ?? new Set();
+    this.knownIndices.set(key, known.add(index));
     if (term === undefined) return;
-    this.terms.set(`${index} ${key}`, term);
+    this.termsByIndexAndCommand.set(`${index} ${key}`, term);
     this.termsOfIndices.set(index, (this.termsOfIndices.get(index) ?? new Set()).add(term));
   }
 
@@ -111,11 +111,11 @@ export class Evidence {
       const reported = effects.findLast((each): each is EventOf<"state"> => each.kind === "state");
       const after = reported ?? states.get(server);
       if (reported !== undefined) states.set(server, reported);
-      const indices = effects.flatMap((each) =>
+      const knownIndices = effects.flatMap((each) =>
         each.kind === "apply" || each.kind === "applySnapshot" ? each.index : [],
       );
       const highest = trigger.kind === "boot" ? 0 : (applied.get(server) ?? 0);
-      applied.set(server, Math.max(highest, ...indices));
+      applied.set(server, Math.max(highest, ...knownIndices));
       const { term, isLeader = false } = after ?? {};
       const context = { term, isLeader, hasTermRisen: (term ?? 0) > before, applied: [highest, applied.get(server)!] };
       for (const effect of effects) {
@@ -149,8 +149,8 @@ export class Evidence {
 
   /** Returns the log index of a command, or undefined if the value isn't a command or appears at several indices. */
   indexOf(value: unknown): number | undefined {
-    const indices = this.indicesOf(value);
-    return indices?.size === 1 ? [...indices][0] : undefined;
+    const knownIndices = this.indicesOf(value);
+    return knownIndices?.size === 1 ? [...knownIndices][0] : undefined;
   }
 
   /**
@@ -160,9 +160,9 @@ export class Evidence {
   isPlacedAfter(before: number, entries: readonly ObservedEntry[]): boolean | undefined {
     let isPlaced: false | undefined;
     for (const [i, { command }] of entries.entries()) {
-      const indices = command === undefined ? undefined : this.indices.get(canonical(command));
-      if (indices?.has(before + 1 + i)) return true;
-      if (indices !== undefined) isPlaced = false;
+      const knownIndices = command === undefined ? undefined : this.knownIndices.get(canonical(command));
+      if (knownIndices?.has(before + 1 + i)) return true;
+      if (knownIndices !== undefined) isPlaced = false;
     }
     return isPlaced;
   }
@@ -174,7 +174,7 @@ export class Evidence {
 
   /** Whether the run has any command that is long enough to recognize. */
   get knowsCommands(): boolean {
-    return this.indices.size > 0;
+    return this.knownIndices.size > 0;
   }
 
   isCommand(value: unknown): boolean {
@@ -183,12 +183,12 @@ export class Evidence {
 
   /** Returns the term of a command at an index, if a leader's `start` returned one. */
   termOf(value: unknown, index: number): number | undefined {
-    return this.terms.get(`${index} ${canonicalOf(value)}`);
+    return this.termsByIndexAndCommand.get(`${index} ${canonicalOf(value)}`);
   }
 
   private indicesOf(value: unknown): ReadonlySet<number> | undefined {
-    if (value === undefined || this.indices.size === 0) return undefined;
+    if (value === undefined || this.knownIndices.size === 0) return undefined;
     const json = JSON.stringify(value);
-    return json.length < COMMAND_LENGTH_MIN ? undefined : this.indices.get(canonical(json));
+    return json.length < COMMAND_LENGTH_MIN ? undefined : this.knownIndices.get(canonical(json));
   }
 }

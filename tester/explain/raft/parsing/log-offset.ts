@@ -39,7 +39,7 @@ export interface SaveSample {
 export interface IndexOffset {
   path?: string;
   add: number;
-  whole: number;
+  uncompactedShift: number;
   /**
    * Set if the log has a dummy first item only before its first compaction, or only after it. The shift of an
    * uncompacted log then also applies while the number at `path` is 0.
@@ -61,9 +61,11 @@ function isDummy(item: unknown, entry: EntryShape): boolean {
 
 /** Returns the number to add to a position to get its log index. */
 export function shiftIn(root: unknown, list: List, offset: IndexOffset): number {
-  const { path, add, whole } = offset;
+  const { path, add, uncompactedShift } = offset;
   const savedOffset = path === undefined ? undefined : numberAt(root, list, path);
-  return savedOffset === undefined || isBeforeFirstCompaction(root, list, offset) ? whole : add + savedOffset;
+  return savedOffset === undefined || isBeforeFirstCompaction(root, list, offset)
+    ? uncompactedShift
+    : add + savedOffset;
 }
 
 /** Whether the program's numbering changes at the first compaction, and this log hasn't been compacted yet. */
@@ -112,32 +114,36 @@ export class IndexMapper {
    * Returns the mapping for the whole run. With snapshots, it looks for a saved number that tracks the start of the
    * log.
    */
-  place(add: number): IndexOffset | undefined {
+  place(initialShift: number): IndexOffset | undefined {
     const isKeyed = this.logs.every(({ list }) => list.isKeyed);
     const hasSnapshot = ({ sample }: (typeof this.logs)[0]): boolean =>
       this.evidence.hasSnapshot(sample.server, sample.n);
     // A keyed log keeps its positions when it is compacted, and without snapshots nothing moves.
-    if (isKeyed || !this.logs.some(hasSnapshot)) return { add, whole: add };
+    if (isKeyed || !this.logs.some(hasSnapshot)) return { add: initialShift, uncompactedShift: initialShift };
     const proven = this.logs.filter(({ shift }) => shift !== undefined);
-    const moved = proven.filter(({ shift }) => shift !== add);
+    const movedLogs = proven.filter(({ shift }) => shift !== initialShift);
     const paths = [...new Set(this.logs.flatMap(({ sample, list }) => pathsOfNumbers(sample.root, list)))];
     const isTerm = (path: string): boolean => path === FIRST_ITEM_PREFIX + this.entry.term;
     const usual = paths.find((path) => SNAPSHOT_INDEX_NAME.test(nameAt(path)));
-    const named = usual ?? paths.find((path) => this.tracksSnapshotIndex(path));
-    if (named !== undefined && this.changesNumbering(named, add))
-      return { path: named, add: 1 - add, whole: add, changesNumbering: true };
+    const snapshotIndexPath = usual ?? paths.find((path) => this.tracksSnapshotIndex(path));
+    if (snapshotIndexPath !== undefined && this.changesNumbering(snapshotIndexPath, initialShift))
+      return { path: snapshotIndexPath, add: 1 - initialShift, uncompactedShift: initialShift, changesNumbering: true };
     // Otherwise, look for a saved number that differs from the shift by a constant, and prefer one with the usual name.
     const fitting =
-      moved.length === 0 ? [] : paths.flatMap((path) => (isTerm(path) ? [] : (this.fitOf(path, proven) ?? [])));
+      movedLogs.length === 0 ? [] : paths.flatMap((path) => (isTerm(path) ? [] : (this.fitOf(path, proven) ?? [])));
     const best = fitting.find(({ path }) => path === usual) ?? fitting.sort((a, b) => b.share - a.share)[0];
-    if (best !== undefined) return { path: best.path, add: best.add, whole: add };
+    if (best !== undefined) return { path: best.path, add: best.add, uncompactedShift: initialShift };
     // Otherwise, the entries may store their own indices, so that the first entry says where the log starts.
-    const own = this.logs.every(({ list }) => list.items.length > 0) ? this.findIndexField() : undefined;
-    if (own !== undefined) return { path: FIRST_ITEM_PREFIX + own, add: 0, whole: add };
-    const isUncompacted = moved.length === 0 && proven.some(hasSnapshot);
+    const indexField = this.logs.every(({ list }) => list.items.length > 0) ? this.findIndexField() : undefined;
+    if (indexField !== undefined)
+      return { path: FIRST_ITEM_PREFIX + indexField, add: 0, uncompactedShift: initialShift };
+    const isUncompacted = movedLogs.length === 0 && proven.some(hasSnapshot);
     // If a snapshot index advances but the log doesn't seem to be compacted, we can't tell where the log starts.
-    if (isUncompacted) return named === undefined ? { add, whole: add } : undefined;
-    return named === undefined ? undefined : { path: named, add, whole: add };
+    if (isUncompacted)
+      return snapshotIndexPath === undefined ? { add: initialShift, uncompactedShift: initialShift } : undefined;
+    return snapshotIndexPath === undefined
+      ? undefined
+      : { path: snapshotIndexPath, add: initialShift, uncompactedShift: initialShift };
   }
 
   /** Returns the first compacted log whose start disagrees with a saved field such as lastIncludedIndex. */
@@ -166,7 +172,7 @@ export class IndexMapper {
   /** Whether the first item is a dummy entry, either for index 0 or for the last index that a snapshot covers. */
   hasSentinel(place: IndexOffset): boolean {
     if (place.changesNumbering) return place.add === 0;
-    return place.whole === 0 && this.beginsWithSentinel() && !this.dropsSentinel(place);
+    return place.uncompactedShift === 0 && this.beginsWithSentinel() && !this.dropsSentinel(place);
   }
 
   /**

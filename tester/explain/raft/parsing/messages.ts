@@ -43,19 +43,19 @@ export class Messages {
       if (own.some(({ send }) => evidence.at(send.n).isLeader)) this.formsOfLeaders.add(form);
     }
     const readers = [...byForm].map(([form, own]) => [form, new RequestReader(form, own, evidence)] as const);
-    for (const [form, reader] of readers) this.learn(form, reader.shape());
+    for (const [form, reader] of readers) this.recordShape(form, reader.shape());
     // Try the unidentified forms again, with the name that the term has in the other forms.
     const known = [...this.shapes.values()].map(({ term }) => nameAt(term))[0] ?? commonTermName(readers);
-    for (const [form, reader] of readers) if (!this.shapes.has(form)) this.learn(form, reader.shape(known));
+    for (const [form, reader] of readers) if (!this.shapes.has(form)) this.recordShape(form, reader.shape(known));
     this.shift = this.inferIndexShift(readers);
-    this.ids = new Ids(this.candidates(byForm));
+    this.ids = new Ids(this.collectCandidateIds(byForm));
     for (const { send, root } of samples) {
       const request = this.read(send, root);
       if (request !== undefined) this.requests.set(send.call, request);
     }
   }
 
-  private learn(form: string, shape: RequestShape | undefined): void {
+  private recordShape(form: string, shape: RequestShape | undefined): void {
     if (shape !== undefined) this.shapes.set(form, shape);
   }
 
@@ -69,19 +69,22 @@ export class Messages {
       const shape = this.shapes.get(form);
       return shape === undefined ? [] : [{ reader, shape }];
     });
-    const proven = own.flatMap(({ reader, shape }) => reader.wireShift(shape) ?? []);
-    const filledAt = Math.min(
+    const shiftsFromCommands = own.flatMap(({ reader, shape }) => reader.inferShiftFromCommands(shape) ?? []);
+    const firstEntryEvent = Math.min(
       this.evidence.firstCommandAt,
       ...own.map(({ reader, shape }) => reader.firstEntryAt(shape)),
     );
     // Before any entry exists, every request describes an empty log. `end` is the index that a form uses for that, such
     // as 0 or -1.
-    const ends = own.map(({ reader, shape }) => ({ shape, end: reader.emptyEndBefore(filledAt, shape) }));
-    const known = ends.filter(({ end }) => end !== undefined);
-    const leading = known.filter(({ shape }) => shape.kind !== "vote");
+    const emptyLogEnds = own.map(({ reader, shape }) => ({
+      shape,
+      end: reader.emptyEndBefore(firstEntryEvent, shape),
+    }));
+    const known = emptyLogEnds.filter(({ end }) => end !== undefined);
+    const ofLeaders = known.filter(({ shape }) => shape.kind !== "vote");
     // Prefer the evidence from empty logs, which end at index 0 even if a buggy program misnumbers its entries.
-    const ofEmptyLogs = (leading.length > 0 ? leading : known).map(({ end }) => end!);
-    const impliedShift = ofEmptyLogs.length > 0 ? 0 - Math.min(...ofEmptyLogs) : (proven[0] ?? 0);
+    const ofEmptyLogs = (ofLeaders.length > 0 ? ofLeaders : known).map(({ end }) => end!);
+    const impliedShift = ofEmptyLogs.length > 0 ? 0 - Math.min(...ofEmptyLogs) : (shiftsFromCommands[0] ?? 0);
     // A negative shift would mean that the first index is above 1. That is unusual, so accept it only if all forms
     // agree on it.
     const shift = impliedShift < 0 && known.some(({ end }) => end! + impliedShift !== 0) ? 0 : impliedShift;
@@ -92,7 +95,7 @@ export class Messages {
     return shift;
   }
 
-  private candidates(byForm: ReadonlyMap<string, readonly RequestSample[]>): [id: unknown, node: NodeId][] {
+  private collectCandidateIds(byForm: ReadonlyMap<string, readonly RequestSample[]>): [id: unknown, node: NodeId][] {
     return [...this.shapes].flatMap(([form, { kind, candidate }]) => {
       if (kind !== "vote" || candidate === undefined) return [];
       return byForm.get(form)!.map(({ root, send }): [unknown, NodeId] => [valueAt(root, candidate), send.server]);
@@ -121,7 +124,7 @@ export class Messages {
   }
 
   /** Whether a message contains a command, a snapshot, or a non-empty object or array. */
-  private isLoaded(root: unknown): boolean {
+  private mayCarryData(root: unknown): boolean {
     const isFilled = (value: unknown): boolean =>
       typeof value === "object" && value !== null && Object.keys(value).length > 0;
     const { snapshotTexts } = this.evidence;
@@ -137,7 +140,7 @@ export class Messages {
     const position = this.positionIn(root, shape);
     switch (shape.kind) {
       case "heartbeat":
-        return { kind: "heartbeat", term, isLoaded: this.isLoaded(root), leaderCommit: this.commitIn(root, shape) };
+        return { kind: "heartbeat", term, isLoaded: this.mayCarryData(root), leaderCommit: this.commitIn(root, shape) };
       case "vote": {
         const namedCandidate = shape.candidate === undefined ? server : this.ids.nodeOf(valueAt(root, shape.candidate));
 
@@ -164,7 +167,7 @@ export class Messages {
     const entries = isBare ? [] : messageListAt(root, path)?.items.map(([, item]) => parseEntry(item, entry!));
     if (position === undefined || entries === undefined || entries.includes(undefined)) {
       this.hasGaps = true;
-      return { kind: "heartbeat", term, isLoaded: this.isLoaded(root) };
+      return { kind: "heartbeat", term, isLoaded: this.mayCarryData(root) };
     }
     return {
       kind: "append",

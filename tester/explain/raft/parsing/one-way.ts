@@ -19,7 +19,7 @@ export function isEmptyReply(reply: string): boolean {
 }
 
 /** A path in replies and a path in requests that hold the same value, such as a request ID. */
-interface Echo {
+interface RequestIdPaths {
   answer: string;
   request: string;
 }
@@ -39,8 +39,8 @@ export function withOneWayReplies(events: readonly TraceEvent[], servers: number
   const replies = events.filter((event) => event.kind === "answer" && event.server < servers && event.to < servers);
   const empty = replies.filter((event) => event.kind === "answer" && isEmptyReply(event.reply));
   if (replies.length === 0 || empty.length < EMPTY_SHARE_MIN * replies.length) return events;
-  const { answered, formOf } = findOneWayReplies(events, servers);
-  return answered.size === 0 ? events : rewriteAsReplies(events, answered, formOf);
+  const { requestByReply, formOf } = findOneWayReplies(events, servers);
+  return requestByReply.size === 0 ? events : rewriteAsReplies(events, requestByReply, formOf);
 }
 
 /**
@@ -50,27 +50,27 @@ export function withOneWayReplies(events: readonly TraceEvent[], servers: number
  */
 export function rewriteAsReplies(
   events: readonly TraceEvent[],
-  answered: ReadonlyMap<number, number>,
+  requestByReply: ReadonlyMap<number, number>,
   formOf: (call: number) => string,
 ): readonly TraceEvent[] {
-  const forms = new Set([...answered.values()].map(formOf));
+  const forms = new Set([...requestByReply.values()].map(formOf));
   const empty = new Set(
     events.flatMap((event) => {
-      const isEmpty = event.kind === "answer" && isEmptyReply(event.reply) && !answered.has(event.call);
+      const isEmpty = event.kind === "answer" && isEmptyReply(event.reply) && !requestByReply.has(event.call);
       return isEmpty && forms.has(formOf(event.call)) ? [event.call] : [];
     }),
   );
   const methods = new Map(
     events.flatMap((event) => (event.kind === "send" ? [[event.call, event.method] as const] : [])),
   );
-  return events.map((event) => translateEvent(event, answered, empty, methods));
+  return events.map((event) => translateEvent(event, requestByReply, empty, methods));
 }
 
 /** Maps each call that is a one-way reply to the call that it replies to. */
 function findOneWayReplies(
   events: readonly TraceEvent[],
   servers: number,
-): { answered: ReadonlyMap<number, number>; formOf: (call: number) => string } {
+): { requestByReply: ReadonlyMap<number, number>; formOf: (call: number) => string } {
   const run = new TraceIndex(events);
   const sends = run.eventsOf("send");
   const samples = sends.map((send) => ({ send, root: parseJson(send.args) }));
@@ -82,11 +82,11 @@ function findOneWayReplies(
   /** The forms that were sent unprompted at least once, such as requests. */
   const unpromptedForms = new Set(sends.filter(({ call }) => !answering.has(call)).map(({ call }) => formOf(call)));
   // A reply is a form that is only ever sent in response, to a form that can be sent unprompted.
-  const open = answers
+  const likelyReplies = answers
     .filter(({ send }) => !unpromptedForms.has(formOf(send.call)))
     .map(({ send, asked }) => ({ send, asked: asked.filter(({ call }) => unpromptedForms.has(formOf(call))) }));
   const roots = new Map(samples.map(({ send, root }) => [send.call, root]));
-  return { answered: pairReplies(open, formOf, roots), formOf };
+  return { requestByReply: pairReplies(likelyReplies, formOf, roots), formOf };
 }
 
 /**
@@ -101,7 +101,9 @@ function pairReplies(
 ): ReadonlyMap<number, number> {
   const alone = answers.filter(({ asked }) => asked.length === 1);
   const known = new Set(alone.map(({ send, asked }) => `${formOf(send.call)} ${formOf(asked[0].call)}`));
-  const echo = findEcho(alone.map(({ send, asked }) => [roots.get(send.call), roots.get(asked[0].call)] as const));
+  const echo = findRequestIdPaths(
+    alone.map(({ send, asked }) => [roots.get(send.call), roots.get(asked[0].call)] as const),
+  );
   const pairs = new Map<number, number>();
   for (const { send, asked } of answers) {
     const echoed = echo && valueAt(roots.get(send.call), echo.answer);
@@ -116,12 +118,14 @@ function pairReplies(
 }
 
 /** How many pairs of a request and its reply to examine when looking for a request ID. */
-const ECHOES = { most: 200, least: 5 } as const;
+const ID_SAMPLES = { most: 200, least: 5 } as const;
 
 /** Finds a request ID: a value that is unique to each request, and that its reply repeats. */
-function findEcho(pairs: readonly (readonly [answer: unknown, request: unknown])[]): Echo | undefined {
-  const sampled = pairs.slice(0, ECHOES.most);
-  if (sampled.length < ECHOES.least) return undefined;
+function findRequestIdPaths(
+  pairs: readonly (readonly [answer: unknown, request: unknown])[],
+): RequestIdPaths | undefined {
+  const sampled = pairs.slice(0, ID_SAMPLES.most);
+  if (sampled.length < ID_SAMPLES.least) return undefined;
   const [[answer, request]] = sampled;
   const echoes = [...scalarsIn(answer)].flatMap(([path, value]) => {
     const same = [...scalarsIn(request)].filter(([, other]) => other === value);
@@ -149,13 +153,13 @@ function possibleRepliesOf({ trigger, waited, effects }: Turn): PossibleReply[] 
  */
 function translateEvent(
   event: TraceEvent,
-  answered: ReadonlyMap<number, number>,
+  requestByReply: ReadonlyMap<number, number>,
   empty: ReadonlySet<number>,
   methods: ReadonlyMap<number, string>,
 ): TraceEvent {
   if (!("call" in event)) return event;
   const { n, atUs } = event;
-  const request = answered.get(event.call);
+  const request = requestByReply.get(event.call);
   if (request === undefined && !empty.has(event.call)) return event;
   // An empty reply carries no information, so replace its sending and its arrival with events that have no effect.
   if (event.kind === "answer") return { n, atUs, kind: "log", server: event.server, level: "debug", text: "" };

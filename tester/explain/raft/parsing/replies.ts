@@ -90,7 +90,7 @@ export class Replies {
     const shapes = [...byForm].map(([form, observed]) => ({ form, observed, shape: inferShape(observed) }));
     for (const { form, observed, shape } of shapes) {
       // Replies to another form of request may have revealed the meaning of the same field.
-      const verdict = shape.verdict ?? shapes.find((other) => fits(other.shape, observed))?.shape.verdict;
+      const verdict = shape.verdict ?? shapes.find((other) => verdictFits(other.shape, observed))?.shape.verdict;
       this.shapes.set(form, { ...shape, verdict, upTo: inferLastIndexField(observed, { ...shape, verdict }) });
     }
     // A reply to a heartbeat may also report the last matching index, under the same name.
@@ -149,30 +149,30 @@ function candidateOf(request: RaftRequest | undefined): NodeId | undefined {
  * Finds the field that holds the candidate's ID in every reply that was certainly a yes, for at least two candidates.
  * A field that holds it in all replies may just be their address.
  */
-function inferVotedField(all: readonly ObservedReply[], term: string | undefined): ReplyShape["voted"] {
-  const yesses = all.filter(({ isYes, candidate }) => isYes === true && candidate !== undefined);
+function inferVotedField(replies: readonly ObservedReply[], term: string | undefined): ReplyShape["voted"] {
+  const yesses = replies.filter(({ isYes, candidate }) => isYes === true && candidate !== undefined);
   for (const path of pathsIn(yesses)) {
     if (isTermAt(path, term)) continue;
     const offsets = new Set(yesses.map(({ scalars, candidate }) => (scalars.get(path) as number) - candidate!));
     const [offset] = offsets;
     const isSeveral = varies(yesses, ({ candidate }) => candidate);
-    const isAddress = all.every(({ scalars, candidate }) => scalars.get(path) === candidate! + offset);
+    const isAddress = replies.every(({ scalars, candidate }) => scalars.get(path) === candidate! + offset);
     if (offsets.size === 1 && (offset === 0 || offset === 1) && isSeveral && !isAddress) return { path, offset };
   }
   return undefined;
 }
 
-function pathsIn(all: readonly ObservedReply[]): string[] {
-  return [...new Set(all.flatMap(({ scalars }) => [...scalars.keys()]))];
+function pathsIn(replies: readonly ObservedReply[]): string[] {
+  return [...new Set(replies.flatMap(({ scalars }) => [...scalars.keys()]))];
 }
 
 function isTermAt(path: string, term: string | undefined): boolean {
   return path === term || findPathByName([path], FIELD_NAMES.term) !== undefined;
 }
 
-function findNonFlagPaths(all: readonly ObservedReply[]): ReadonlySet<string> {
+function findNonFlagPaths(replies: readonly ObservedReply[]): ReadonlySet<string> {
   const found = new Set<string>();
-  for (const { scalars, isYes } of all) {
+  for (const { scalars, isYes } of replies) {
     for (const [path, value] of scalars) {
       if (typeof value === "number" && value !== 1 && (value !== 0 || isYes === true)) found.add(path);
     }
@@ -196,8 +196,8 @@ function verdictFromIndex(scalars: Scalars, shape: ReplyShape, request: RaftRequ
  * Finds the field that holds the request's last index when the reply is a yes, and usually something else when it is a
  * no.
  */
-function inferLastIndexField(all: readonly ObservedReply[], shape: ReplyShape): ReplyShape["upTo"] {
-  const observed = all
+function inferLastIndexField(replies: readonly ObservedReply[], shape: ReplyShape): ReplyShape["upTo"] {
+  const observed = replies
     .filter(({ end }) => end !== undefined)
     .map((each) => ({ ...each, isYes: verdictOf(each.scalars, shape) ?? each.isYes }));
   const yesses = observed.filter(({ isYes }) => isYes !== false);
@@ -244,9 +244,10 @@ function verdictOf(scalars: Scalars, { verdict, numbers }: ReplyShape): boolean 
 }
 
 /** Whether a verdict field that was learned from other replies also fits all of these replies. */
-function fits({ verdict }: ReplyShape, all: readonly ObservedReply[]): boolean {
+function verdictFits({ verdict }: ReplyShape, replies: readonly ObservedReply[]): boolean {
   return (
-    verdict !== undefined && all.every(({ scalars }) => verdict.values.has(JSON.stringify(scalars.get(verdict.path))))
+    verdict !== undefined &&
+    replies.every(({ scalars }) => verdict.values.has(JSON.stringify(scalars.get(verdict.path))))
   );
 }
 
@@ -254,26 +255,28 @@ function fits({ verdict }: ReplyShape, all: readonly ObservedReply[]): boolean {
  * Infers the layout of the replies to one form of request. The term is the field that most often equals the replier's
  * real term. The verdict is the other field that best agrees with the proven verdicts.
  */
-function inferShape(all: readonly ObservedReply[]): ReplyShape {
-  const paths = pathsIn(all);
-  const known = all.filter((each) => each.term !== undefined);
+function inferShape(replies: readonly ObservedReply[]): ReplyShape {
+  const paths = pathsIn(replies);
+  const known = replies.filter((each) => each.term !== undefined);
   const shares = paths
     .filter((path) => !outrunsTerm(path, known))
     .map((path) => ({ path, count: known.filter((each) => each.scalars.get(path) === each.term).length }));
   const [best] = shares.sort((a, b) => b.count - a.count);
   const term = best !== undefined && best.count >= MIN_SHARE * known.length ? best.path : undefined;
-  const verdictPaths = paths.filter((path) => path !== term && !mayBeTerm(path, all) && !mayBeServerId(path, all));
+  const verdictPaths = paths.filter(
+    (path) => path !== term && !mayBeTerm(path, replies) && !mayBeServerId(path, replies),
+  );
   const verdicts = verdictPaths
-    .flatMap((path) => inferVerdictAt(path, all) ?? [])
+    .flatMap((path) => inferVerdictAt(path, replies) ?? [])
     // A string that never changes is the verdict only if no other field qualifies.
     .filter(
       ({ path, values }) =>
-        values.size > 1 || typeof all[0].scalars.get(path) !== "string" || verdictPaths.length === 1,
+        values.size > 1 || typeof replies[0].scalars.get(path) !== "string" || verdictPaths.length === 1,
     )
-    .filter(({ path, values }) => values.get("0") !== true || !mayBeDefault(path, verdictPaths, all));
+    .filter(({ path, values }) => values.get("0") !== true || !mayBeDefault(path, verdictPaths, replies));
   // If several fields explain the verdicts equally well, choose the one that says yes least often.
   const [verdict] = verdicts.sort((a, b) => b.explained - a.explained || a.yesses - b.yesses);
-  return { term, verdict, numbers: findNonFlagPaths(all), voted: inferVotedField(all, term) };
+  return { term, verdict, numbers: findNonFlagPaths(replies), voted: inferVotedField(replies, term) };
 }
 
 /**
@@ -288,8 +291,8 @@ function outrunsTerm(path: string, known: readonly ObservedReply[]): boolean {
  * Whether a 0 may only be the default value of a backtracking hint, which some refusals leave unset too. That is so if
  * a reply with the 0 differs in another field from all the replies that are proven to be a yes.
  */
-function mayBeDefault(path: string, others: readonly string[], all: readonly ObservedReply[]): boolean {
-  const zeros = all.filter(({ scalars, term = 0, requestTerm }) => scalars.get(path) === 0 && term <= requestTerm);
+function mayBeDefault(path: string, others: readonly string[], replies: readonly ObservedReply[]): boolean {
+  const zeros = replies.filter(({ scalars, term = 0, requestTerm }) => scalars.get(path) === 0 && term <= requestTerm);
   const yesses = zeros.filter(({ isYes }) => isYes === true);
   return others.some((other) => {
     const valueOf = ({ scalars }: ObservedReply): unknown => scalars.get(other);
@@ -298,17 +301,17 @@ function mayBeDefault(path: string, others: readonly string[], all: readonly Obs
 }
 
 /** Terms 0 and 1 look like no and yes. A reply may hold the term that its server had before the request. */
-function mayBeTerm(path: string, all: readonly ObservedReply[]): boolean {
-  return all.every(({ scalars, termBefore }) => scalars.get(path) === termBefore);
+function mayBeTerm(path: string, replies: readonly ObservedReply[]): boolean {
+  return replies.every(({ scalars, termBefore }) => scalars.get(path) === termBefore);
 }
 
 /**
  * Whether a field may be the replying server's ID, which matters because IDs 0 and 1 look like no and yes. A field
  * qualifies if it is named like an ID, or if it is constant for each server but differs between servers.
  */
-function mayBeServerId(path: string, all: readonly ObservedReply[]): boolean {
+function mayBeServerId(path: string, replies: readonly ObservedReply[]): boolean {
   if (findPathByName([path], FIELD_NAMES.sender) !== undefined) return true;
-  const pairs = all.map(({ server, scalars }) => [server, scalars.get(path)] as const);
+  const pairs = replies.map(({ server, scalars }) => [server, scalars.get(path)] as const);
   return isId(pairs) && pairs.every(([, name]) => typeof name !== "boolean");
 }
 
@@ -320,30 +323,33 @@ type VerdictField = NonNullable<ReplyShape["verdict"]> & { explained: number; ye
 
 /** Infers what the values at a path mean. Returns undefined if they don't distinguish yes from no. */
 function inferVerdictAt(path: string, all: readonly ObservedReply[]): VerdictField | undefined {
-  const counts = groupBy(all, ({ scalars }) => JSON.stringify(scalars.get(path)) ?? "");
-  if (counts.size > VALUES_MAX) return undefined;
+  const repliesByValue = groupBy(all, ({ scalars }) => JSON.stringify(scalars.get(path)) ?? "");
+  if (repliesByValue.size > VALUES_MAX) return undefined;
   let explained = 0;
   const values = new Map<string, boolean>();
-  for (const [value, replies] of counts) {
-    const [isSuccess, no] = [true, false].map((meaning) => replies.filter(({ isYes }) => isYes === meaning).length);
-    explained += Math.max(isSuccess, no);
-    if (Math.max(isSuccess, no) < MIN_SHARE * (isSuccess + no)) return undefined;
-    if (isSuccess + no > 0) values.set(value, isSuccess > no);
+  for (const [value, replies] of repliesByValue) {
+    const [yesCount, noCount] = [true, false].map((meaning) => replies.filter(({ isYes }) => isYes === meaning).length);
+    explained += Math.max(yesCount, noCount);
+    if (Math.max(yesCount, noCount) < MIN_SHARE * (yesCount + noCount)) return undefined;
+    if (yesCount + noCount > 0) values.set(value, yesCount > noCount);
   }
   if (![...values.values()].includes(true)) return undefined;
   const isOfFlags = all.every(({ scalars }) => FLAGS.includes(scalars.get(path)));
   // Numbers other than 0 and 1 are indices or terms, which may correlate with the verdict by chance.
-  if (!isOfFlags && [...counts.keys()].some((value) => /^-?\d/.test(value))) return undefined;
+  if (!isOfFlags && [...repliesByValue.keys()].some((value) => /^-?\d/.test(value))) return undefined;
   // If the value is 0 only in replies to requests that end at index 0, the field may be an index rather than a flag.
-  const mayBeIndex = counts.has("0") && all.every(({ scalars, end }) => scalars.get(path) !== 0 || end === 0);
+  const mayBeIndex = repliesByValue.has("0") && all.every(({ scalars, end }) => scalars.get(path) !== 0 || end === 0);
   // If a flag has two values, one means yes and the other no. A string field may have a third value that we haven't
   // seen yet.
-  const isBinary = counts.size === 2 && isOfFlags && !mayBeIndex;
-  const noes = [...counts.keys()].filter((value) => !values.has(value) && (isBinary || REFUSAL_WORD.test(value)));
+  const isBinary = repliesByValue.size === 2 && isOfFlags && !mayBeIndex;
+  const noes = [...repliesByValue.keys()].filter(
+    (value) => !values.has(value) && (isBinary || REFUSAL_WORD.test(value)),
+  );
   for (const value of noes) values.set(value, false);
-  const isProven = [...values.values()].includes(false);
+  const hasValueForNo = [...values.values()].includes(false);
   // If no value is known to mean no, accept only words and `true`. A number that is always 1 could be anything.
-  if (!isProven && ![...counts.keys()].every((value) => value.startsWith('"') || value === "true")) return undefined;
-  const yesses = sumBy([...counts], ([value, { length }]) => (values.get(value) === true ? length : 0));
+  if (!hasValueForNo && ![...repliesByValue.keys()].every((value) => value.startsWith('"') || value === "true"))
+    return undefined;
+  const yesses = sumBy([...repliesByValue], ([value, { length }]) => (values.get(value) === true ? length : 0));
   return { path, values, explained, yesses };
 }

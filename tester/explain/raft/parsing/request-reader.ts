@@ -143,11 +143,15 @@ export class RequestReader {
   shape(knownTerm?: string): RequestShape | undefined {
     this.knownTerm = knownTerm;
     if (this.hasVerdict() || PRE_VOTE_METHOD.test(this.name)) return undefined;
-    const term = this.termPath();
+    const term = this.findTermPath();
     if (term === undefined) return undefined;
     // The order matters, because a form may fit several shapes: a snapshot's lastIncludedIndex is named like a vote's
     // lastLogIndex, and any leader's message passes as a heartbeat.
-    const shape = this.snapshot(term) ?? this.append(term) ?? this.vote(term) ?? this.heartbeat(term);
+    const shape =
+      this.tryInstallShape(term) ??
+      this.tryAppendShape(term) ??
+      this.tryVoteShape(term) ??
+      this.tryHeartbeatShape(term);
     return shape && this.isSupported(shape) ? shape : undefined;
   }
 
@@ -173,7 +177,7 @@ export class RequestReader {
   }
 
   /** Returns the path whose number passes the test in most samples. A number that never changes proves nothing. */
-  private provenPath(
+  private findProvenPath(
     paths: readonly string[],
     test: (value: number, sample: RequestSample) => boolean | undefined,
   ): string | undefined {
@@ -191,7 +195,7 @@ export class RequestReader {
     return best !== undefined && best.share >= MIN_SHARE ? best.path : undefined;
   }
 
-  private termPath(): string | undefined {
+  private findTermPath(): string | undefined {
     const named = findPathByName(withoutEntryTerms(this.integers), FIELD_NAMES.term);
     if (named !== undefined) return named;
     const best = this.termsBySender();
@@ -246,15 +250,15 @@ export class RequestReader {
     return this.shareOf(({ send: { n } }) => evidence.at(n).hasTermRisen && !evidence.at(n).isAnswering) >= MIN_SHARE;
   }
 
-  private vote(term: string): RequestShape | undefined {
+  private tryVoteShape(term: string): RequestShape | undefined {
     const candidate = findPathByName(this.scalars.filter(mayBeId), FIELD_NAMES.candidate);
     const isVote = VOTE_METHOD.test(this.name) || (!this.isByLeaders() && this.isByCandidates());
     if (candidate === undefined && !isVote) return undefined;
     const sender = (): string | undefined =>
       findPathByName(this.scalars, FIELD_NAMES.sender) ??
       this.scalars.find((path) => path !== term && this.isSender(path));
-    const own = candidate ?? sender();
-    const others = this.integers.filter((path) => path !== term && path !== own);
+    const candidatePath = candidate ?? sender();
+    const others = this.integers.filter((path) => path !== term && path !== candidatePath);
     const index =
       findPathByName(others, FIELD_NAMES.lastIndex) ?? this.pathOnDisk(others.filter(mayBeIndex), lastIndex);
     const rest = others.filter((path) => path !== index && mayBeTerm(path));
@@ -262,18 +266,18 @@ export class RequestReader {
       findPathByName(rest, FIELD_NAMES.lastTerm) ??
       namedLikeTerm(term, rest) ??
       this.pathOnDisk(rest, (saved) => logEnd(saved).term);
-    return { kind: "vote", term, candidate: own, index, indexTerm };
+    return { kind: "vote", term, candidate: candidatePath, index, indexTerm };
   }
 
   /** Returns the path whose number matches the value that `readValue` reads from the sender's saved state. */
   private pathOnDisk(paths: readonly string[], readValue: (saved: SavedState) => number): string | undefined {
-    return this.provenPath(paths, (value, { disk }) => {
+    return this.findProvenPath(paths, (value, { disk }) => {
       const saved = disk();
       return saved && value === readValue(saved);
     });
   }
 
-  private snapshot(term: string): RequestShape | undefined {
+  private tryInstallShape(term: string): RequestShape | undefined {
     const named = findPathByName(this.integers, [
       /includ.*(index|idx)/i,
       /snap.*(index|idx)/i,
@@ -281,10 +285,10 @@ export class RequestReader {
     ]);
     const { snapshotTexts } = this.evidence;
     const isText = (value: unknown): boolean => typeof value === "string" && snapshotTexts.has(value);
-    const carriesOne = this.shareOf(({ root }) => [...scalarsIn(root).values()].some(isText)) >= MIN_SHARE;
-    if (!/includ/i.test(named ?? "") && !SNAPSHOT_METHOD.test(this.name) && !carriesOne) return undefined;
+    const carriesSnapshot = this.shareOf(({ root }) => [...scalarsIn(root).values()].some(isText)) >= MIN_SHARE;
+    if (!/includ/i.test(named ?? "") && !SNAPSHOT_METHOD.test(this.name) && !carriesSnapshot) return undefined;
     const others = this.integers.filter((path) => path !== term && !this.isSender(path));
-    const index = named ?? this.snapshotEnd(others);
+    const index = named ?? this.findSnapshotIndexPath(others);
     const indexTerm =
       findPathByName(this.integers, [/includ.*term/i, /snap.*term/i, ...FIELD_NAMES.lastTerm]) ??
       namedLikeTerm(term, others) ??
@@ -294,7 +298,7 @@ export class RequestReader {
   }
 
   /** Returns the path that holds the last index of the snapshot being sent or, failing that, of any snapshot. */
-  private snapshotEnd(paths: readonly string[]): string | undefined {
+  private findSnapshotIndexPath(paths: readonly string[]): string | undefined {
     const { snapshots, snapshotEnds } = this.evidence;
     const endsAt = ({ root }: RequestSample, index: unknown): boolean =>
       [...scalarsIn(root).values()].some((text) => snapshotEnds.get(text as string) === index);
@@ -306,12 +310,12 @@ export class RequestReader {
     return undefined;
   }
 
-  private append(term: string): RequestShape | undefined {
+  private tryAppendShape(term: string): RequestShape | undefined {
     const lists = this.samples.flatMap(({ root }) => listsIn(root).map(({ path }) => messageListAt(root, path)!));
     const entries = this.entriesPath(lists);
     if (entries === undefined) return lists.length === 0 ? this.shapeWithoutEntries(term) : undefined;
-    const own = lists.filter(({ path }) => path === entries);
-    const entry = inferEntryShape(own, this.evidence);
+    const entryLists = lists.filter(({ path }) => path === entries);
+    const entry = inferEntryShape(entryLists, this.evidence);
     if (entry === undefined) return undefined;
     const others = this.integers.filter((path) => path !== term);
     const index =
@@ -321,8 +325,16 @@ export class RequestReader {
     if (index === undefined || indexTerm === undefined) return undefined;
     const explained = [term, index, indexTerm];
     const commit = this.commitPath(others.filter((path) => !explained.includes(path)));
-    const hasMore = this.withoutIdsAndKind(this.scalars).some((path) => !explained.includes(path));
-    return { kind: "append", term, index, indexTerm, entries, entry, commit: commit ?? (hasMore ? undefined : null) };
+    const hasUnexplainedField = this.withoutIdsAndKind(this.scalars).some((path) => !explained.includes(path));
+    return {
+      kind: "append",
+      term,
+      index,
+      indexTerm,
+      entries,
+      entry,
+      commit: commit ?? (hasUnexplainedField ? undefined : null),
+    };
   }
 
   /** Recognizes a heartbeat that has a log position but never carries entries. */
@@ -346,13 +358,13 @@ export class RequestReader {
 
   private commitPath(paths: readonly string[]): string | undefined {
     const named = findPathByName(paths, FIELD_NAMES.commit);
-    return named ?? this.provenPath(paths, (value, { send: { n } }) => this.evidence.at(n).applied.includes(value));
+    return named ?? this.findProvenPath(paths, (value, { send: { n } }) => this.evidence.at(n).applied.includes(value));
   }
 
   /** Returns the path that holds the index just before the first entry, counting from 1 or from 0. */
   private prevIndexPath(paths: readonly string[], entries: string, entry: EntryShape): string | undefined {
     const pathWith = (shift: number): string | undefined =>
-      this.provenPath(paths, (value, { root }) => {
+      this.findProvenPath(paths, (value, { root }) => {
         const list = messageListAt(root, entries);
         const first = list && inferShift(list, entry, this.evidence);
         return first === undefined ? undefined : first - 1 === value + shift;
@@ -380,7 +392,7 @@ export class RequestReader {
   }
 
   /** Recognizes a leader's message that has no log position. */
-  private heartbeat(term: string): RequestShape | undefined {
+  private tryHeartbeatShape(term: string): RequestShape | undefined {
     if (!APPEND_METHOD.test(this.name) && !this.isByLeaders()) return undefined;
     const others = this.withoutIdsAndKind(this.integers).filter((path) => path !== term);
     // Look for the commit index only if it is the sole number besides the term. Other numbers may affect its meaning.
@@ -415,7 +427,7 @@ export class RequestReader {
   /**
    * Returns the offset from the indices in messages to the commands' real indices, or undefined if no command shows it.
    */
-  wireShift({ index, entries, entry }: RequestShape): number | undefined {
+  inferShiftFromCommands({ index, entries, entry }: RequestShape): number | undefined {
     if (index === undefined || entries === undefined || entry === undefined) return undefined;
     const shifts = this.samples.flatMap(({ root }) => {
       const list = messageListAt(root, entries);

@@ -71,7 +71,7 @@ interface LogShape {
   baseTerm: string | undefined;
 }
 
-const UNKNOWN = "?";
+const UNKNOWN_PATH = "?";
 
 const BASE64 = /^(?:[A-Za-z0-9+/]{4})+(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
 
@@ -135,8 +135,8 @@ function inferSaveShape(samples: readonly SaveSample[], term: string, log: LogSh
   const explained = [term, log?.place.path, log?.baseTerm];
   const isExplained = scalars.every((path) => explained.includes(path) || SNAPSHOT_INDEX_NAME.test(nameAt(path)));
   // A program may store its votes in a separate list, indexed by term.
-  const hasMore = samples.some(({ root }) => listsIn(root).some(({ path }) => path !== log?.path));
-  return { term, vote: named ?? (isExplained && !hasMore ? undefined : UNKNOWN), log };
+  const hasOtherLists = samples.some(({ root }) => listsIn(root).some(({ path }) => path !== log?.path));
+  return { term, vote: named ?? (isExplained && !hasOtherLists ? undefined : UNKNOWN_PATH), log };
 }
 
 /** Finds the log's entries in the sampled saves, before their indices are known. */
@@ -153,17 +153,17 @@ function findEntries(samples: readonly SaveSample[], evidence: Evidence): IndexM
 function inferLogShape(
   samples: readonly SaveSample[],
   term: string | undefined,
-  found: IndexMapper,
+  mapper: IndexMapper,
 ): LogShape | undefined {
-  const add = found.first();
-  const place = add === undefined ? undefined : found.place(add);
+  const add = mapper.first();
+  const place = add === undefined ? undefined : mapper.place(add);
   if (place === undefined) return undefined;
   const others = scalarPaths(samples).filter((each) => each !== term && !VOTE_NAME.test(nameAt(each)));
   const baseTerm =
     others.find((each) => BASE_TERM_NAME.test(each)) ??
-    others.find((each) => each !== place.path && found.isTermBefore(each, place)) ??
+    others.find((each) => each !== place.path && mapper.isTermBefore(each, place)) ??
     namedLikeTerm(term, others);
-  return { path: found.path, entry: found.entry, place, hasSentinel: found.hasSentinel(place), baseTerm };
+  return { path: mapper.path, entry: mapper.entry, place, hasSentinel: mapper.hasSentinel(place), baseTerm };
 }
 
 /** Whether a layout is plausible: no entry has term 0, and no log is compacted before the first command. */
@@ -196,19 +196,19 @@ export class SavedStates {
     const samples = sampleSaves(saves, evidence);
     this.samples = samples;
     const term = inferTermPath(samples);
-    const found = findEntries(samples, evidence);
-    const log = found && inferLogShape(samples, term, found);
-    const isFound = term !== undefined && (log !== undefined || !evidence.hasCommands);
+    const mapper = findEntries(samples, evidence);
+    const log = mapper && inferLogShape(samples, term, mapper);
+    const hasRequiredFields = term !== undefined && (log !== undefined || !evidence.hasCommands);
     const rows = log === undefined ? [] : samples.flatMap(({ root }) => parseLog(root, log) ?? []);
     const placed = rows.map(({ base, entries }) => ({ first: base + 1, entries }));
     // If no saved number tracks the log's start, check only the early saves, because the later ones may be compacted or
     // misplaced by a bug.
     const checkedRows = log?.place.path === undefined ? placed.slice(0, EARLY_SAVES) : placed;
-    if (isFound && isSupported(checkedRows, evidence) && isPossible(samples, log, evidence))
+    if (hasRequiredFields && isSupported(checkedRows, evidence) && isPossible(samples, log, evidence))
       this.shape = inferSaveShape(samples, term, log);
-    const isUnread = this.shape === undefined && found !== undefined;
+    const isUnread = this.shape === undefined && mapper !== undefined;
     this.isUnplaced = isUnread && term !== undefined;
-    this.misplaced = isUnread ? found.findMisplaced() : undefined;
+    this.misplaced = isUnread ? mapper.findMisplaced() : undefined;
   }
 
   /**
@@ -222,8 +222,9 @@ export class SavedStates {
     const votesForOther = ({ root, candidate }: (typeof roots)[number]): boolean =>
       (this.voteIn(root) ?? candidate) !== candidate;
     // If candidates seem to vote for others, then saves and messages use different server IDs.
-    if (this.shape !== undefined && 2 * roots.filter(votesForOther).length > roots.length) this.shape.vote = UNKNOWN;
-    if (this.shape?.vote !== UNKNOWN) return;
+    if (this.shape !== undefined && 2 * roots.filter(votesForOther).length > roots.length)
+      this.shape.vote = UNKNOWN_PATH;
+    if (this.shape?.vote !== UNKNOWN_PATH) return;
     const paths = scalarPaths(roots);
     const isVote = (path: string): boolean => {
       const own = roots.filter(({ root, candidate }) => ids.nodeOf(valueAt(root, path)) === candidate);
@@ -233,7 +234,7 @@ export class SavedStates {
     const isOwnId = (path: string): boolean =>
       this.samples.every(({ root, server }) => ids.nodeOf(valueAt(root, path)) === server);
     const { term } = this.shape;
-    this.shape.vote = paths.find((path) => path !== term && isVote(path) && !isOwnId(path)) ?? UNKNOWN;
+    this.shape.vote = paths.find((path) => path !== term && isVote(path) && !isOwnId(path)) ?? UNKNOWN_PATH;
   }
 
   /** Whether a state has an unidentified number that may be a saved commit index of at least `index`. */
@@ -278,7 +279,7 @@ export class SavedStates {
   /** Returns the saved vote, null for no vote, or undefined if it can't be read. */
   private voteIn(root: unknown): NodeId | null | undefined {
     const { term, vote, log } = this.shape!;
-    if (vote === UNKNOWN) return undefined;
+    if (vote === UNKNOWN_PATH) return undefined;
     if (vote === undefined) return null;
     const value = valueAt(root, vote);
     // Another function may save the vote under another name.
@@ -303,7 +304,7 @@ function parseLog(root: unknown, { path, entry, place, hasSentinel, baseTerm }: 
   const first = firstIndexOf(root, list, shift);
   const base = Math.max(0, startsWithSentinel ? first : first - 1);
   const sentinel = startsWithSentinel ? parseEntry(list.items[0][1], entry)?.term : undefined;
-  const termBefore = base === 0 ? 0 : termInUse(sentinel, valueAt(root, baseTerm ?? UNKNOWN));
+  const termBefore = base === 0 ? 0 : termInUse(sentinel, valueAt(root, baseTerm ?? UNKNOWN_PATH));
   return isInteger(termBefore) ? { entries, base, baseTerm: termBefore } : undefined;
 }
 

@@ -260,36 +260,36 @@ func (p *plan) decodePair(s *scanner, key, value reflect.Value) {
 // decodeDynamic decodes into an interface. The data is null, a string, an int, or an object whose "$type" names a
 // registered type. Each decoded type is marked as seen in an interface (see WasHeld).
 func decodeDynamic(s *scanner, v reflect.Value) {
-	var held reflect.Value
+	var value reflect.Value
 	switch {
 	case s.take("null"):
 		v.SetZero()
 		return
 	case s.next() == '"':
-		held, stringPlan.wasHeld = reflect.ValueOf(Numbered(unmarked(s.text()))), true
+		value, stringPlan.wasHeld = reflect.ValueOf(Numbered(unmarked(s.text()))), true
 	case s.take(typeLabel):
-		held = decodeNamed(s)
+		value = decodeNamed(s)
 	default:
-		held, intPlan.wasHeld = reflect.ValueOf(new(int)).Elem(), true
-		decodeWord(s.word(), held)
+		value, intPlan.wasHeld = reflect.ValueOf(new(int)).Elem(), true
+		decodeWord(s.word(), value)
 	}
-	if !held.Type().AssignableTo(v.Type()) {
-		fail("%s is not assignable to type %s", held.Type(), v.Type())
+	if !value.Type().AssignableTo(v.Type()) {
+		fail("%s is not assignable to type %s", value.Type(), v.Type())
 	}
-	v.Set(held)
+	v.Set(value)
 }
 
 // decodeNamed reads the rest of {"$type":"T",...}. A struct's fields follow the name directly, and any other value is
 // under "$value".
 func decodeNamed(s *scanner) reflect.Value {
-	held := reflect.New(typeNamed(s.text())).Elem()
-	p := planOf(held.Type()).target()
+	value := reflect.New(typeNamed(s.text())).Elem()
+	p := planOf(value.Type()).target()
 	p.wasHeld = true
 	if s.take("," + valueLabel) {
-		p.decode(s, allocated(held))
+		p.decode(s, allocated(value))
 		s.expect('}')
 	} else {
-		p.decodeFields(s, allocated(held))
+		p.decodeFields(s, allocated(value))
 	}
-	return held
+	return value
 }

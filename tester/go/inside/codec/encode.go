@@ -236,10 +236,10 @@ const typeLabel, valueLabel = `{"$type":`, `"$value":`
 
 // held caches what is needed to encode one type inside an interface, including a scratch value.
 type held struct {
-	typ   reflect.Type
-	plan  *plan
-	start []byte
-	room  reflect.Value
+	typ     reflect.Type
+	plan    *plan
+	start   []byte
+	scratch reflect.Value
 }
 
 // lastHeld caches the most recently used held value, and is nil while that value is in use. A log's commands usually share one
@@ -265,8 +265,8 @@ func encodeDynamic(out []byte, value any) []byte {
 		h.plan.checkCopy()
 		h.plan.target().wasHeld = true
 	}
-	h.room.Set(reflect.ValueOf(value))
-	out = h.plan.encodeHeld(append(out, h.start...), unsafe.Pointer(h.room.UnsafeAddr()))
+	h.scratch.Set(reflect.ValueOf(value))
+	out = h.plan.encodeHeld(append(out, h.start...), unsafe.Pointer(h.scratch.UnsafeAddr()))
 	lastHeld = h
 	return append(out, '}')
 }

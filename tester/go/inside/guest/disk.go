@@ -37,9 +37,9 @@ func Saved(state *[]byte, setsSnapshot bool) {
 	snapshot := host.View(*disk.snapshot)
 	// Most saves repeat the previous snapshot, so the trace omits it. But if the log was trimmed, even an identical snapshot counts
 	// as new.
-	isCut := setsSnapshot && snapshot != "" && len(*state) < disk.stateLength
+	isLogTrimmed := setsSnapshot && snapshot != "" && len(*state) < disk.stateLength
 	kind, text := host.Save, ""
-	if isCut || snapshot != disk.reportedSnapshot {
+	if isLogTrimmed || snapshot != disk.reportedSnapshot {
 		disk.reportedSnapshot = string(*disk.snapshot)
 		kind, text = host.SaveWithSnapshot, codec.TextOf(snapshot)
 	}

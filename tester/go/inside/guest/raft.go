@@ -66,7 +66,7 @@ func registerRaft(made any) {
 			if latest == before || term >= latest.term {
 				latest = state{term, isLeader}
 			}
-			end(pendingGetState)
+			endPendingCall(pendingGetState)
 			pendingGetState = 0
 		}
 	}()
@@ -78,8 +78,8 @@ const getStateCallsMax = 4
 
 // reportState calls GetState after an event, and reports the result if it has changed. The argument is true if the
 // event ended a stall (an injected delay of a goroutine) while a call to GetState was pending.
-func reportState(mayBeReleased bool) {
-	if mayBeReleased && pendingGetState == 0 {
+func reportState(endedStallDuringCall bool) {
+	if endedStallDuringCall && pendingGetState == 0 {
 		// The stalled call has just returned, and the tester's invariants must see its result. That result may be
 		// outdated, so this timer causes another event and another call.
 		time.AfterFunc(time.Millisecond, func() {})
@@ -97,7 +97,7 @@ func reportState(mayBeReleased bool) {
 // tries a peek instead.
 func askForState() {
 	for tries, emitted := 0, -1; pendingGetState == 0 && emitted != host.Emitted && tries < getStateCallsMax; tries++ {
-		emitted, pendingGetState = host.Emitted, begin()
+		emitted, pendingGetState = host.Emitted, beginPendingCall()
 		getStateRequests <- struct{}{}
 		host.Idle()
 	}

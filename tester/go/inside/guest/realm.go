@@ -90,18 +90,19 @@ func Expect(values []any) {
 // step handles one event, and runs until every goroutine is blocked. The meaning of a, b and c depends on the kind. If
 // withStalls is set, the host may delay goroutines at their scheduling points (stalls.go).
 // It returns the number of the tester's oldest pending call, or 0.
+//
 //go:wasmexport step
 func step(kind int32, a, b, c float64, withStalls bool) int32 {
 	if isGone {
 		return 0
 	}
 	mayStall = withStalls
-	wasAsking := pendingGetState != 0
+	wasGetStatePending := pendingGetState != 0
 	wakeSpinners()
 	handle(kind, int(a), int(b), int(c))
 	host.Idle()
 	if raft != nil && !isKilled {
-		reportState(kind == unstall && wasAsking)
+		reportState(kind == unstall && wasGetStatePending)
 	}
 	if len(pending) == 0 {
 		return 0
@@ -176,20 +177,20 @@ func killServer() {
 
 // spawn runs a tester call in its own goroutine, and tracks it as pending so that a deadlock can be detected.
 func spawn(call func()) {
-	number := begin()
+	number := beginPendingCall()
 	go func() {
 		call()
-		end(number)
+		endPendingCall(number)
 	}()
 }
 
-func begin() int32 {
+func beginPendingCall() int32 {
 	lastCall++
 	pending = append(pending, lastCall)
 	return lastCall
 }
 
-func end(number int32) {
+func endPendingCall(number int32) {
 	at := slices.Index(pending, number)
 	pending = slices.Delete(pending, at, at+1)
 }

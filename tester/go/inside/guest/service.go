@@ -62,8 +62,8 @@ type condInstaller interface {
 
 // installer returns the Raft, if it has that interface and its course's service uses it.
 func installer() (condInstaller, bool) {
-	asked, is := as[condInstaller](ownRaft)
-	return asked, is && !Skeleton.InstallsAtOnce
+	installing, is := as[condInstaller](ownRaft)
+	return installing, is && !Skeleton.InstallsAtOnce
 }
 
 // receive handles one message from applyCh. The service takes a snapshot at each multiple of every, or never if that is
@@ -102,10 +102,10 @@ func install(m applyMsg) {
 		return
 	}
 	<-ready
-	if asked, is := installer(); is {
-		defer end(begin())
+	if installing, is := installer(); is {
+		defer endPendingCall(beginPendingCall())
 		Pass(serviceCalls)
-		if !asked.CondInstallSnapshot(m.term, m.snapshotIndex, m.snapshot) {
+		if !installing.CondInstallSnapshot(m.term, m.snapshotIndex, m.snapshot) {
 			return
 		}
 		if m.snapshotIndex < applied {
@@ -132,7 +132,7 @@ func takeSnapshot(due applyMsg) {
 		host.Tell(host.Breach, "Raft has no method Snapshot(index int, snapshot []byte), which the course has required since 2021")
 	} else if due.index > max(restored, snapshotted) {
 		snapshotted = due.index
-		defer end(begin())
+		defer endPendingCall(beginPendingCall())
 		Pass(serviceCalls)
 		compacting.Snapshot(due.index, due.snapshot)
 	}

@@ -111,7 +111,7 @@ func isSaved(command reflect.Value) bool {
 
 // hasSnapshotMark reports whether a field other than the command marks the message as a snapshot. A numeric message
 // kind can't be interpreted without its constants, so it counts only if the message has no command.
-func hasSnapshotMark(message reflect.Value, isEmpty bool) bool {
+func hasSnapshotMark(message reflect.Value, hasNoCommand bool) bool {
 	for i := range message.NumField() {
 		field, name := message.Field(i), strings.ToLower(message.Type().Field(i).Name)
 		isMark := false
@@ -120,7 +120,7 @@ func hasSnapshotMark(message reflect.Value, isEmpty bool) bool {
 		case field.Kind() == reflect.String:
 			isMark = mentions(strings.ToLower(field.String()), "snap", "install")
 		case field.CanInt() || field.CanUint():
-			isMark = isEmpty && disk.reportedSnapshot != "" && mentions(name, "type", "kind")
+			isMark = hasNoCommand && disk.reportedSnapshot != "" && mentions(name, "type", "kind")
 		case isBytes(field.Type()):
 			isMark = field.Len() > 0
 		default:

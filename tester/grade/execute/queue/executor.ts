@@ -12,7 +12,7 @@ import type { Job, JobsOptions, JobType, Queue } from "bullmq";
 import type { Redis } from "ioredis";
 import { describeFault } from "../../../run/suite/suite";
 import { readStagedFiles } from "../../candidate/candidates";
-import type { Done } from "../grader";
+import type { FinishedPart } from "../grader";
 import type { Candidate } from "../../candidate/candidate";
 import type { LabPlan } from "../../plan";
 import { planMismatch } from "../journal";
@@ -24,7 +24,7 @@ import {
   awaitBriefly,
   connect,
   inMinutes,
-  packages,
+  loadQueuePackages,
   PATIENCE_MS,
   makeRedisErrorReporter,
   type ReportMessage,
@@ -59,7 +59,7 @@ interface WaitingJob {
   job: GradingJob;
   /** True if this grader added the job. Otherwise the job may be left over from an interrupted grader. */
   isEnqueued: boolean;
-  settle(done: Done | undefined): void;
+  settle(done: FinishedPart | undefined): void;
 }
 
 /** Returns how long to wait for progress: time for every attempt at a lab part, and for replacing a dead worker. */
@@ -83,7 +83,7 @@ export class QueueExecutor {
   private hasNoWorkers = false;
 
   private constructor(
-    private readonly queue: Queue<GradingJob, Done>,
+    private readonly queue: Queue<GradingJob, FinishedPart>,
     private readonly redis: Redis,
     address: QueueAddress,
     private readonly kit: GraderKit,
@@ -116,7 +116,7 @@ export class QueueExecutor {
     patienceMs = PATIENCE_MS,
   ): Promise<QueueExecutor> {
     const redis = await connect(address, report);
-    const queue = new (packages().bull.Queue)<GradingJob, Done>(queueName(kit), { connection: redis });
+    const queue = new (loadQueuePackages().bull.Queue)<GradingJob, FinishedPart>(queueName(kit), { connection: redis });
     const executor = new QueueExecutor(queue, redis, address, kit, signal, report, patienceMs);
     await executor.countWorkers();
     return executor;
@@ -132,7 +132,7 @@ export class QueueExecutor {
     lab: LabPlan,
     key: string,
     earlier: readonly EarlierResult[] = [],
-  ): Promise<Done | undefined> {
+  ): Promise<FinishedPart | undefined> {
     const { name: submission, hash, problem } = candidate;
     if (this.signal.aborted) return undefined;
     if (this.fault !== undefined) return faultedUnit(lab, this.fault);
@@ -240,7 +240,7 @@ function readStaged(candidate: Candidate): Pick<GradingJob, "files"> | { fault: 
 }
 
 /** Returns a worker's result after validating it against the plan. */
-function validateResult(job: Job<GradingJob, Done>, lab: LabPlan): Done {
+function validateResult(job: Job<GradingJob, FinishedPart>, lab: LabPlan): FinishedPart {
   const done = doneSchema.safeParse(job.returnvalue);
   const mismatch = done.success ? planMismatch(done.data.result, lab) : undefined;
   if (done.success && mismatch === undefined) return done.data;

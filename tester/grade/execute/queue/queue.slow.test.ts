@@ -10,7 +10,7 @@ import { Redis } from "ioredis";
 import { endProcess, freePort, HAS_REDIS, startRedis, until } from "../../../cli/instructor/grade/redis.fixture";
 import { MachineFault } from "../../../base/fault";
 import { candidateOf } from "../../candidate/candidates";
-import type { Done } from "../grader";
+import type { FinishedPart } from "../grader";
 import type { Candidate } from "../../candidate/candidate";
 import type { LabPlan } from "../../plan";
 import type { EarlierResult } from "../reuse";
@@ -35,14 +35,14 @@ let cleanups: (() => unknown)[];
 
 const address = (password = PASSWORD): QueueAddress => parseQueueAddress(`redis://:${password}@127.0.0.1:${port}`);
 const tell = (sentence: string): void => void printed.push(sentence);
-const doneFor = (name: string): Done => ({
+const doneFor = (name: string): FinishedPart => ({
   result: makeUngraded(LAB, "rejected", `This is the result of ${name}.`),
   cost: { cpuMs: 0, wallMs: 0, attempts: 1 },
 });
 
 interface Grader {
-  grade(name: string): Promise<Done | undefined>;
-  gradeAfter(earlier: EarlierResult[]): Promise<Done | undefined>;
+  grade(name: string): Promise<FinishedPart | undefined>;
+  gradeAfter(earlier: EarlierResult[]): Promise<FinishedPart | undefined>;
   stop(): void;
 }
 
@@ -57,7 +57,11 @@ async function startGrader(go?: string, patienceMs?: number): Promise<Grader> {
   };
 }
 
-type GradeByName = (name: string, signal: AbortSignal, earlier?: readonly EarlierResult[]) => Promise<Done | undefined>;
+type GradeByName = (
+  name: string,
+  signal: AbortSignal,
+  earlier?: readonly EarlierResult[],
+) => Promise<FinishedPart | undefined>;
 
 function startWorker(
   grade: GradeByName = async (name) => doneFor(name),

@@ -73,7 +73,7 @@ export const PATIENCE_MS = 3_600_000;
 export type ReportMessage = (sentence: string) => void;
 
 /** @throws UsageError if the packages aren't installed */
-export function packages(): { bull: typeof import("bullmq"); redis: typeof import("ioredis") } {
+export function loadQueuePackages(): { bull: typeof import("bullmq"); redis: typeof import("ioredis") } {
   try {
     // oxlint-disable-next-line typescript/no-require-imports -- optional: loaded where a queue is asked for
     return { bull: require("bullmq") as never, redis: require("ioredis") as never };
@@ -142,7 +142,11 @@ export async function awaitBriefly<T>(work: Promise<T>): Promise<T | undefined> 
 type RetryOptions = Omit<RedisOptions, "replyMapping">;
 
 function createClient({ url, password }: QueueAddress, options: RetryOptions): Redis {
-  const redis = new (packages().redis.Redis)(url, { ...options, lazyConnect: true, disconnectTimeout: DISCONNECT_MS });
+  const redis = new (loadQueuePackages().redis.Redis)(url, {
+    ...options,
+    lazyConnect: true,
+    disconnectTimeout: DISCONNECT_MS,
+  });
   // A URL with a user name but no password sets an empty password, so override it here.
   if (password !== undefined) redis.options.password = password;
   return redis;

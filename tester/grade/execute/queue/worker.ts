@@ -8,7 +8,7 @@ import { once } from "node:events";
 import { inScratchFolder } from "../../../base/platform/scratch-folder";
 import { MachineFault } from "../../../base/fault";
 import { describeMachineError } from "../../../base/machine-error";
-import type { Done } from "../grader";
+import type { FinishedPart } from "../grader";
 import type { LocalExecutor } from "../local";
 import { stageFiles } from "../../candidate/candidates";
 import {
@@ -17,7 +17,7 @@ import {
   connect,
   inMinutes,
   limitOutages,
-  packages,
+  loadQueuePackages,
   PATIENCE_MS,
   makeRedisErrorReporter,
   type ReportMessage,
@@ -69,7 +69,12 @@ export async function work(address: QueueAddress, context: WorkerContext): Promi
       maxStalledCount: STALLED_MAX,
     };
     const workers = queueNamesForWorker(context.kit).map(
-      (name) => new (packages().bull.Worker)<GradingJob, Done>(name, (job, token) => runner.take(job, token), options),
+      (name) =>
+        new (loadQueuePackages().bull.Worker)<GradingJob, FinishedPart>(
+          name,
+          (job, token) => runner.take(job, token),
+          options,
+        ),
     );
     const reportRedisError = makeRedisErrorReporter(address, context.report);
     for (const worker of workers) worker.on("error", reportRedisError);
@@ -91,7 +96,7 @@ class JobRunner {
   readonly machineFailure = new AbortController();
   readonly signal: AbortSignal;
   /** The jobs in progress. If Redis loses a job and the grader adds it again, a worker can receive it twice. */
-  private readonly inProgress = new Map<string, Promise<Done | undefined>>();
+  private readonly inProgress = new Map<string, Promise<FinishedPart | undefined>>();
   /** One concurrency limit for all queues. */
   private readonly limit: pLimit.Limit;
 
@@ -102,7 +107,7 @@ class JobRunner {
   }
 
   /** @throws Error if the job fails; the grader receives the message after the job's last attempt */
-  async take(job: Job<GradingJob, Done>, token: string | undefined): Promise<Done> {
+  async take(job: Job<GradingJob, FinishedPart>, token: string | undefined): Promise<FinishedPart> {
     const id = `${job.queueName} ${job.id}`;
     const grading =
       this.inProgress.get(id) ?? this.limit(() => this.grade(job.data)).finally(() => this.inProgress.delete(id));
@@ -111,11 +116,11 @@ class JobRunner {
     if (done !== undefined) return done;
     // Return the job to the queue. This doesn't use up one of its attempts.
     await job.moveToWait(token);
-    throw new (packages().bull.WaitingError)();
+    throw new (loadQueuePackages().bull.WaitingError)();
   }
 
   /** @returns undefined if the worker is stopping, either on request or because a job hit a machine error */
-  private async grade(job: GradingJob): Promise<Done | undefined> {
+  private async grade(job: GradingJob): Promise<FinishedPart | undefined> {
     if (this.signal.aborted) return undefined;
     try {
       return await inScratchFolder((impl) => this.gradeIn(impl, job));
@@ -129,7 +134,7 @@ class JobRunner {
   private async gradeIn(
     impl: string,
     { submission, hash, files, problem, lab, earlier }: GradingJob,
-  ): Promise<Done | undefined> {
+  ): Promise<FinishedPart | undefined> {
     stageFiles(files, impl);
     const done = await this.executor.execute({ name: submission, hash, impl, notes: [], problem }, lab, earlier);
     if (done === undefined) return undefined;

@@ -51,16 +51,16 @@ export interface Explanation {
 /** Explains one of the tests in full, and lists the others. The anchor belongs to that one test. */
 export function explainTests({ lab, tests }: FailedTests, options: FailedTestOptions): Explanation {
   // Prefer a replayed run, which has a code frame and a timeline. The counterexamples of all tests are shown anyway.
-  const mainTest = bestExplained(replayedAmong(tests, options)) ?? bestExplained(tests)!;
+  const mainTest = bestExplained(filterReplayed(tests, options)) ?? bestExplained(tests)!;
   const { failure } = mainTest;
   const others = tests.filter((test) => test !== mainTest).map((test) => renderOtherTest(lab, test, options));
   const excerpt = failure && !isWithheld(mainTest, options) ? options.excerptOf?.(mainTest) : undefined;
   const headline = rewritePaths(excerpt?.headline || headlineOf(lab, mainTest, options), options.folder);
   const body = [
-    ...ruleAndRemarks(mainTest, excerpt),
-    ...(excerpt ? excerptParts(excerpt, failure!, options.folder) : []),
-    ...tests.flatMap((test) => counterexampleParts(test, options)),
-    ...(failure ? runParts(lab, mainTest, options) : []),
+    ...renderRuleAndRemarks(mainTest, excerpt),
+    ...(excerpt ? renderExcerpt(excerpt, failure!, options.folder) : []),
+    ...tests.flatMap((test) => renderCounterexample(test, options)),
+    ...(failure ? renderReplayOptions(lab, mainTest, options) : []),
     deductedRunNote(mainTest),
     renderFolded(`The ${others.length === 1 ? "other test" : `other ${others.length} tests`}`, others.join("\n"), "ul"),
   ];
@@ -83,7 +83,7 @@ function headlineOf(lab: LabGrade, test: TestGrade, options: FailedTestOptions):
   return failure.counterexample?.story.at(-1) ?? `A run with a hidden seed fails at ${formatSeconds(atUs)}.`;
 }
 
-function ruleAndRemarks(test: TestGrade, excerpt: Excerpt | undefined): string[] {
+function renderRuleAndRemarks(test: TestGrade, excerpt: Excerpt | undefined): string[] {
   const { failure, verdict, note, reason } = test;
   const remarks = [isMasked(test) ? HIDDEN_TEST_EXPLANATION : undefined, note, reason];
   return [
@@ -103,7 +103,7 @@ function renderFolded(summary: string, markup: string, tag = "div"): string {
   return markup && `<details><summary>${summary}</summary><${tag}>${markup}</${tag}></details>`;
 }
 
-function excerptParts(excerpt: Excerpt, { violation }: Failure, folder: string): string[] {
+function renderExcerpt(excerpt: Excerpt, { violation }: Failure, folder: string): string[] {
   const { headline, frame, frameText = "", facts = [], hint } = excerpt;
   const notes = [
     ["Also", facts.join(" ")],
@@ -121,10 +121,10 @@ function excerptParts(excerpt: Excerpt, { violation }: Failure, folder: string):
 
 /** Returns the best-explained test. In a tie, it prefers one that the grader has replayed, and then the first. */
 export function easiestToStudy(tests: readonly TestGrade[], options: FailedTestOptions): TestGrade {
-  return bestExplained([...replayedAmong(tests, options), ...tests])!;
+  return bestExplained([...filterReplayed(tests, options), ...tests])!;
 }
 
-function replayedAmong(tests: readonly TestGrade[], options: FailedTestOptions): TestGrade[] {
+function filterReplayed(tests: readonly TestGrade[], options: FailedTestOptions): TestGrade[] {
   const { excerptOf, timelineOf } = options;
   return tests.filter((test) => test.failure && !isWithheld(test, options) && (timelineOf(test) ?? excerptOf?.(test)));
 }
@@ -133,7 +133,7 @@ function runName(test: TestGrade): string {
   return escape(extraRunName(test) ?? test.title);
 }
 
-function counterexampleParts({ failure }: TestGrade, { impl }: FailedTestOptions): string[] {
+function renderCounterexample({ failure }: TestGrade, { impl }: FailedTestOptions): string[] {
   const counterexample = failure?.counterexample;
   if (counterexample === undefined) return [];
   return [
@@ -165,14 +165,14 @@ function textBlock(text: string): string {
 }
 
 /** Returns the ways to see the run again, followed by its folded report. */
-function runParts({ lab }: LabGrade, test: TestGrade, options: FailedTestOptions): string[] {
+function renderReplayOptions({ lab }: LabGrade, test: TestGrade, options: FailedTestOptions): string[] {
   const { token, message, outline = "", counterexample, isRepeated } = test.failure!;
-  const extra =
+  const extraRunNote =
     (extraRunName(test) ?? test.failedFamilies) ? [`<p class="faint">${escape(EXTRA_RUN_EXPLANATION)}</p>`] : [];
   if (isWithheld(test, options)) {
     const more = commandMarkup(`npx raftlab test ${lab}/${test.scenario} --seeds 1000${implOption(options.impl)}`);
     return [
-      ...extra,
+      ...extraRunNote,
       ...(isRepeated ? [`<p>${describeHarm({ harm: "repeated" })}</p>`] : []),
       `<p class="foot">${counterexample ? "The points were lost in another run. Its" : "This run’s"} seed is hidden, and so is everything that the program printed or threw in it.${counterexample ? "" : ` To look for the same failure, run more seeds: ${more}`}</p>`,
       renderFolded("The report", textBlock(outline)),
@@ -188,7 +188,7 @@ function runParts({ lab }: LabGrade, test: TestGrade, options: FailedTestOptions
     isInPlayground(lab) && !test.hidden ? `<br>In a browser: ${commandMarkup(linkCommand(token, options.impl))}` : "";
   const report = textBlock(rewritePaths(splitMessage({ message, token }).report, options.folder));
   return [
-    ...extra,
+    ...extraRunNote,
     `<p class="foot">${replayOptions}${browser}</p>`,
     renderFolded(`The full report of ${extraRunName(test) ? runName(test) : `“${runName(test)}”`}`, report),
   ];

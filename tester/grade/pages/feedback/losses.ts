@@ -46,10 +46,17 @@ function groupLossesInLab(lab: LabGrade, part: LabSheet): Loss[] {
   }));
   return [...groupBy(failed, keyOf).values()].map((tests): FailedTests => {
     const caused = causes.filter(({ by: causingTests }) => causingTests.some((test) => tests.includes(test)));
-    const own = caused.filter(({ by: causingTests }) => tests.includes(causingTests[0]));
+    const countedHere = caused.filter(({ by: causingTests }) => tests.includes(causingTests[0]));
     const lost =
-      sumBy(tests, ({ points, earned }) => points - earned) + sumBy(own, ({ deduction }) => deduction.points);
-    return { kind: "tests", cost: lost * part.weight, lab, part, tests, sharesDeduction: caused.length > own.length };
+      sumBy(tests, ({ points, earned }) => points - earned) + sumBy(countedHere, ({ deduction }) => deduction.points);
+    return {
+      kind: "tests",
+      cost: lost * part.weight,
+      lab,
+      part,
+      tests,
+      sharesDeduction: caused.length > countedHere.length,
+    };
   });
 }
 

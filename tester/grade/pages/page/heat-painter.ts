@@ -15,8 +15,8 @@ interface HeatPicture {
 
 /** The colors of a mark. They are read from the legend, so they follow the page's color scheme. */
 interface Colours {
-  paper: string;
-  ink: string;
+  background: string;
+  foreground: string;
 }
 
 interface Box {
@@ -48,17 +48,17 @@ export class HeatPainter {
     this.drawCells(picture);
     this.drawColumnNames(picture);
     this.drawRowNames(picture);
-    this.context.fillStyle = this.page.paper;
+    this.context.fillStyle = this.page.background;
     this.context.fillRect(0, 0, picture.grid.leftPx, picture.grid.topPx);
   }
 
   private readColours(): void {
     for (const swatch of this.legend.querySelectorAll<HTMLElement>(".swatch")) {
       const { backgroundColor, color } = getComputedStyle(swatch);
-      this.colours.set(swatch.dataset.mark!, { paper: backgroundColor, ink: color });
+      this.colours.set(swatch.dataset.mark!, { background: backgroundColor, foreground: color });
     }
     const style = getComputedStyle(this.canvas);
-    this.page = { paper: style.backgroundColor, ink: style.color, focus: style.outlineColor };
+    this.page = { background: style.backgroundColor, foreground: style.color, focus: style.outlineColor };
   }
 
   private resizeCanvas({ widthPx, heightPx }: Box): void {
@@ -71,7 +71,7 @@ export class HeatPainter {
     canvas.style.width = `${widthPx}px`;
     canvas.style.height = `${heightPx}px`;
     context.setTransform(scale, 0, 0, scale, 0, 0);
-    context.fillStyle = this.page.paper;
+    context.fillStyle = this.page.background;
     context.fillRect(0, 0, widthPx, heightPx);
   }
 
@@ -101,29 +101,29 @@ export class HeatPainter {
 
   private drawCell(mark: GradeMark, { xPx, yPx, widthPx, heightPx }: Box): void {
     const { context } = this;
-    const { paper, ink } = this.colours.get(mark)!;
+    const { background, foreground } = this.colours.get(mark)!;
 
     // Round to whole pixels to avoid seams. Leave a gap between cells if they are large enough.
     const left = Math.round(xPx);
     const top = Math.round(yPx);
     const gapX = widthPx > 4 ? 1 : 0;
     const gapY = heightPx > 4 ? 1 : 0;
-    context.fillStyle = paper;
+    context.fillStyle = background;
     context.fillRect(left, top, Math.round(xPx + widthPx) - left - gapX, Math.round(yPx + heightPx) - top - gapY);
     if (Math.min(widthPx, heightPx) < LEGIBLE_PX || mark === "p") return;
-    context.fillStyle = ink;
+    context.fillStyle = foreground;
     context.fillText(MARKS[mark].sign, xPx + widthPx / 2 - 0.5, yPx + heightPx / 2);
   }
 
   private drawRowNames({ grid, view, rows, chosen }: HeatPicture): void {
     const { context } = this;
     const { heightPx, leftPx, topPx } = grid;
-    context.fillStyle = this.page.paper;
+    context.fillStyle = this.page.background;
     context.fillRect(0, topPx, leftPx, view.heightPx);
     if (Math.min(heightPx, leftPx) < LEGIBLE_PX) return;
     context.textAlign = "right";
     context.direction = "ltr";
-    context.fillStyle = this.page.ink;
+    context.fillStyle = this.page.foreground;
     for (const row of visibleIndexes(rows.length, heightPx, view.yPx, view.heightPx - topPx)) {
       const { name, points } = this.data.submissions[rows[row]];
       const yPx = topPx + (row + 0.5) * heightPx - view.yPx;
@@ -137,11 +137,11 @@ export class HeatPainter {
   private drawColumnNames({ grid, view, columns, chosen, isByLab }: HeatPicture): void {
     const { context } = this;
     const { widthPx, leftPx, topPx } = grid;
-    context.fillStyle = this.page.paper;
+    context.fillStyle = this.page.background;
     context.fillRect(0, 0, view.widthPx, topPx);
-    context.fillStyle = this.page.ink;
+    context.fillStyle = this.page.foreground;
     const isNamed = widthPx >= LEGIBLE_PX;
-    let last = "";
+    let previousLab = "";
     let freePx = -Infinity;
     for (const column of visibleIndexes(columns.length, widthPx, view.xPx, view.widthPx - leftPx)) {
       const { lab, scenario } = this.data.tests[columns[column]];
@@ -155,9 +155,9 @@ export class HeatPainter {
           chosen?.column === column,
         );
       }
-      if (!isByLab || lab === last || xPx < freePx) continue;
+      if (!isByLab || lab === previousLab || xPx < freePx) continue;
       freePx = this.drawHeading(lab, Math.max(xPx, leftPx));
-      last = lab;
+      previousLab = lab;
     }
     if (!isByLab && !isNamed) this.drawHeading("most failed first →", leftPx);
   }

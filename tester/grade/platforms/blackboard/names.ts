@@ -42,8 +42,10 @@ function filterBlackboardNames(all: readonly BlackboardName[]): BlackboardName[]
   const assignment = sharedPrefix(owners);
   const byOwner = groupBy(all, ({ owner }) => owner);
   const byWord = groupBy(all, ({ word }) => word);
-  const shared = new Set([...byWord].filter(([, own]) => distinct(own, "owner").length > 1).map(([word]) => word));
-  const isCommon = (word: string): boolean => word === "attempt" || shared.has(word);
+  const wordsOfSeveralOwners = new Set(
+    [...byWord].filter(([, own]) => distinct(own, "owner").length > 1).map(([word]) => word),
+  );
+  const isCommon = (word: string): boolean => word === "attempt" || wordsOfSeveralOwners.has(word);
   return all.filter(({ attempt, owner, word }) => {
     if (word === "attempt") return true;
     const own = byOwner.get(owner)!;
@@ -61,9 +63,11 @@ function filterBlackboardNames(all: readonly BlackboardName[]): BlackboardName[]
 export function parseBlackboardNames(names: readonly string[]): [string, Upload][] {
   const all = filterBlackboardNames(names.flatMap(parseName));
   // Both the assignment's name and a login may contain underscores.
-  const shared = `${sharedPrefix(distinct(all, "owner"))}_`;
+  const assignmentPrefix = `${sharedPrefix(distinct(all, "owner"))}_`;
   return all.map(({ name, attempt, owner, time, file, isReceipt }) => {
-    const author = owner.startsWith(shared) ? owner.slice(shared.length) : owner.replace(/^[^_]*(_\d[a-z]?)?_/i, "");
+    const author = owner.startsWith(assignmentPrefix)
+      ? owner.slice(assignmentPrefix.length)
+      : owner.replace(/^[^_]*(_\d[a-z]?)?_/i, "");
     const [year, month, ...rest] = time.split("-").map(Number);
     const order = Date.UTC(year, month - 1, ...rest);
     return [

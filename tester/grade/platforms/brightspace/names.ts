@@ -28,10 +28,10 @@ interface WrittenTime {
 function parseTimeOfDay(text: string): number | undefined {
   const [, before, hour, minute, second = "0", after] = CLOCK.exec(text.toLowerCase().replace(/[\s.,،]/g, "")) ?? [];
   if (hour === undefined) return undefined;
-  const half = before + after;
+  const dayPeriod = before + after;
   const isKnown =
-    half === "" ? Number(hour) < 24 : Number(hour) <= 12 && [...BEFORE_NOON, ...AFTER_NOON].includes(half);
-  const hours = half === "" ? Number(hour) : (Number(hour) % 12) + (AFTER_NOON.includes(half) ? 12 : 0);
+    dayPeriod === "" ? Number(hour) < 24 : Number(hour) <= 12 && [...BEFORE_NOON, ...AFTER_NOON].includes(dayPeriod);
+  const hours = dayPeriod === "" ? Number(hour) : (Number(hour) % 12) + (AFTER_NOON.includes(dayPeriod) ? 12 : 0);
   return isKnown ? 3_600 * hours + 60 * Number(minute) + Number(second) : undefined;
 }
 
@@ -85,7 +85,7 @@ function dateOrdersOf(times: readonly (WrittenTime | undefined)[]): readonly Dat
  * tied if one's time of day is unknown. The number is NaN if the day is unknown, or if the result depends on the order
  * of day and month.
  */
-function ordersOf(times: readonly (WrittenTime | undefined)[], dateOrders: readonly DateOrder[]): number[] {
+function rankAttempts(times: readonly (WrittenTime | undefined)[], dateOrders: readonly DateOrder[]): number[] {
   const [one, other = one] = dateOrders.map((dateOrder) => {
     const days = times.map((time) => dayStartOf(time, dateOrder));
     const daysWithoutTime = new Set(days.filter((_, i) => times[i]?.seconds === undefined));
@@ -129,7 +129,7 @@ export function parseBrightspaceNames(names: readonly string[]): [string, Upload
   const timesOf = (parts: readonly BrightspaceName[]): BrightspaceName["time"][] => parts.map(({ time }) => time);
   const dateOrders = dateOrdersOf(timesOf(all));
   return [...groupBy(all, ({ owner }) => owner).values()].flatMap((own) => {
-    const orders = ordersOf(timesOf(own), dateOrders);
+    const orders = rankAttempts(timesOf(own), dateOrders);
     return own.map(({ name, owner, author, attempt, file, time }, i): [string, Upload] => {
       return [
         name,

@@ -35,23 +35,27 @@ class Worksheet {
     private readonly table: PlatformTable,
     grade: Column,
   ) {
-    const after = table.columns.slice(grade.index + 1);
-    const named = (...keys: string[]): Column | undefined =>
+    const columnsAfterGrade = table.columns.slice(grade.index + 1);
+    const findByKey = (...keys: string[]): Column | undefined =>
       table.columns.find(({ name }) => keys.includes(keyOf(name)));
     // Only the two times have a remark in parentheses.
-    const lastTime = after.filter(({ name, meaning }) => /[)）]$/.test(name) && meaning !== "submitted").at(-1);
-    this.modified = named(ENGLISH.modified) ?? lastTime;
-    const isTranslated = !Object.values(ENGLISH).some((key) => named(key));
+    const lastTime = columnsAfterGrade
+      .filter(({ name, meaning }) => /[)）]$/.test(name) && meaning !== "submitted")
+      .at(-1);
+    this.modified = findByKey(ENGLISH.modified) ?? lastTime;
+    const isTranslated = !Object.values(ENGLISH).some((key) => findByKey(key));
     const afterTime = isTranslated && lastTime !== undefined ? table.columns.at(lastTime.index + 1) : undefined;
-    this.feedback = named(ENGLISH.feedback) ?? (afterTime?.name ? afterTime : undefined);
+    this.feedback = findByKey(ENGLISH.feedback) ?? (afterTime?.name ? afterTime : undefined);
     const saysNo = (column: Column): boolean => column !== this.feedback && this.textsIn(column).some(isNo);
-    this.changeable = named(ENGLISH.changeable) ?? after.slice(0, COLUMNS_AFTER_GRADE).find(saysNo);
+    this.changeable = findByKey(ENGLISH.changeable) ?? columnsAfterGrade.slice(0, COLUMNS_AFTER_GRADE).find(saysNo);
     // A maximum is one number and a scale has several steps. Both are the same in every row.
-    const [text = "", ...others] = isTranslated && after.length > 0 ? new Set(this.textsIn(after[0])) : [];
-    const guess = (pattern: RegExp): Column | undefined =>
-      others.length === 0 && pattern.test(text) ? after[0] : undefined;
-    this.maximum = table.columnsOf("most").at(0) ?? guess(/^\d+([.,]\d+)?$/);
-    this.scale = this.maximum === undefined ? (named("scale") ?? guess(/\S(\s*\n\s*| {3})\S/)) : undefined;
+    const [text = "", ...others] =
+      isTranslated && columnsAfterGrade.length > 0 ? new Set(this.textsIn(columnsAfterGrade[0])) : [];
+    const guessNextColumn = (pattern: RegExp): Column | undefined =>
+      others.length === 0 && pattern.test(text) ? columnsAfterGrade[0] : undefined;
+    this.maximum = table.columnsOf("most").at(0) ?? guessNextColumn(/^\d+([.,]\d+)?$/);
+    this.scale =
+      this.maximum === undefined ? (findByKey("scale") ?? guessNextColumn(/\S(\s*\n\s*| {3})\S/)) : undefined;
   }
 
   get columns(): Column[] {

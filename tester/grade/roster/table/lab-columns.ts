@@ -65,9 +65,11 @@ export class LabNames {
       const cells = table.rows
         .map((row) => ({ name: table.peek(row, column) }))
         .filter((cell) => this.namesAssignment(cell));
-      const real = cells.filter((cell) => this.partsNamedBy(cell).length > 0);
+      const cellsNamingLabPart = cells.filter((cell) => this.partsNamedBy(cell).length > 0);
       // "Lab" may also list sections, some of which happen to have a lab part's name.
-      return real.length > 0 && (keyOf(column.name) !== "lab" || real.length === cells.length);
+      return (
+        cellsNamingLabPart.length > 0 && (keyOf(column.name) !== "lab" || cellsNamingLabPart.length === cells.length)
+      );
     });
   }
 

@@ -133,9 +133,9 @@ export class TimeColumn {
   /** An unambiguous date, such as `12/19/2026`, decides the order for the whole column. */
   private orderOfCells(): DetectedOrder | undefined {
     for (const row of this.table.rows) {
-      const parseCell = this.tryParseCell(row);
-      if (parseCell.length !== 1) continue;
-      const { order } = parseCell[0];
+      const readings = this.tryParseCell(row);
+      if (readings.length !== 1) continue;
+      const { order } = readings[0];
       if (order !== undefined) return { is: order, source: `row ${row.number}` };
     }
     return undefined;

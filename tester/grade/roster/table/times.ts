@@ -145,12 +145,12 @@ export class RosterTimes {
         (each) => labNames.meaningOf(each) === labNames.meaningOf(column) && isForTimes(labNames.meaningOf(each)),
       );
     const hasOwnTimes = table.platform.table?.hasOtherDates && table.columnsOf("submitted").length > 0;
-    const looksTimed = (column: Column): boolean =>
+    const looksLikeTimes = (column: Column): boolean =>
       (hasOwnTimes && column.meaning !== "submitted" ? [LOOKS_EXTENDED] : [LOOKS_EXTENDED, LOOKS_SUBMITTED]).some(
         ([header, cell]) => header.test(keyOf(column.name)) && table.hasCell(column, cell),
       );
     return table.columns.filter(
-      (column) => !isCovered(column) && !parseCanvasAssignment(column.name) && looksTimed(column),
+      (column) => !isCovered(column) && !parseCanvasAssignment(column.name) && looksLikeTimes(column),
     );
   }
 
@@ -162,7 +162,7 @@ export class RosterTimes {
   }
 
   /** Returns a row's extension, submission time and status. */
-  of(row: Row): Times {
+  readRow(row: Row): Times {
     const granted =
       this.readCommonValue(row, this.extensions, (column) => this.extensionIn(row, column, { isGranted: true })) ??
       this.extensionInStatus(row);
@@ -188,9 +188,10 @@ export class RosterTimes {
     // Beside an extension, the cell may be a remark such as "extended".
     const isRemark = ({ column }: TimeColumn): boolean =>
       granted !== undefined && !/\d/.test(this.table.peek(row, column));
-    const isCommon = (column: TimeColumn): boolean => !!this.options.isBesideRoster && !column.extendedRows.has(row);
+    const isClassWideDate = (column: TimeColumn): boolean =>
+      !!this.options.isBesideRoster && !column.extendedRows.has(row);
     return this.readCommonValue(row, this.deadlines, (column) =>
-      isRemark(column) || isCommon(column) ? undefined : this.extensionIn(row, column, { isGranted: false }),
+      isRemark(column) || isClassWideDate(column) ? undefined : this.extensionIn(row, column, { isGranted: false }),
     );
   }
 
@@ -254,10 +255,10 @@ export class RosterTimes {
       ({ column }) => !NO_VALUE.test(this.table.text(row, column)) || this.saysNoExtension(row, column),
     );
     const own = filled.filter(({ column }) => this.labNames.namesAssignment(column));
-    const counting = own.length > 0 ? own : filled;
-    const values = counting.map(read);
+    const applicable = own.length > 0 ? own : filled;
+    const values = applicable.map(read);
     const other = values.findIndex((value) => value !== values[0]);
-    if (other > 0) throw this.table.conflictAt(row, counting[other].column, counting[0].column);
+    if (other > 0) throw this.table.conflictAt(row, applicable[other].column, applicable[0].column);
     return values.at(0);
   }
 

@@ -54,7 +54,7 @@ export class AdjustmentsTable {
   /** The names in the rows that were skipped, because their students aren't in the class. */
   readonly skipped = new Set<string>();
   private readonly table: Table;
-  private readonly whoColumns: readonly Column[];
+  private readonly studentColumns: readonly Column[];
   private readonly amounts: readonly Column[];
   private readonly reason: Column;
   private readonly labs: readonly Column[];
@@ -71,15 +71,15 @@ export class AdjustmentsTable {
     const shifted = new Map<number, RowError>();
     this.table = new Table(source, [SUBMISSION], shifted);
     const people = (["name", "id", "login"] as const).flatMap((meaning) => this.table.columnsOf(meaning));
-    this.whoColumns = this.requireColumns([...this.findColumns(SUBMISSION), ...people], '"student"');
+    this.studentColumns = this.requireColumns([...this.findColumns(SUBMISSION), ...people], '"student"');
     this.amounts = this.requireColumns([...this.findAmounts("add"), ...this.findAmounts("total")], '"add" or "total"');
     [this.reason] = this.requireColumns(this.findColumns("reason"), '"reason"');
-    const used = [...this.whoColumns, this.reason];
+    const used = [...this.studentColumns, this.reason];
     const labs = new LabNames({ graded: [], all: labNames() }).labColumnsIn(this.table);
     this.labs = [...this.findColumns("lab"), ...labs].filter((column) => !used.includes(column));
     this.checkRowsAboveHeader();
     const rows = this.table.rows.filter((row) => shifted.has(row.number) || !this.isBlank(row));
-    const read = new Set(rows.flatMap((row, i) => this.read(row, rows[i - 1], shifted.get(row.number))));
+    const usedAmountColumns = new Set(rows.flatMap((row, i) => this.read(row, rows[i - 1], shifted.get(row.number))));
     this.addTeamRows();
     const filled = new Set(rows);
     const reasons = this.table.rows.filter((row) => !filled.has(row)).map((row) => this.table.peek(row, this.reason));
@@ -90,10 +90,10 @@ export class AdjustmentsTable {
       ),
       ...listUnder("One member's row counts for the whole team", quotedList([...this.members.keys()])),
     ];
-    const texts = rows.flatMap((row) => this.whoColumns.map((column) => this.table.peek(row, column)));
+    const texts = rows.flatMap((row) => this.studentColumns.map((column) => this.table.peek(row, column)));
     this.words = new Map(texts.filter(Boolean).map((text) => [text, list.keysOf(text) ?? []]));
-    const amounts = this.amounts.filter((column) => isPlainAmount(column) || read.has(column));
-    this.summary = this.table.summary([...this.whoColumns, ...amounts, this.reason, ...this.labs]);
+    const amounts = this.amounts.filter((column) => isPlainAmount(column) || usedAmountColumns.has(column));
+    this.summary = this.table.summary([...this.studentColumns, ...amounts, this.reason, ...this.labs]);
   }
 
   /**
@@ -122,8 +122,8 @@ export class AdjustmentsTable {
       return this.amountsIn(row);
     } catch (error) {
       if (!(error instanceof RowError)) throw error;
-      const lookups = this.whoColumns.map((column) =>
-        this.list.resolveName(this.table.peek(row, column), kindOf(column)),
+      const lookups = this.studentColumns.map((column) =>
+        this.list.resolveName(this.table.peek(row, column), nameKindOf(column)),
       );
       const entries = lookups.flatMap((each) => ("entries" in each ? each.entries : (each.among ?? [])));
       this.problems.push({ text: error.message, submissions: entries.map(({ submission }) => submission) });
@@ -146,8 +146,8 @@ export class AdjustmentsTable {
    * own list, which `addTeamRows` merges later. Any other row goes into its submission's list.
    */
   private listFor(row: Row, submission: string): Adjustment[] {
-    const filled = this.whoColumns.filter((column) => this.table.peek(row, column) !== "");
-    const members = filled.map((column) => this.list.memberNamed(this.table.peek(row, column), kindOf(column)));
+    const filled = this.studentColumns.filter((column) => this.table.peek(row, column) !== "");
+    const members = filled.map((column) => this.list.memberNamed(this.table.peek(row, column), nameKindOf(column)));
     if (members.includes(undefined)) return getOrInsert(this.adjustments, submission, () => []);
     const { key, isNewcomer } = members[0]!;
     const team = getOrInsert(this.members, submission, () => new Map<string, MemberRows>());
@@ -159,7 +159,7 @@ export class AdjustmentsTable {
   private checkRowsAboveHeader(): void {
     const { table } = this;
     const isCompleteAdjustment = (row: Row): boolean =>
-      this.whoColumns.some((column) => !("isUnknown" in this.list.resolveName(table.peek(row, column)))) &&
+      this.studentColumns.some((column) => !("isUnknown" in this.list.resolveName(table.peek(row, column)))) &&
       this.amounts.some((column) => POINTS.test(table.peek(row, column)));
     const stray = table.skipped.find((row) => row.number < table.header.number && isCompleteAdjustment(row));
     if (stray !== undefined) throw rowAboveHeaderError(stray);
@@ -180,16 +180,16 @@ export class AdjustmentsTable {
    * @throws TableError if the chosen header has another unit than points, or any other remark
    */
   private amountsIn(row: Row): Column[] {
-    const typed = this.amounts.filter((column) => !NO_AMOUNT.test(this.table.text(row, column)));
+    const nonEmpty = this.amounts.filter((column) => !NO_AMOUNT.test(this.table.text(row, column)));
     // A sheet may have a 0 in every row of "add", also beside a total.
-    const others = typed.filter((column) => !this.addsZero(row, column));
-    const filled = others.some(isPlainAmount) ? others : typed;
+    const nonZero = nonEmpty.filter((column) => !this.addsZero(row, column));
+    const filled = nonZero.some(isPlainAmount) ? nonZero : nonEmpty;
     const columns =
       [filled.filter(isPlainAmount), filled.filter(holdsPoints)].find(({ length }) => length > 0) ?? filled;
-    const odd = columns.find((column) => !holdsPoints(column));
-    if (odd === undefined) return columns;
+    const unclearColumn = columns.find((column) => !holdsPoints(column));
+    if (unclearColumn === undefined) return columns;
     throw new TableError(
-      `its column ${inQuotes(odd.name)} may not hold the grade's points: enter points, and name it "add" or "total"`,
+      `its column ${inQuotes(unclearColumn.name)} may not hold the grade's points: enter points, and name it "add" or "total"`,
     );
   }
 
@@ -216,17 +216,21 @@ export class AdjustmentsTable {
     const filled = this.labs.filter((each) => this.table.text(row, each) !== "");
     const [lab = "", otherLab] = new Set(filled.map((each) => this.labIn(row, each, kind)).filter(Boolean));
     if (otherLab !== undefined) throw this.table.conflictAt(row, filled.at(-1)!, filled[0]);
-    const earlier = this.listFor(row, submission);
+    const submissionAdjustments = this.listFor(row, submission);
     const reason = this.table.text(row, this.reason).replace(/\s+/g, " ");
-    if (earlier.length > 0 && row.cells[column.index].isRepeat && this.submissionIn(above!) === submission)
+    if (
+      submissionAdjustments.length > 0 &&
+      row.cells[column.index].isRepeat &&
+      this.submissionIn(above!) === submission
+    )
       throw this.table.errorAt(row, column, "is merged with the cell above, and would count twice: use one row");
-    if (earlier.length > 0 && [kind, earlier[0].kind].includes("total"))
+    if (submissionAdjustments.length > 0 && [kind, submissionAdjustments[0].kind].includes("total"))
       throw this.table.errorAt(
         row,
         column,
         `is a second adjustment for ${inQuotes(submission)}, but a "total" can't be combined with other adjustments`,
       );
-    earlier.push({ kind, points, reason, ...(lab !== "" && { lab }) });
+    submissionAdjustments.push({ kind, points, reason, ...(lab !== "" && { lab }) });
   }
 
   /** Returns the lab part that a row names, or "". @throws RowError */
@@ -265,8 +269,9 @@ export class AdjustmentsTable {
    * student isn't in the class. @throws RowError
    */
   private submissionIn(row: Row): string | undefined {
-    const filled = this.findFilled(row, this.whoColumns, "enter the student or the submission");
-    const lookUp = (column: Column): NameLookup => this.list.resolveName(this.table.text(row, column), kindOf(column));
+    const filled = this.findFilled(row, this.studentColumns, "enter the student or the submission");
+    const lookUp = (column: Column): NameLookup =>
+      this.list.resolveName(this.table.text(row, column), nameKindOf(column));
     const columns = filled.filter((column) => !("isOutside" in lookUp(column)));
     if (columns.length === 0) this.skipped.add(this.table.text(row, filled[0]));
     const lookups = columns.map(lookUp);
@@ -321,7 +326,7 @@ function holdsPoints({ name }: Column): boolean {
   return !/[%‰×]/.test(name.normalize("NFKC")) && /^(add|total)(points|pts)?$/.test(keyOf(name));
 }
 
-function kindOf({ name, meaning }: Column): NameKind {
+function nameKindOf({ name, meaning }: Column): NameKind {
   return keyOf(name) === SUBMISSION ? "submission" : meaning === "name" ? "either" : "student";
 }
 

@@ -17,19 +17,19 @@ const NOTHING_SUBMITTED = "Nothing was submitted.";
 /** Returns the class with these adjustments instead of its old ones. */
 export function withAdjustments(file: GradesFile, adjustments: Adjustments): GradesFile {
   const submitted = file.grades.filter(({ isAbsent }) => !isAbsent);
-  const earlier = file.grades.flatMap(({ isAbsent, students = [] }) => (isAbsent ? students : []));
-  const absent: Absent[] = [...earlier, ...(file.absent ?? [])];
+  const previouslyAdjusted = file.grades.flatMap(({ isAbsent, students = [] }) => (isAbsent ? students : []));
+  const absent: Absent[] = [...previouslyAdjusted, ...(file.absent ?? [])];
   const mayHaveWork = makeMayHaveWorkCheck(file);
-  const named = absent.filter((student) => {
+  const adjustedAbsentees = absent.filter((student) => {
     const own = adjustments.get(absenteeName(student));
     if (own === undefined || submitted.length === 0 || student.open !== undefined) return false;
     return !mayHaveWork(student) || own.some(({ kind }) => kind === "total");
   });
-  const grades = [...submitted, ...named.map((student) => emptyGrade(student, submitted[0]))];
+  const grades = [...submitted, ...adjustedAbsentees.map((student) => emptyGrade(student, submitted[0]))];
   return withHandGrades({
     ...file,
     grades: applyAdjustments(grades, adjustments).map((grade) => withWaiver(withProblems(grade, adjustments))),
-    absent: file.absent && absent.filter((student) => !named.includes(student)),
+    absent: file.absent && absent.filter((student) => !adjustedAbsentees.includes(student)),
   });
 }
 

@@ -123,13 +123,13 @@ export class ClassList {
     if (text.startsWith(SUBMISSION_PREFIX)) return this.resolveName(text.slice(SUBMISSION_PREFIX.length), "submission");
     const namedEntries = this.submissionsNamed(text);
     const namedStudents = this.directory.lookUp(text);
-    const own = namedStudents.flatMap((student) => this.entriesOf(student));
+    const studentEntries = namedStudents.flatMap((student) => this.entriesOf(student));
     if (namedEntries.length === 1 && (kind === "submission" || namedStudents.length === 0))
       return { entries: namedEntries, isByStudent: false };
     if (namedStudents.length > 1)
       return {
         objection: `matches ${headcountOf(namedStudents)}: ${this.adviceFor(namedStudents, namedEntries)}`,
-        among: [...own, ...namedEntries],
+        among: [...studentEntries, ...namedEntries],
       };
     return namedStudents.length === 0
       ? this.resolveOtherName(text)
@@ -142,10 +142,10 @@ export class ClassList {
    * @param namedEntries the submissions that have the same name as the student
    */
   private resolveStudent(student: KnownStudent, namedEntries: readonly ClassEntry[], kind: NameKind): NameLookup {
-    const own = this.entriesOf(student);
-    const isOutside = own.length === 0 && this.others.includes(student);
+    const studentEntries = this.entriesOf(student);
+    const isOutside = studentEntries.length === 0 && this.others.includes(student);
     // The submission of that name is her own, or she isn't in the class, so the text can only mean that submission.
-    if (namedEntries.length === 1 && (own.includes(namedEntries[0]) || isOutside))
+    if (namedEntries.length === 1 && (studentEntries.includes(namedEntries[0]) || isOutside))
       return { entries: namedEntries, isByStudent: false };
     // The text is both her name and the name of somebody else's submission, and the column doesn't say which is meant.
     if (namedEntries.length === 1 && kind === "either") {
@@ -153,10 +153,10 @@ export class ClassList {
       const objection = `is ${fullLabelsOf([student])}, but the submission of that name belongs to ${owners}`;
       return {
         objection: `${objection}: ${this.adviceFor([student], namedEntries)}`,
-        among: [...own, ...namedEntries],
+        among: [...studentEntries, ...namedEntries],
       };
     }
-    if (own.length > 0) return { entries: own, isByStudent: true };
+    if (studentEntries.length > 0) return { entries: studentEntries, isByStudent: true };
     return isOutside
       ? { objection: "submitted nothing, and isn't on the roster", isOutside }
       : { objection: "submitted nothing" };
@@ -228,11 +228,11 @@ export function buildClassList(file: GradesFile, ungraded: readonly string[] = [
   const absentees = new Set(
     [...absent, ...grades.flatMap((grade) => (grade.isAbsent && grade.students) || [])].map(studentKey),
   );
-  const without = people.filter(({ submissions }) => !submissions.some(({ name }) => entries.has(name)));
+  const withoutSubmission = people.filter(({ submissions }) => !submissions.some(({ name }) => entries.has(name)));
   return new ClassList(
     [...entries].map(([submission, own]) => ({ submission, students: own })),
-    without.filter(({ key }) => absentees.has(key)),
-    without.filter(({ key }) => !absentees.has(key)),
+    withoutSubmission.filter(({ key }) => absentees.has(key)),
+    withoutSubmission.filter(({ key }) => !absentees.has(key)),
     file.ledger,
   );
 }

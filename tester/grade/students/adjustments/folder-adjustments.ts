@@ -165,30 +165,30 @@ export function collectAdjustments(
 ): { adjustments: Adjustments; memory: RememberedOptions } {
   const file = findAdjustmentsFile(out, memory.choices, listener);
   const {
-    adjustments: own,
+    adjustments: fromTable,
     words,
     problems,
   } = readAdjustmentsFile(file, list, listener, { parts: check.parts, memory, before });
-  check.checkAdjustments(own, `move ${file} out of this one`);
-  const old = withCurrentSubmissionNames(fromShards ?? memory.carried ?? new Map(), students, list);
-  const carried = new Map(old.filter(([name]) => !own.has(name)));
+  check.checkAdjustments(fromTable, `move ${file} out of this one`);
+  const inherited = withCurrentSubmissionNames(fromShards ?? memory.carried ?? new Map(), students, list);
+  const carried = new Map(inherited.filter(([name]) => !fromTable.has(name)));
   if (fromShards === undefined) check.checkAdjustments(carried, "add --forget adjustments");
-  const replaced = old
-    .filter(([name, each]) => own.has(name) && !areSameAdjustments(own.get(name), each))
+  const replaced = inherited
+    .filter(([name, each]) => fromTable.has(name) && !areSameAdjustments(fromTable.get(name), each))
     .map(([name]) => name);
   if (carried.size > 0)
     listener.note(`Adjustments are carried over from another folder for ${quotedList([...carried.keys()])}.`);
   if (replaced.length > 0)
     warning(listener).note(`The table replaces another folder's adjustments for ${quotedList(replaced)}.`);
-  const fitted = new Map([...(memory.fitted ?? []), ...words]);
+  const matchedNames = new Map([...(memory.fitted ?? []), ...words]);
   // A row that can't be used withholds its submission's total. That submission keeps the adjustments of its last grade,
   // so that nothing else about it changes.
-  const last = [...adjustmentsOf(before?.grades ?? [])].filter(([name]) =>
+  const withheldAdjustments = [...adjustmentsOf(before?.grades ?? [])].filter(([name]) =>
     problems.some(({ submissions }) => submissions.includes(name)),
   );
   return {
-    adjustments: Object.assign(new Map([...carried, ...own, ...last]), { problems }),
-    memory: { ...memory, carried, fitted },
+    adjustments: Object.assign(new Map([...carried, ...fromTable, ...withheldAdjustments]), { problems }),
+    memory: { ...memory, carried, fitted: matchedNames },
   };
 }
 
@@ -212,14 +212,14 @@ export function reportUnusedAdjustments(
   listener: Listener,
 ): number {
   const byName = indexBy(grades, "submission");
-  const strays = (adjustments.problems ?? []).filter(
+  const problemsWithoutGrade = (adjustments.problems ?? []).filter(
     ({ submissions }) => !submissions.some((name) => byName.has(name)),
   );
-  for (const { text } of strays) listener.result(`${text} That row has no effect.`);
+  for (const { text } of problemsWithoutGrade) listener.result(`${text} That row has no effect.`);
   for (const [reason, names] of groupBy([...adjustments.keys()], (name) => whyUnused(name, byName.get(name))))
     if (reason !== undefined)
       listener.result(`These adjustments have no effect, because ${reason}: ${quotedList(names)}.`);
-  return strays.length > 0 ? EXIT.unknown : EXIT.pass;
+  return problemsWithoutGrade.length > 0 ? EXIT.unknown : EXIT.pass;
 }
 
 function whyUnused(name: string, grade: Grade | undefined): string | undefined {

@@ -109,12 +109,14 @@ export function convertOlderGrades(
     const grade = gradeOf(row);
     const cell = grade && hasTotal(grade) ? cells.get(row.gradebook) : undefined;
     const own = oldKeysOf(row.gradebook).flatMap((key) => byRow.get(key) ?? []);
-    return cell === undefined && own.length === 0 ? row : { ...row, published: publishedIn(row, grade, cell, own) };
+    return cell === undefined && own.length === 0
+      ? row
+      : { ...row, published: buildPublishedRecord(row, grade, cell, own) };
   });
   return { ...graded, students };
 }
 
-function publishedIn(
+function buildPublishedRecord(
   row: StudentRow,
   grade: Grade | undefined,
   cell: LastCell | undefined,
@@ -123,11 +125,11 @@ function publishedIn(
   const state = grade && isByHand(grade) ? "by hand" : "tested";
   const last: Published["points"] = cell && !isNaN(cell.value) ? [{ value: cell.value, state }] : [];
   // Version 0.8 left the points of a lost submission in their cell.
-  const standing = own.find(
+  const activePlacement = own.find(
     ({ isWithdrawn, submission }) => !isWithdrawn && !submission.startsWith(NO_SUBMISSION_PREFIX),
   );
   return {
-    submission: row.published?.submission ?? standing?.submission,
+    submission: row.published?.submission ?? activePlacement?.submission,
     team: row.published?.team,
     cells: cell ? { [cell.column]: cell.text } : {},
     points: mergePublishedPoints(last, pointsIn(own)),

@@ -81,18 +81,18 @@ function describeUnpaired({ doubts, rightOf }: Pairs<Person, GradebookEntry>): s
  */
 function pairTables(sources: Sources, links: readonly Link[]): Pairs<Person, GradebookEntry> {
   const { roster = [], entries = [], stored } = sources;
-  const sides = [
+  const allIdentifiers = [
     [roster, itself],
     [entries, ({ compared }: GradebookEntry) => compared],
   ] as const;
-  const school = [
+  const schoolIdentifiers = [
     [roster, schoolIdentityOf],
     [entries, ({ compared }: GradebookEntry) => schoolIdentityOf(compared)],
   ] as const;
-  const pairs = new Pairs<Person, GradebookEntry>().add(RULES.certain, ...school);
-  pairs.add(RULES.github, ...sides);
-  const known = stored.filter((row) => row.roster && row.gradebook && !row.isGuess);
-  for (const linked of [links, known.map((row): Link => [row.roster!, row.gradebook!])]) {
+  const pairs = new Pairs<Person, GradebookEntry>().add(RULES.certain, ...schoolIdentifiers);
+  pairs.add(RULES.github, ...allIdentifiers);
+  const certainStoredRows = stored.filter((row) => row.roster && row.gradebook && !row.isGuess);
+  for (const linked of [links, certainStoredRows.map((row): Link => [row.roster!, row.gradebook!])]) {
     const students = new Pairs<Person, Link>().add(RULES.overTime, [roster, itself], [linked, ([first]) => first]);
     const rows = new Pairs<GradebookEntry, Link>().add(
       RULES.overTime,
@@ -104,18 +104,18 @@ function pairTables(sources: Sources, links: readonly Link[]): Pairs<Person, Gra
       if (entry && !pairs.rightOf.has(student) && !pairs.leftOf.has(entry)) pairs.set(student, entry);
     }
   }
-  pairs.add(RULES.guessed, ...school);
+  pairs.add(RULES.guessed, ...schoolIdentifiers);
   // `schoolIdentityOf` returns the same object if it has nothing to change. If that holds for everyone, there are no
   // GitHub usernames left to try.
   if (![...roster, ...entries.map(({ compared }) => compared)].some((each) => schoolIdentityOf(each) !== each))
     return pairs;
   const isTrusted = makeUsernameCheck(sources);
-  const lastResortOf = (person: Person): Person | undefined => (isTrusted(person) ? person : undefined);
+  const ifUsernameTrusted = (person: Person): Person | undefined => (isTrusted(person) ? person : undefined);
   const unpairedStudents = roster.filter((student) => !pairs.rightOf.has(student));
   pairs.add(
     [...RULES.certain, ...RULES.guessed],
-    [roster, lastResortOf],
-    [entries, ({ compared }) => lastResortOf(compared)],
+    [roster, ifUsernameTrusted],
+    [entries, ({ compared }) => ifUsernameTrusted(compared)],
   );
   // A pair from the last pass is marked as a guess if other passes paired some students. If none did, the course uses
   // GitHub usernames as its logins, and the pairs stand as they are.
@@ -191,17 +191,22 @@ function withHistory(current: readonly StudentRow[], { roster, stored }: Sources
     [stored, (row) => (pairs.leftOf.has(row) || row.gradebook ? undefined : row.roster)],
   );
   const rows = current.map((row): StudentRow => {
-    const was = pairs.rightOf.get(row);
-    if (was === undefined) return row;
-    const half = rosterHalves.rightOf.get(row);
-    const { key } = was.published ? was : (half ?? was);
-    const published = was.published ?? half?.published;
+    const storedRow = pairs.rightOf.get(row);
+    if (storedRow === undefined) return row;
+    const storedRosterRow = rosterHalves.rightOf.get(row);
+    const { key } = storedRow.published ? storedRow : (storedRosterRow ?? storedRow);
+    const published = storedRow.published ?? storedRosterRow?.published;
     // An export may cover only one section, so a student's row there is kept.
-    const retainedGradebookRow = row.gradebook === undefined && { gradebook: was.gradebook, isGuess: was.isGuess };
-    const formerLogins = formerLoginsOf(was, row, roster === undefined ? was.roster?.logins : []);
-    const submissions = [...indexBy([...was.submissions, ...(half?.submissions ?? [])], "name").values()];
-    const isWaiting = was.isWaiting ?? half?.isWaiting;
-    const { extension, isMissing, closedColumns } = was;
+    const retainedGradebookRow = row.gradebook === undefined && {
+      gradebook: storedRow.gradebook,
+      isGuess: storedRow.isGuess,
+    };
+    const formerLogins = formerLoginsOf(storedRow, row, roster === undefined ? storedRow.roster?.logins : []);
+    const submissions = [
+      ...indexBy([...storedRow.submissions, ...(storedRosterRow?.submissions ?? [])], "name").values(),
+    ];
+    const isWaiting = storedRow.isWaiting ?? storedRosterRow?.isWaiting;
+    const { extension, isMissing, closedColumns } = storedRow;
     return {
       ...row,
       ...retainedGradebookRow,
@@ -230,10 +235,12 @@ export function rowsOfDeparted(rows: readonly StudentRow[]): StudentRow[] {
   return unlisted.map(({ isWaiting, isMissing, extension, ...row }) => ({ ...row, submissions: [] }));
 }
 
-function formerLoginsOf(was: StudentRow, row: StudentRow, more: readonly string[] = []): string[] {
-  const replaced = (["roster", "gradebook"] as const).flatMap((table) => (row[table] && was[table]?.logins) ?? []);
+function formerLoginsOf(storedRow: StudentRow, row: StudentRow, more: readonly string[] = []): string[] {
+  const replaced = (["roster", "gradebook"] as const).flatMap(
+    (table) => (row[table] && storedRow[table]?.logins) ?? [],
+  );
   const own = new Set(personOf(row).handles.map(normalizeHandle));
-  return [...new Set([...was.formerLogins, ...replaced, ...more])]
+  return [...new Set([...storedRow.formerLogins, ...replaced, ...more])]
     .filter((login) => !own.has(normalizeHandle(login)))
     .sort();
 }

@@ -28,16 +28,16 @@ export function inferLinks(
   const earlier = groupBy(students, ({ row }) => row.published?.submission ?? row.submissions.at(0)?.name);
   return submissions.flatMap((each) => {
     const named = each.confirmed ? confirmedOwners(directory, each.confirmed) : [];
-    const rows = [...new Set(named.filter(isOnlyIn("gradebook")))];
-    if (rows.length === 0) return [];
+    const gradebookOnly = [...new Set(named.filter(isOnlyIn("gradebook")))];
+    if (gradebookOnly.length === 0) return [];
     const { owners, candidates } = matchSubmission(directory, each.name, { ...each, confirmed: undefined });
     const likelyOwners = new Set([...owners, ...(earlier.get(each.name) ?? [])]);
-    const enrolled = [...likelyOwners].filter(isOnlyIn("roster")).filter((student) => !named.includes(student));
-    const fits = rows.length === 1 && enrolled.length === 1 ? namesFit : mayBeSamePerson;
-    return rows.flatMap((member): Link[] => {
+    const rosterOnly = [...likelyOwners].filter(isOnlyIn("roster")).filter((student) => !named.includes(student));
+    const fits = gradebookOnly.length === 1 && rosterOnly.length === 1 ? namesFit : mayBeSamePerson;
+    return gradebookOnly.flatMap((member): Link[] => {
       const { name, row } = member;
       const found = new Set([
-        ...enrolled.filter((student) => fits(name, student.name)),
+        ...rosterOnly.filter((student) => fits(name, student.name)),
         ...candidates
           .filter(isOnlyIn("roster"))
           .filter((student) => isSameName(name, student.name) || directory.twinsOf(student).includes(member)),

@@ -46,8 +46,8 @@ export function matchSubmission<T extends KnownStudent>(
 ): Match<T> {
   if (authorInfo.confirmed !== undefined) return exactMatch(confirmedOwners(directory, authorInfo.confirmed)) ?? NOBODY;
   const match = matchByNames(directory, submission, authorInfo);
-  const search = new OwnerFinder(directory, submission, authorInfo);
-  const all = [match, ...(authorInfo.earlierNames ?? []).map((name) => search.one(name))];
+  const finder = new OwnerFinder(directory, submission, authorInfo);
+  const all = [match, ...(authorInfo.earlierNames ?? []).map((name) => finder.matchName(name))];
   // If the user's number is known, a doubt can only come from a team's name, and the user's other uploads can't resolve
   // it.
   const isNumbered = authorInfo.platform?.names?.number === "user" && directory.hasUserNumbers;
@@ -76,12 +76,13 @@ function matchByNames<T extends KnownStudent>(
   submission: string,
   authorInfo: AuthorInfo,
 ): Match<T> {
-  const search = new OwnerFinder(directory, submission, authorInfo);
+  const finder = new OwnerFinder(directory, submission, authorInfo);
   const { submitters = [], author } = authorInfo;
-  if (author !== undefined) return search.one(author);
+  if (author !== undefined) return finder.matchName(author);
   const parts = submission.split(TEAM_SEPARATOR);
-  if (submitters.length === 0) return search.whole(submission) ?? combineMatches(parts.map((part) => search.one(part)));
-  const matches = submitters.map((each, i) => search.matchSubmitter(each, parts[i] ?? ""));
+  if (submitters.length === 0)
+    return finder.matchUnsplit(submission) ?? combineMatches(parts.map((part) => finder.matchName(part)));
+  const matches = submitters.map((each, i) => finder.matchSubmitter(each, parts[i] ?? ""));
   const unknown = submitters.filter((_, i) => matches[i] === NOBODY);
   const reasons =
     unknown.length === submitters.length
@@ -108,8 +109,8 @@ export function confirmedOwners<T extends KnownStudent>(directory: Directory<T>,
  */
 export function possibleTeamsAmong(directory: Directory<KnownStudent>, names: readonly string[]): Set<string> {
   const readings = names.map((name) => {
-    const ends = [name, ...splitsOf(name).map(([, after]) => after)];
-    const word = ends.find((end) => directory.byHandle(end).length + directory.team(end).length > 0) ?? "";
+    const suffixes = [name, ...splitsOf(name).map(([, after]) => after)];
+    const word = suffixes.find((end) => directory.byHandle(end).length + directory.team(end).length > 0) ?? "";
     return { name, word, isTeam: directory.team(word).length > 0, isStudent: directory.byHandle(word).length > 0 };
   });
   const forms = [...groupBy(readings, ({ word }) => /\D/.test(word)).values()];
@@ -134,7 +135,7 @@ class OwnerFinder<T extends KnownStudent> {
   }
 
   /** Tries a name that contains `+` without splitting it, because it may be the name of one student or one team. */
-  whole(submission: string): Match<T> | undefined {
+  matchUnsplit(submission: string): Match<T> | undefined {
     if (!submission.includes(TEAM_SEPARATOR)) return undefined;
     return this.matchById(submission) ?? exactMatch(this.directory.team(submission.replace(/_\d+$/, "")));
   }
@@ -150,16 +151,16 @@ class OwnerFinder<T extends KnownStudent> {
   }
 
   /** Matches the name of one student or team, trying the rules from the most to the least certain. */
-  one(name: string): Match<T> {
+  matchName(name: string): Match<T> {
     return (
       this.matchById(name) ??
       this.matchByName(name) ??
-      this.byTeam(name) ??
+      this.matchTeam(name) ??
       this.matchNumbered(name) ??
-      this.byParticipant(name) ??
+      this.suggestByParticipantNumber(name) ??
       this.matchRepositoryName(name) ??
-      this.byIdAndLogin(name) ??
-      this.byNameAndHandle(name) ??
+      this.matchIdAndLogin(name) ??
+      this.matchNameAndHandle(name) ??
       this.matchCopy(name) ??
       this.matchPartially(name) ??
       NOBODY
@@ -170,14 +171,14 @@ class OwnerFinder<T extends KnownStudent> {
    * Matches a team's name. A platform may put all students without a team into one default group, whose upload could be
    * any of theirs.
    */
-  private byTeam(name: string): Match<T> | undefined {
+  private matchTeam(name: string): Match<T> | undefined {
     const members = this.directory.team(name);
     if (members.length < 2 || !isNoTeam(name)) return exactMatch(members);
     return doubt(members, "any student without a team may have uploaded it");
   }
 
   /** Matches an author whose id or login stands beside her name, as in `Lovelace Ada 7001` or `Ada Lovelace (ada)`. */
-  private byNameAndHandle(name: string): Match<T> | undefined {
+  private matchNameAndHandle(name: string): Match<T> | undefined {
     const words = name.split(/[\s,()[\]]+/).filter((word) => /[\p{L}\p{N}]/u.test(word));
     if (this.authorInfo.author === undefined || words.length < 2) return undefined;
     const holders = words.flatMap((word, i) =>
@@ -204,14 +205,14 @@ class OwnerFinder<T extends KnownStudent> {
     const found = [...new Set([...directory.byHandle(name), ...directory.byParticipant(name)])];
     return (
       exactMatch(directory.bySubmission(name)) ??
-      (found.length === 1 ? this.byHandleOf(found[0], name) : guessedMatch(found, ""))
+      (found.length === 1 ? this.matchHandleOwner(found[0], name) : guessedMatch(found, ""))
     );
   }
 
   /** Matches by id or login. The match is reported as a guess if the same text could also mean someone else. */
-  private byHandleOf(owner: T, name: string): Match<T> | undefined {
+  private matchHandleOwner(owner: T, name: string): Match<T> | undefined {
     const { directory } = this;
-    const disputed = this.byTeamOrHandle([owner], name);
+    const disputed = this.findTeamHandleConflict([owner], name);
     if (disputed !== undefined) return disputed;
     const others = {
       name: directory.byName(name),
@@ -233,7 +234,7 @@ class OwnerFinder<T extends KnownStudent> {
    * Returns a doubt if a word is both a student's id or login and another team's name, unless the download or her last
    * grade settles it.
    */
-  private byTeamOrHandle(holders: readonly T[], word: string): Match<T> | undefined {
+  private findTeamHandleConflict(holders: readonly T[], word: string): Match<T> | undefined {
     const { directory, authorInfo, submission } = this;
     const isUnchanged = ({ lastSubmission, lastTeam = "", team = "" }: T): boolean =>
       lastSubmission === submission && lastTeam === team;
@@ -242,14 +243,15 @@ class OwnerFinder<T extends KnownStudent> {
     return doubt([...directory.team(word), ...holders], `"${word}" means both a team and ${fullLabelsOf(holders)}`);
   }
 
-  private byRepository(word: string): Match<T> | undefined {
+  private matchRepositoryLogin(word: string): Match<T> | undefined {
     const holders = this.directory.byHandle(word);
     // If the roster also has the school's logins, the folders may be named after those.
     const users = holders.filter(
       ({ github, login }) => github === login && normalizeHandle(login) === normalizeHandle(word),
     );
     return (
-      this.byTeamOrHandle(holders, word) ?? guessedMatch(users.length > 0 ? users : holders, AFTER_ASSIGNMENT_REASON)
+      this.findTeamHandleConflict(holders, word) ??
+      guessedMatch(users.length > 0 ? users : holders, AFTER_ASSIGNMENT_REASON)
     );
   }
 
@@ -272,21 +274,22 @@ class OwnerFinder<T extends KnownStudent> {
     const numbered = isUserId ? directory.byUserNumber(number) : directory.byHandle(number);
     // The cases, from the most certain: a known user number; a number and a name that agree, or a team's name; the
     // name, unless the number rules that student out; and the number alone.
-    if (isUserId && numbered.length === 1) return this.byUser(numbered[0], name);
-    const both = numbered.filter((person) => isSameName(name, person.name));
-    const certain = (both.length === 1 ? exactMatch(both) : undefined) ?? this.byTeam(name);
+    if (isUserId && numbered.length === 1) return this.matchUserNumber(numbered[0], name);
+    const sameNumberAndName = numbered.filter((person) => isSameName(name, person.name));
+    const certain =
+      (sameNumberAndName.length === 1 ? exactMatch(sameNumberAndName) : undefined) ?? this.matchTeam(name);
     if (certain !== undefined || !/\d/.test(number)) return certain;
     const namesakes = directory.byName(name);
-    const isOther = (person: T): boolean =>
+    const isRuledOut = (person: T): boolean =>
       (isUserId && Boolean(person.canvasId)) || this.hasOtherNumber(person, number, hasUserNumber);
-    const fitting = namesakes.filter((person) => !isOther(person));
+    const fitting = namesakes.filter((person) => !isRuledOut(person));
     if (namesakes.length > 0 && fitting.length === 0)
       return doubt(namesakes, `${labelOf(namesakes[0])} has the same name but a different id`);
-    return guessByName(fitting) ?? this.byNumberAlone(name, numbered);
+    return guessByName(fitting) ?? this.guessByNumberAlone(name, numbered);
   }
 
   /** A student's group may stand before her name: `Team 4-Ada Lovelace_40213`. */
-  private byGroupAndName(name: string, numbered: readonly T[]): Match<T> | undefined {
+  private matchGroupAndName(name: string, numbered: readonly T[]): Match<T> | undefined {
     if (!this.hasParticipantNumber || numbered.length !== 1) return undefined;
     const [user] = numbered;
     const cut = splitsOf(name).find(([, after]) => isSameName(after, user.name));
@@ -303,7 +306,7 @@ class OwnerFinder<T extends KnownStudent> {
    * Suggests the student with this participant's number, which stays the same if her name changes. It is no proof,
    * because a team's folder has the team's number.
    */
-  private byParticipant(name: string): Match<T> | undefined {
+  private suggestByParticipantNumber(name: string): Match<T> | undefined {
     const number = this.hasParticipantNumber ? accountIn(name, this.authorInfo.platform) : undefined;
     if (number === undefined) return undefined;
     const users = this.directory.byHandle(number).filter((each) => participantNumberOf(each) === number && !each.team);
@@ -311,7 +314,7 @@ class OwnerFinder<T extends KnownStudent> {
   }
 
   /** A user's number outranks the name before it, which is the user's or the user's team's. */
-  private byUser(user: T, name: string): Match<T> | undefined {
+  private matchUserNumber(user: T, name: string): Match<T> | undefined {
     const team = isSameName(name, user.name) ? [] : this.directory.team(name);
     if (team.length === 0) return this.doubtAboutTypedNumber(user, name) ?? exactMatch([user]);
     if (user.formerTeam && normalizeTeamName(user.formerTeam) === normalizeTeamName(name)) return exactMatch([user]);
@@ -356,11 +359,13 @@ class OwnerFinder<T extends KnownStudent> {
    * Guesses by id if the name doesn't contradict it. A platform's or a team's number may equal a student's id by
    * chance.
    */
-  private byNumberAlone(name: string, numbered: readonly T[]): Match<T> | undefined {
+  private guessByNumberAlone(name: string, numbered: readonly T[]): Match<T> | undefined {
     const isTeam = /^(team|group|gruppe)$/i.test(name) || this.hasParticipantNumber;
     const fits = (person: T): boolean =>
       person.name === "" ? !isTeam && participantNumberOf(person) === "" : mayBeSamePerson(name, person.name);
-    return this.byGroupAndName(name, numbered) ?? guessedMatch(numbered.filter(fits), "it ends with this student's id");
+    return (
+      this.matchGroupAndName(name, numbered) ?? guessedMatch(numbered.filter(fits), "it ends with this student's id")
+    );
   }
 
   /**
@@ -374,12 +379,12 @@ class OwnerFinder<T extends KnownStudent> {
       text !== "" &&
       `${start}-`.startsWith(`${text}-`) &&
       wordsOf(text).every((word) => this.directory.byWord(word).length === 0);
-    const ends = splitsOf(name)
+    const suffixes = splitsOf(name)
       .filter(([before]) => isAssignmentName(before) || isShared(before))
       .map(([, after]) => after);
-    const end = ends.find((after) => this.directory.byHandle(after).length > 0);
-    if (end !== undefined) return this.byRepository(end);
-    const team = ends
+    const end = suffixes.find((after) => this.directory.byHandle(after).length > 0);
+    if (end !== undefined) return this.matchRepositoryLogin(end);
+    const team = suffixes
       .filter((after) => /\D/.test(after))
       .map((after) => this.directory.team(after))
       .find(({ length }) => length > 0);
@@ -390,9 +395,9 @@ class OwnerFinder<T extends KnownStudent> {
    * Matches a course's own pattern, such as `lab_2_7001_ada`, if two of its words identify one student and none
    * another.
    */
-  private byIdAndLogin(name: string): Match<T> | undefined {
-    const ends = splitsOf(name).map(([, after]) => after);
-    const found = [...new Set([...longWordsOf(name), ...ends])].flatMap(this.directory.byHandle);
+  private matchIdAndLogin(name: string): Match<T> | undefined {
+    const suffixes = splitsOf(name).map(([, after]) => after);
+    const found = [...new Set([...longWordsOf(name), ...suffixes])].flatMap(this.directory.byHandle);
     return found.length > 1 && new Set(found).size === 1
       ? guessedMatch([found[0]], "it has this student's id and login")
       : undefined;
@@ -404,7 +409,7 @@ class OwnerFinder<T extends KnownStudent> {
    */
   private matchCopy(name: string): Match<T> | undefined {
     if (!COPY_SUFFIX.test(name) || this.authorInfo.platform !== undefined) return undefined;
-    return doubt(this.one(name.replace(COPY_SUFFIX, "")).owners, PARTIAL_MATCH_REASON);
+    return doubt(this.matchName(name.replace(COPY_SUFFIX, "")).owners, PARTIAL_MATCH_REASON);
   }
 
   /** Suggests students whose name or id matches only a part of the submission's name. None of them gets the grade. */

@@ -12,7 +12,7 @@ function differInDigits(...logins: [string, string]): boolean {
 }
 
 /** Returns the fields in which two records conflict: `id`, `login`, both or neither. */
-function differences(
+function findConflictingFields(
   { id, login, participant }: KnownStudent,
   { ids = [], logins = [], github }: KnownStudent,
 ): string[] {
@@ -61,29 +61,29 @@ function byIdOrLogin<T extends KnownStudent>(directory: Directory<T>, student: K
   const withLogin = [login, ...logins].map(directory.byHandle).find(({ length }) => length > 0) ?? [];
   if (withLogin.length === 1 && !isNamesake(withLogin[0]) && !withId.includes(withLogin[0]) && withId.some(isOwnId))
     return doubt([...withLogin, ...withId], "its id and its login belong to different students");
-  const [what, found] = withLogin.length > 0 ? ["login", withLogin] : ["id", withId];
-  return found.length === 1 ? confirmByName(directory, student, found[0], what) : guessedMatch(found, "");
+  const [matchedField, found] = withLogin.length > 0 ? ["login", withLogin] : ["id", withId];
+  return found.length === 1 ? confirmByName(directory, student, found[0], matchedField) : guessedMatch(found, "");
 }
 
 /**
  * Checks a match by id or login against the name.
  *
- * @param what the field in which the two agree
+ * @param matchedField the field in which the two agree
  */
 function confirmByName<T extends KnownStudent>(
   directory: Directory<T>,
   student: KnownStudent,
   person: T,
-  what: string,
+  matchedField: string,
 ): Match<T> | undefined {
   const { name } = student;
   if (isSameName(name, person.name) || name === "" || person.name === "") return exactMatch([person]);
   const namesakes = mayBeSamePerson(name, person.name) ? [] : directory.byName(name);
   if (namesakes.length > 0)
-    return doubt([person, ...namesakes], `its ${what} and its name belong to different students`);
-  if (!mayBeSamePerson(name, person.name) && differences(student, person).length > 0)
-    return doubt([person], `${labelOf(person)} has the same ${what}, but nothing else matches`);
-  return guessedMatch([person], `the ${what} is the same, although the name differs`);
+    return doubt([person, ...namesakes], `its ${matchedField} and its name belong to different students`);
+  if (!mayBeSamePerson(name, person.name) && findConflictingFields(student, person).length > 0)
+    return doubt([person], `${labelOf(person)} has the same ${matchedField}, but nothing else matches`);
+  return guessedMatch([person], `the ${matchedField} is the same, although the name differs`);
 }
 
 /**
@@ -93,21 +93,22 @@ function confirmByName<T extends KnownStudent>(
 function byLikeness<T extends KnownStudent>(directory: Directory<T>, student: KnownStudent): Match<T> | undefined {
   const { name, login } = student;
   const namesakes = directory.byName(name);
-  const mailed = [...directory.byMailbox(login), ...directory.byHandle(mailboxOf(login))];
-  const fitting = (people: readonly T[]): T[] => people.filter((person) => differences(student, person).length === 0);
+  const byEmailStart = [...directory.byMailbox(login), ...directory.byHandle(mailboxOf(login))];
+  const fitting = (people: readonly T[]): T[] =>
+    people.filter((person) => findConflictingFields(student, person).length === 0);
   // A name such as Alan is no further evidence for the login `alan`.
   const rest = wordsOf(name)
     .filter((word) => word !== normalizeHandle(mailboxOf(login) || login))
     .join(" ");
   const describeConflict = (person: T): string =>
-    `${labelOf(person)} has the same name but a different ${differences(student, person).join(" and ")}`;
+    `${labelOf(person)} has the same name but a different ${findConflictingFields(student, person).join(" and ")}`;
   return (
     guessedMatch(
-      fitting(mailed).filter((person) => mayBeSamePerson(rest || name, person.name)),
+      fitting(byEmailStart).filter((person) => mayBeSamePerson(rest || name, person.name)),
       "the login is the start of the email address",
     ) ??
     guessByName(fitting(namesakes)) ??
     (namesakes.length > 0 ? doubt(namesakes, describeConflict(namesakes[0])) : undefined) ??
-    doubt(mailed, "only the start of the email address is the same")
+    doubt(byEmailStart, "only the start of the email address is the same")
   );
 }

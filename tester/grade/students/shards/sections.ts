@@ -25,10 +25,10 @@ function rosterOf({ students = [] }: ShardGrades): StudentRow[] {
  * Whether the folders are separate sections instead of shards of one class: each one's roster has a student whom no
  * other roster lists.
  */
-export function areSections(shares: readonly ShardGrades[]): boolean {
-  if (shares.length < 2 || shares.some((each) => !each.ledger || each.provenance?.shard || isConverted(each)))
+export function areSections(folders: readonly ShardGrades[]): boolean {
+  if (folders.length < 2 || folders.some((each) => !each.ledger || each.provenance?.shard || isConverted(each)))
     return false;
-  const rosters = shares.map(rosterOf);
+  const rosters = folders.map(rosterOf);
   return rosters.every((rows, i) => {
     const others = rosters.filter((_, j) => j !== i).map((other) => pairRows(rows, other).rightOf);
     return rows.some((row) => others.every((twins) => !twins.has(row)));

@@ -97,7 +97,7 @@ export class EdnReader {
       case "}":
         return this.close(char);
       case "#":
-        return this.dispatch();
+        return this.readHashForm();
       case "\\":
         return this.character();
       default:
@@ -146,7 +146,7 @@ export class EdnReader {
   }
 
   /** Reads what follows a `#`: a set, a discarded value, a symbolic value such as `##Inf`, or a tag. */
-  private dispatch(): Value | ReadFault | undefined {
+  private readHashForm(): Value | ReadFault | undefined {
     const char = this.text[++this.at];
     if (char === "{") {
       this.at++;

@@ -156,13 +156,13 @@ export class Chart {
   }
 
   private onKeyDown(event: KeyboardEvent): void {
-    const next = this.chosen === undefined ? undefined : this.neighbour(this.chosen, event.key);
+    const next = this.chosen === undefined ? undefined : this.findBarForKey(this.chosen, event.key);
     if (next === undefined) return;
     event.preventDefault();
     this.selectBar(next, true);
   }
 
-  private neighbour(from: Bar, onKeyDown: string): Bar | undefined {
+  private findBarForKey(from: Bar, key: string): Bar | undefined {
     const { bars } = this.layout;
     const place = from.operation.place;
     const barAt = (position: number) =>
@@ -173,7 +173,7 @@ export class Chart {
       inRow(row)
         .sort((a, b) => distance(a) - distance(b))
         .at(0);
-    switch (onKeyDown) {
+    switch (key) {
       case "ArrowLeft":
         return inRow(from.row).findLast((bar) => bar.leftPx < from.leftPx);
       case "ArrowRight":

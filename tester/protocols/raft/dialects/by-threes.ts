@@ -20,13 +20,13 @@ const termsGrowByThree: Law = {
   watches: ["state", "crash"],
   fold: (run) => {
     let highest = 0;
-    let isHidden = false;
+    let mayHaveMissedTerm = false;
     return (event) => {
-      if (event.kind === "crash") isHidden ||= event.cut > 0;
+      if (event.kind === "crash") mayHaveMissedTerm ||= event.cut > 0;
       if (event.kind !== "state") return undefined;
       const { server, term } = event;
       const next = highest + STEP;
-      if (term % STEP === 0 && (term <= next || isHidden)) {
+      if (term % STEP === 0 && (term <= next || mayHaveMissedTerm)) {
         highest = Math.max(highest, term);
         return undefined;
       }

@@ -26,12 +26,12 @@ class FirstCommands {
   private readonly firstInTerm = new Map<string, number | undefined>();
 
   /** Records the command that a server was given. */
-  ask({ server, command }: EventOf<"start">): void {
+  recordSubmitted({ server, command }: EventOf<"start">): void {
     this.lastSubmitted.set(server, command);
   }
 
   /** Records that a leader has accepted the last command that it was given. */
-  take({ server, index, term }: EventOf<"started">): void {
+  recordAccepted({ server, index, term }: EventOf<"started">): void {
     const name = `${index} ${canonical(this.lastSubmitted.get(server)!)}`;
     const isFirst =
       !this.termsWithCommands.has(term) && (!this.firstInTerm.has(name) || this.firstInTerm.get(name) !== undefined);
@@ -60,33 +60,33 @@ const termsBeginWithANoOp: Law = {
   kind: "other",
   watches: ["boot", "start", "started", "apply", "applySnapshot"],
   fold: (run) => {
-    const first = new FirstCommands();
+    const firstCommands = new FirstCommands();
     const applied = new Map<NodeId, LastApplied>();
     return (event) => {
       if (event.kind === "boot") applied.delete(event.server);
-      if (event.kind === "start") first.ask(event);
-      if (event.kind === "started" && event.isLeader) first.take(event);
+      if (event.kind === "start") firstCommands.recordSubmitted(event);
+      if (event.kind === "started" && event.isLeader) firstCommands.recordAccepted(event);
       if (event.kind === "applySnapshot") applied.set(event.server, { index: event.index });
       if (event.kind !== "apply") return undefined;
       const { server, index, command } = event;
-      const before = applied.get(server);
+      const previous = applied.get(server);
       applied.set(server, { index, command });
-      const term = first.termOf(event);
-      if (term === undefined || !lacksNoOp(index, before)) return undefined;
+      const term = firstCommands.termOf(event);
+      if (term === undefined || !lacksNoOp(index, previous)) return undefined;
       return {
         servers: [server],
         what: `${nameIn(run, server)} applies ${brief(command)} at index ${index}, the first command of term ${term}, but in this course a leader begins its term with a no-op.`,
         expected: "a null command just before it",
-        got: index === 1 ? "nothing" : brief(before!.command!),
+        got: index === 1 ? "nothing" : brief(previous!.command!),
       };
     };
   },
 };
 
 /** Whether the entry before an index is certainly not a no-op. Entries in a snapshot can't be inspected. */
-function lacksNoOp(index: number, before: LastApplied | undefined): boolean {
+function lacksNoOp(index: number, previous: LastApplied | undefined): boolean {
   if (index === 1) return true;
-  return before?.index === index - 1 && before.command !== undefined && canonical(before.command) !== NO_OP;
+  return previous?.index === index - 1 && previous.command !== undefined && canonical(previous.command) !== NO_OP;
 }
 
 export const noOps = dialect({

@@ -23,18 +23,18 @@ export const beginsAsFollower: Law = {
   fold: (run, _, { committed: majority }) => {
     const incarnations = new Map<NodeId, number>();
     const reigns = new Map<string, Reign>();
-    const current: (Reign | undefined)[] = [];
+    const currentReigns: (Reign | undefined)[] = [];
     /** The servers that have reported no state since their boot. */
     const booting = new Set<NodeId>();
     return (event) => {
       const { kind } = event;
       if (kind === "boot") {
         incarnations.set(event.server, event.incarnation);
-        current[event.server] = undefined;
+        currentReigns[event.server] = undefined;
         booting.add(event.server);
       }
       if (kind === "send" || kind === "answer" || kind === "apply") {
-        const reign = current[event.server];
+        const reign = currentReigns[event.server];
         if (reign !== undefined) reign.isRevealed = true;
       }
       if (kind !== "state") return undefined;
@@ -46,8 +46,8 @@ export const beginsAsFollower: Law = {
       // This is the server's first reign in this term, or an earlier one that nobody can know of. A reign that needed
       // other servers' votes is known to them from the start.
       if (!reign?.isRevealed) {
-        current[server] = { incarnation, atUs, isRevealed: !majority.isMadeBy([server]) };
-        reigns.set(`${server} ${term}`, current[server]);
+        currentReigns[server] = { incarnation, atUs, isRevealed: !majority.isMadeBy([server]) };
+        reigns.set(`${server} ${term}`, currentReigns[server]);
         return undefined;
       }
       if (reign.incarnation === incarnation) return undefined;

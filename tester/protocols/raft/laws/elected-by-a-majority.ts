@@ -57,39 +57,43 @@ class TermArrivals {
    * The turns that a crash interrupted. The tester never saw their terms, so it assumes that they could have spread any
    * term.
    */
-  private readonly cut: Pick<TermArrival, "server" | "epoch">[] = [];
+  private readonly interruptedTurns: Pick<TermArrival, "server" | "epoch">[] = [];
 
-  constructor(private readonly before: HappenedBefore) {}
+  constructor(private readonly causality: HappenedBefore) {}
 
   /** The first term that any server reported. */
   get firstTerm(): number {
     return [...this.byTerm.keys()].at(0) ?? 0;
   }
 
-  restart(server: NodeId): void {
+  recordRestart(server: NodeId): void {
     this.restarted.add(server);
   }
 
   crash(server: NodeId, epoch: number): void {
-    this.cut.push({ server, epoch });
+    this.interruptedTurns.push({ server, epoch });
   }
 
   /** Records that a server has sent a request, so it may be campaigning in its latest term. */
-  ask(server: NodeId): void {
+  recordRequest(server: NodeId): void {
     const arrival = this.latest.get(server);
     if (arrival !== undefined) arrival.isSilent = false;
   }
 
   /** Records how a server entered the term that it reports, unless that is already known. */
-  see(server: NodeId, { term, epoch }: TermEntry): void {
-    const isHidden = this.restarted.delete(server);
-    if (isHidden) this.forgetAfter(server, term);
+  recordTerm(server: NodeId, { term, epoch }: TermEntry): void {
+    const isFirstSinceRestart = this.restarted.delete(server);
+    if (isFirstSinceRestart) this.excuseUnsavedTerms(server, term);
     const others = this.byTerm.get(term) ?? [];
     if (others.some((each) => each.server === server)) return;
-    const hasHeard = [...others, ...this.cut].some((each) => {
-      return each.server !== server && this.before.listReached(server, each.server, each.epoch).includes(server);
+    const hasHeard = [...others, ...this.interruptedTurns].some((each) => {
+      return each.server !== server && this.causality.listReached(server, each.server, each.epoch).includes(server);
     });
-    const arrival = { server, epoch, isSilent: !isHidden && !hasHeard && !this.before.hasSentRequest(server) };
+    const arrival = {
+      server,
+      epoch,
+      isSilent: !isFirstSinceRestart && !hasHeard && !this.causality.hasSentRequest(server),
+    };
     this.byTerm.set(term, [...others, arrival]);
     this.latest.set(server, arrival);
   }
@@ -98,7 +102,7 @@ class TermArrivals {
    * Called when a restarted server reports `savedTerm`. It has lost any later term that it had entered, and may still
    * vote for another server in such a term, so those arrivals stop counting as silent.
    */
-  private forgetAfter(server: NodeId, savedTerm: number): void {
+  private excuseUnsavedTerms(server: NodeId, savedTerm: number): void {
     for (const [term, arrivals] of this.byTerm)
       for (const arrival of arrivals) if (term > savedTerm && arrival.server === server) arrival.isSilent = false;
   }
@@ -130,46 +134,49 @@ export const electedByAMajority: Law = {
   endsAtStall: true,
   kind: "other",
   watches: ["boot", "send", "state", "crash", "end"],
-  fold: (run, before, history) => {
+  fold: (run, causality, voterHistory) => {
     const termEntries = new Map<NodeId, TermEntry>();
     /**
      * For each server that crashed in the middle of a turn, before it could report its term: the logical time of that
      * turn.
      */
-    const cut = new Map<NodeId, number>();
-    const arrivals = new TermArrivals(before);
+    const interruptedEpochs = new Map<NodeId, number>();
+    const arrivals = new TermArrivals(causality);
     /** The terms that had a leader, split by whether a majority had learned of the term or campaigned in it. */
     const elected = new Set<number>();
     const unelected = new Map<number, ViolationDetails>();
     return (event) => {
       const { kind } = event;
       if (kind === "send") {
-        arrivals.ask(event.server);
+        arrivals.recordRequest(event.server);
         return;
       }
       if (kind === "end") return findMissingElection(unelected, elected, arrivals.firstTerm);
-      if (kind === "boot" && event.incarnation > 1) arrivals.restart(event.server);
+      if (kind === "boot" && event.incarnation > 1) arrivals.recordRestart(event.server);
       if (kind === "crash" && event.cut > 0) {
-        cut.set(event.server, before.epochOf(event.server));
-        arrivals.crash(event.server, before.epochOf(event.server));
+        interruptedEpochs.set(event.server, causality.epochOf(event.server));
+        arrivals.crash(event.server, causality.epochOf(event.server));
       }
       if (kind !== "state") return undefined;
       const { server, term, isLeader } = event;
-      const epoch = cut.get(server) ?? before.epochOf(server);
-      cut.delete(server);
+      const epoch = interruptedEpochs.get(server) ?? causality.epochOf(server);
+      interruptedEpochs.delete(server);
       if (termEntries.get(server)?.term !== term)
-        termEntries.set(server, { term, epoch, electorate: history.possible });
-      arrivals.see(server, termEntries.get(server)!);
+        termEntries.set(server, { term, epoch, electorate: voterHistory.possible });
+      arrivals.recordTerm(server, termEntries.get(server)!);
       if (!isLeader) return undefined;
-      const voters = before.listReached(server, server, termEntries.get(server)!.epoch).filter((id) => id !== server);
+      const respondents = causality
+        .listReached(server, server, termEntries.get(server)!.epoch)
+        .filter((id) => id !== server);
       const { electorate } = termEntries.get(server)!;
       // The first check: a majority must have heard from the leader and answered since it entered the term.
-      if (!electorate.mayBeMadeBy([server, ...voters])) return tooFewVoters(event, voters, electorate, run);
+      if (!electorate.mayBeMadeBy([server, ...respondents]))
+        return describeTooFewVoters(event, respondents, electorate, run);
       // The second check, which counts only at the end of the run: those servers must also have taken part in an
       // election.
-      const eligibleVoters = voters.filter((id) => arrivals.canVote(id, term));
+      const eligibleVoters = respondents.filter((id) => arrivals.canVote(id, term));
       if (electorate.mayBeMadeBy([server, ...eligibleVoters])) elected.add(term);
-      else unelected.set(term, termEnteredWithoutElection(event, electorate, run));
+      else unelected.set(term, describeTermWithoutElection(event, electorate, run));
       return undefined;
     };
   },
@@ -188,7 +195,7 @@ function findMissingElection(
   return firstTerm > 1 ? unelected.get(firstTerm) : undefined;
 }
 
-function termEnteredWithoutElection(
+function describeTermWithoutElection(
   { server, term }: EventOf<"state">,
   electorate: Configurations,
   run: Naming,
@@ -203,7 +210,7 @@ function termEnteredWithoutElection(
   };
 }
 
-function tooFewVoters(
+function describeTooFewVoters(
   { server, term }: EventOf<"state">,
   voters: readonly NodeId[],
   electorate: Configurations,

@@ -13,7 +13,7 @@ interface RevealingReply {
   atUs: number;
   reply: string;
   /** The term that the server reported after it handled the request, or NaN if that is unknown. */
-  shown: number;
+  reportedTerm: number;
 }
 
 /**
@@ -35,25 +35,26 @@ export class RevealedTerms {
     if (kind === "return") this.arrived.add(event.call);
     if (kind === "state") {
       this.reportedTerms.set(event.server, event.term);
-      for (const answer of this.repliesInTurn(event)) answer.shown = event.term;
+      for (const answer of this.repliesInTurn(event)) answer.reportedTerm = event.term;
     }
     // The server crashed partway through an event, before it could report its term. So use NaN, which matches no number
     // in a reply.
-    if (kind === "crash" && event.cut > 0) for (const answer of this.repliesInTurn(event)) answer.shown = NaN;
+    if (kind === "crash" && event.cut > 0) for (const answer of this.repliesInTurn(event)) answer.reportedTerm = NaN;
   }
 
   /** Returns the highest term that a server has sent in a reply that arrived, or 0. */
   highest(server: NodeId): number {
     const parsed = this.answers.map((answer) => ({ answer, numbers: this.numbersOf(answer) }));
-    const terms = new Map<string, Set<number>>();
-    const others = new Set<string>();
+    const matchedTermsByField = new Map<string, Set<number>>();
+    const nonTermFields = new Set<string>();
     for (const { answer, numbers } of parsed) {
       for (const [field, number] of numbers) {
-        if (number !== answer.shown) others.add(field);
-        else terms.set(field, (terms.get(field) ?? new Set()).add(number));
+        if (number !== answer.reportedTerm) nonTermFields.add(field);
+        else matchedTermsByField.set(field, (matchedTermsByField.get(field) ?? new Set()).add(number));
       }
     }
-    const isTerm = (field: string): boolean => !others.has(field) && (terms.get(field)?.size ?? 0) >= TERMS_MIN;
+    const isTerm = (field: string): boolean =>
+      !nonTermFields.has(field) && (matchedTermsByField.get(field)?.size ?? 0) >= TERMS_MIN;
     return parsed
       .filter(({ answer }) => answer.server === server && this.arrived.has(answer.call))
       .flatMap(({ numbers }) => numbers)
@@ -62,7 +63,7 @@ export class RevealedTerms {
 
   private answer({ server, to, call, atUs, reply }: EventOf<"answer">): void {
     if (to === server || to >= this.servers) return;
-    this.answers.push({ server, call, atUs, reply, shown: this.reportedTerms.get(server) ?? NaN });
+    this.answers.push({ server, call, atUs, reply, reportedTerm: this.reportedTerms.get(server) ?? NaN });
   }
 
   /** Returns the replies that the server sent at `atUs`. They include all the replies of its current turn. */

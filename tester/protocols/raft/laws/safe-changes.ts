@@ -24,13 +24,13 @@ class Reign {
     readonly state: EventOf<"state">,
     private possible: Configurations,
     private readonly run: EventOf<"run">,
-    private readonly before: HappenedBefore,
+    private readonly causality: HappenedBefore,
   ) {}
 
   /** Notes an accepted command. If it is a change that the leader had to refuse, returns why. */
   accept(index: number, voters: Configuration | undefined): string | undefined {
-    const refusalReason = voters && (this.whyTooEarly() ?? this.whyTooLarge(voters));
-    const accepted = { index, epoch: this.before.epochOf(this.state.server) };
+    const refusalReason = voters && (this.explainTooEarly() ?? this.explainTooLarge(voters));
+    const accepted = { index, epoch: this.causality.epochOf(this.state.server) };
     this.first ??= accepted;
     if (voters !== undefined) {
       this.lastChange = accepted;
@@ -39,7 +39,7 @@ class Reign {
     return refusalReason;
   }
 
-  private whyTooEarly(): string | undefined {
+  private explainTooEarly(): string | undefined {
     const { first, lastChange } = this;
     if (lastChange !== undefined && !this.mayBeCommitted(lastChange))
       return `it can't have committed the previous change, at index ${lastChange.index}`;
@@ -49,14 +49,14 @@ class Reign {
     return `it can't have committed any entry of its own term ${this.state.term}`;
   }
 
-  private whyTooLarge(voters: Configuration): string | undefined {
+  private explainTooLarge(voters: Configuration): string | undefined {
     if (this.possible.majorities.some((old) => distance(old.voters, voters) <= 1)) return undefined;
     return `that differs from ${this.possible.text(this.run)} by more than one server`;
   }
 
   /** Whether the leader can know that a majority has heard from it since it accepted this command. */
   private mayBeCommitted({ epoch }: Accepted): boolean {
-    const reached = this.before.listReached(this.state.server, this.state.server, epoch);
+    const reached = this.causality.listReached(this.state.server, this.state.server, epoch);
     return this.possible.mayBeMadeBy(reached);
   }
 }
@@ -95,13 +95,13 @@ export const safeChanges: Law = {
   source: "Raft dissertation §4.1, and its errata",
   kind: "other",
   watches: ["state", "start", "started", "apply"],
-  fold: (run, before, voters) => {
+  fold: (run, causality, voters) => {
     const reigns = new Map<NodeId, Reign>();
     const offered = new Map<NodeId, Configuration | undefined>();
     return (event) => {
       // A reign begins with its candidacy. The votes may arrive after other leaders have changed the voters.
       if (event.kind === "state" && (!event.isLeader || reigns.get(event.server)?.state.term !== event.term))
-        reigns.set(event.server, new Reign(event, voters.possible, run, before));
+        reigns.set(event.server, new Reign(event, voters.possible, run, causality));
       if (event.kind === "start") offered.set(event.server, parseVoterChange(event.command));
       if (event.kind === "apply") return checkRefusedChange(event, voters, run);
       if (event.kind !== "started" || !event.isLeader) return undefined;

@@ -24,13 +24,13 @@ export const termsNeverGoBack: Law = {
     const loweredTerms = new Map<NodeId, number>();
     const check = (event: EventOf<"state">): ViolationDetails | undefined => {
       const { server, term } = event;
-      const before = lastTerms.get(server);
+      const previousTerm = lastTerms.get(server);
       lastTerms.set(server, term);
       // While a server runs, its term must not fall below its previous one. After a restart it may come back with a
       // lower term, but not lower than one that it has revealed.
-      const minTerm = before ?? (term < (termsBeforeRestart.get(server) ?? 0) ? revealed.highest(server) : 0);
+      const minTerm = previousTerm ?? (term < (termsBeforeRestart.get(server) ?? 0) ? revealed.highest(server) : 0);
       const violation = checkTermDecrease(event, minTerm, run);
-      if (before !== undefined && violation !== undefined) loweredTerms.set(server, term);
+      if (previousTerm !== undefined && violation !== undefined) loweredTerms.set(server, term);
       // A decrease in a running server is a milder case (the clause "lower-term") that a course may choose not to
       // check. The run then continues, and the server may save the lower term and restore it after a crash. That is the
       // same mistake, so it gets the same clause.

@@ -61,10 +61,10 @@ export class Controls {
   private readonly slider = Object.assign(element("input"), { type: "range", min: "0" });
   private readonly clock = element("span", "cv-clock");
   private readonly speeds = element("select");
-  private cause = -1;
+  private causeIndex = -1;
 
   constructor(commands: Commands) {
-    this.toCause = button("▲ Cause", () => commands.goToStep(this.cause));
+    this.toCause = button("▲ Cause", () => commands.goToStep(this.causeIndex));
     this.playKeyEvents = iconButton("play", "Play key events", () => commands.toggle("key events"), "cv-worded");
     this.keyEventButtons.append(
       this.toCause,
@@ -89,8 +89,8 @@ export class Controls {
   }
 
   load(keyEvents: readonly PlayerStep[]): void {
-    this.cause = findCauseIndex(keyEvents);
-    this.toCause.hidden = this.cause < 0 || keyEvents[this.cause].kind === "violation";
+    this.causeIndex = findCauseIndex(keyEvents);
+    this.toCause.hidden = this.causeIndex < 0 || keyEvents[this.causeIndex].kind === "violation";
     // Reserve space for the longest caption, so that the picture never moves.
     const longest = keyEvents.reduce((found, { text }) => (text.length > found.length ? text : found), "");
     this.caption.dataset.longest = shownLines(longest);

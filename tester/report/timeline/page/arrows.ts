@@ -39,7 +39,7 @@ export class Arrows {
     // Don't label messages that are still in flight when the run ends. There may be many, all crowded into the last
     // row.
     const others = messages.filter((message) => message.end !== undefined && !important.includes(message));
-    for (const message of [...important, ...others]) this.label(message, space);
+    for (const message of [...important, ...others]) this.drawLabel(message, space);
   }
 
   private inView(): DrawnMessage[] {
@@ -68,19 +68,19 @@ export class Arrows {
   }
 
   private drawArrow(message: DrawnMessage, isSelected: boolean, isReadable: boolean): void {
-    const at = this.lineOf(message);
-    if (at === undefined) return;
+    const segment = this.lineOf(message);
+    if (segment === undefined) return;
     const isBad = this.isBad(message);
     const usual = message.lost === undefined ? colours.faint : colours.line;
     pen.fillStyle = isSelected ? colours.focus : isBad ? colours.bad : usual;
     pen.strokeStyle = pen.fillStyle;
     pen.lineWidth = isSelected || isBad ? 2.5 : message.part === "request" ? 1.2 : 1;
     pen.setLineDash(message.part === "reply" ? [5, 3] : []);
-    line(at.x1, at.y1, at.x2, at.y2);
+    line(segment.x1, segment.y1, segment.x2, segment.y2);
     pen.setLineDash([]);
     if (!isReadable) return;
-    if (message.lost !== undefined) this.drawCross(at, isSelected ? colours.focus : colours.faint);
-    else if (message.end !== undefined || isBad) this.drawHead(at);
+    if (message.lost !== undefined) this.drawCross(segment, isSelected ? colours.focus : colours.faint);
+    else if (message.end !== undefined || isBad) this.drawHead(segment);
   }
 
   private drawHead({ x1, y1, x2, y2 }: Segment): void {
@@ -104,10 +104,10 @@ export class Arrows {
   }
 
   /** Draws a message's label near the receiver. Each delivery has its own row, so labels collide less often there. */
-  private label(message: DrawnMessage, space: FreeSpace): void {
-    const at = this.lineOf(message);
-    if (at === undefined) return;
-    const { x1, x2, y2 } = at;
+  private drawLabel(message: DrawnMessage, space: FreeSpace): void {
+    const segment = this.lineOf(message);
+    if (segment === undefined) return;
+    const { x1, x2, y2 } = segment;
     const { lost, copy } = message;
     const label = this.run.label(message);
     const text = (lost === undefined ? label : `${label} ${lost}`) + (copy === 0 ? "" : " (copy)");

@@ -35,7 +35,7 @@ export class Detail {
     const node = nodeOf(event);
     const { first, last } = run.turns[run.turnOf[place]];
     const parts: HTMLElement[] = [element("h2", "", this.heading(place))];
-    parts.push(this.list(first, last, place));
+    parts.push(this.renderEventList(first, last, place));
     if (node !== ALL && node < run.servers) parts.push(...this.renderChanges(node, first, last));
     parts.push(...this.renderMessages(first, last, message));
     this.panel.replaceChildren(...parts);
@@ -54,12 +54,12 @@ export class Detail {
     return `${formatSeconds(event.atUs)}, ${who}: ${shown(this.run.describer.line(event)).slice(0, 200)}`;
   }
 
-  private list(first: number, last: number, chosen: number): HTMLElement {
+  private renderEventList(first: number, last: number, chosen: number): HTMLElement {
     const list = element("ol", "events");
     const from = Math.max(first, Math.min(chosen - EVENTS_MAX / 2, last - EVENTS_MAX + 1));
     for (let place = from; place <= last && place < from + EVENTS_MAX; place++) {
       const event = this.run.events[place];
-      const item = element("li", place === chosen ? "chosen" : "", this.line(event));
+      const item = element("li", place === chosen ? "chosen" : "", this.describeEvent(event));
       const source = this.run.sourceAt(place);
       if (source !== undefined) item.append(" ", element("span", "faint", shown(source)));
       item.addEventListener("click", () => this.onChoose(place));
@@ -68,24 +68,22 @@ export class Detail {
     return list;
   }
 
-  private line(event: TraceEvent): string {
+  private describeEvent(event: TraceEvent): string {
     // Leave out the arguments, because the panel shows the message's contents separately.
     const text = this.run.describer.line(event.kind === "send" ? { ...event, args: "" } : event);
     return brief(shown(text).trimEnd(), 160);
   }
 
   private renderMessages(first: number, last: number, chosen: DrawnMessage | undefined): HTMLElement[] {
-    const renderMessages = new Set(chosen === undefined ? [] : [chosen]);
+    const messages = new Set(chosen === undefined ? [] : [chosen]);
     for (let place = first; place <= last; place++) {
       const message = this.run.messageAt(place);
-      if (message !== undefined) renderMessages.add(message);
+      if (message !== undefined) messages.add(message);
     }
     // Add the duplicates of the requests that this turn sent.
     const turn = this.run.turnOf[first];
-    for (const message of this.run.messagesIn(turn, turn)) if (message.sent >= first) renderMessages.add(message);
-    return [...renderMessages]
-      .slice(0, MESSAGES_MAX)
-      .map((message) => this.message(message, message.sent === chosen?.sent));
+    for (const message of this.run.messagesIn(turn, turn)) if (message.sent >= first) messages.add(message);
+    return [...messages].slice(0, MESSAGES_MAX).map((message) => this.message(message, message.sent === chosen?.sent));
   }
 
   private message(message: DrawnMessage, isSelected: boolean): HTMLElement {

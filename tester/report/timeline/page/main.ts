@@ -62,12 +62,12 @@ class Timeline {
   private readonly overview: Overview;
   private readonly detail: Detail;
   private readonly code: CodeView | undefined;
-  private readonly story: NarrativeView;
+  private readonly narrativeView: NarrativeView;
   private readonly heads: LaneHeads;
   private readonly tabs = new Tabs(() => this.updatePanels());
   private followTimer: ReturnType<typeof setTimeout> | undefined;
   private isRedrawScheduled = false;
-  private hasWidth = false;
+  private hasBeenSized = false;
 
   constructor(readonly run: PageRun) {
     this.view = new View(run);
@@ -79,7 +79,7 @@ class Timeline {
     this.detail = new Detail(run, find("detail"), (place) => this.click({ place }));
     this.code = run.data.listings && new CodeView(run.data.listings);
     const stepCode = new StepCodeView(run.data, (n) => this.openCode(n), showInEditor);
-    this.story = new NarrativeView(run, stepCode, (step) => this.cluster.goToStep(step));
+    this.narrativeView = new NarrativeView(run, stepCode, (step) => this.cluster.goToStep(step));
     this.cluster = new ClusterViewer(find("cluster"), run.animation, {
       onMove: (place) => this.followSoon(place),
       actionsOf: (target) => this.actionsOf(target),
@@ -177,7 +177,7 @@ class Timeline {
     const tab = this.tabs.current;
     // "said" is the live region that a screen reader announces.
     if (cluster.player.mode === "paused") find("said").textContent = this.detail.describeAloud(place);
-    if (tab === "story" || tab === "report") this.story.show(cluster.player.step, place);
+    if (tab === "story" || tab === "report") this.narrativeView.show(cluster.player.step, place);
     else if (tab === "lines") this.detail.show(choice);
     else if (tab === "code") this.code?.show(place, this.detail.heading(place), this.isAtSite);
     else this.showServers(run.animation.turnEnd(place));
@@ -320,8 +320,8 @@ class Timeline {
     view.zoom(1);
     this.heads.show();
     // Hide lanes automatically only when the page opens. After that, the user controls them.
-    if (!this.hasWidth) this.setFilter({ hidden: lanesToHide(this.run, view.lanesMax) });
-    this.hasWidth = true;
+    if (!this.hasBeenSized) this.setFilter({ hidden: lanesToHide(this.run, view.lanesMax) });
+    this.hasBeenSized = true;
     this.resizeScrollArea();
   }
 

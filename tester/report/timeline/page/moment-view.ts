@@ -141,8 +141,8 @@ export function renderMoment(run: PageRun, moment: Moment, selection: StepSelect
       renderCell(run, log, index, index === focus || indices.length <= WIDE_COLUMNS_MAX),
     );
     const cells = (hasLogs ? entries : [timerText(run, server, moment, place)]).map((cell) => `<td>${cell}</td>`);
-    const earlier = `<td colspan="${indices.length}"><small>${log.isApplied ? "applied up to" : "ends at"} ${log.last}</small></td>`;
-    const all = `<td>${renderState(run, server, moment)}</td>${log.last > 0 && log.last < indices[0] ? earlier : cells.join("")}`;
+    const endsBeforeColumnsCell = `<td colspan="${indices.length}"><small>${log.isApplied ? "applied up to" : "ends at"} ${log.last}</small></td>`;
+    const all = `<td>${renderState(run, server, moment)}</td>${log.last > 0 && log.last < indices[0] ? endsBeforeColumnsCell : cells.join("")}`;
     return `<tr${blamed.includes(id) ? ' class="blamed"' : ""}><th>${animation.name(id)}</th>${all}</tr>`;
   });
   const committed = animation.picture.logWords?.committed ?? "committed";

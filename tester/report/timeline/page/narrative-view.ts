@@ -100,19 +100,19 @@ export class NarrativeView {
     const { run, list } = this;
     const { steps, lanes } = run.data;
     const rows = [...list.children];
-    const late = steps.flatMap(({ n, arrows }) =>
+    const lateMessages = steps.flatMap(({ n, arrows }) =>
       arrows.flatMap(({ from, sent }) => (sent === undefined ? [] : { from, sent, n })),
     );
-    const waitingAt = (n: number): NodeId[] =>
-      late.filter((each) => each.sent < n && n <= each.n).map(({ from }) => from);
+    const lateSendersAt = (n: number): NodeId[] =>
+      lateMessages.filter((each) => each.sent < n && n <= each.n).map(({ from }) => from);
     const serversAt = (place: number): Moment["servers"] => this.momentAt(Math.max(0, place)).servers;
-    let above: Moment["servers"] | undefined;
+    let serversAbove: Moment["servers"] | undefined;
     let waitingAbove: NodeId[] = [];
     const draw = (row: NarrativeRow, place: number, mark?: NarrativeStep): void => {
       const after = serversAt(place);
       const symbol = mark && { text: STEP_SYMBOLS[mark.kind], nodes: mark.nodes };
       const end = run.events[place].n;
-      const waiting: [NodeId[], NodeId[]] = [waitingAbove, waitingAt(end + 1)];
+      const waiting: [NodeId[], NodeId[]] = [waitingAbove, lateSendersAt(end + 1)];
       const element = rows.shift() as HTMLElement;
       element.style.setProperty(
         "--arrows",
@@ -120,16 +120,16 @@ export class NarrativeView {
       );
       element.insertAdjacentHTML(
         "afterbegin",
-        renderLanes(lanes, { ...row, before: above ?? after, after, waiting, mark: symbol }),
+        renderLanes(lanes, { ...row, before: serversAbove ?? after, after, waiting, mark: symbol }),
       );
-      above = after;
+      serversAbove = after;
       waitingAbove = waiting[1];
     };
     for (const step of steps) {
       const place = run.placeOf(step.n);
       if (step.faults) draw(step.faults, run.animation.turnEnd(run.placeOf(step.faults.n)));
       // What changed between two steps must not seem to happen in one of them.
-      if (!run.data.isWhole || above === undefined) above = serversAt(run.animation.turnStart(place) - 1);
+      if (!run.data.isWhole || serversAbove === undefined) serversAbove = serversAt(run.animation.turnStart(place) - 1);
       draw(step, run.animation.turnEnd(place), step.kind === "event" ? undefined : step);
     }
   }

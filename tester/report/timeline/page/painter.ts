@@ -49,8 +49,8 @@ export class Painter {
     this.drawCursor(choice);
     this.drawGroupBorders();
     for (const node of view.lanes) this.drawLane(node);
-    for (const operation of this.run.operations) this.operation(operation);
-    this.remarks.marks("boxes");
+    for (const operation of this.run.operations) this.drawOperation(operation);
+    this.remarks.drawStepMarks("boxes");
     this.arrows.draw(choice);
     // The most important text claims its space first. Text that would cover other text is left out.
     const space = new FreeSpace();
@@ -61,7 +61,7 @@ export class Painter {
     this.remarks.turns(space);
     this.arrows.drawLabels(choice, space);
     this.remarks.drawPrints(space);
-    this.remarks.marks("signs");
+    this.remarks.drawStepMarks("signs");
   }
 
   private drawCursor({ place }: TimelineSelection): void {
@@ -159,7 +159,7 @@ export class Painter {
    * Draws a clerk's operation as a bar on its lane. A stall (a delayed thread) has a `column`, and is drawn beside the
    * lane. The bar is dashed if it never ends.
    */
-  private operation({ node, fromTurn, toTurn, isOpen, column }: TimelineSpan): void {
+  private drawOperation({ node, fromTurn, toTurn, isOpen, column }: TimelineSpan): void {
     const { view } = this;
     const x = view.x(node);
     const from = view.y(fromTurn);

@@ -53,7 +53,7 @@ export class Remarks {
   /** Draws each of the tester's events as a banner across all lanes. */
   drawBanners(space: FreeSpace): void {
     const { view, run } = this;
-    for (const turn of this.inView().filter((each) => run.turns[each].node === ALL)) {
+    for (const turn of this.turnsInView().filter((each) => run.turns[each].node === ALL)) {
       const event = run.events[run.turns[turn].first];
       const y = view.y(turn);
       pen.font = `${event.kind === "fault" ? "bold" : "italic"} ${FONT}`;
@@ -72,7 +72,7 @@ export class Remarks {
     const { view, run } = this;
     this.pendingPrints = [];
     if (view.rowPx < READABLE_PX) return;
-    const dots = this.inView().flatMap((turn) => {
+    const dots = this.turnsInView().flatMap((turn) => {
       const { node, first } = run.turns[turn];
       const x = view.x(node);
       return x === undefined || !("server" in run.events[first]) ? [] : [{ turn, x, y: view.y(turn) }];
@@ -91,7 +91,7 @@ export class Remarks {
   }
 
   /** Returns the turns in view. If there are very many, they are sampled evenly. */
-  private inView(): number[] {
+  private turnsInView(): number[] {
     const turns = this.view.shownInView();
     const step = Math.ceil(turns.length / 1_500);
     return [...turns.filter((_, i) => i % step === 0)];
@@ -111,7 +111,7 @@ export class Remarks {
     // The message that started the turn has its label on the sender's side, so the notes prefer the other side.
     const isFromRight = (run.messageAt(first)?.from ?? node) > node;
     const box =
-      this.place(
+      this.placeNotes(
         fits ? whole : this.measureNotes(notes, roomPx, "short"),
         dot,
         isFromRight,
@@ -130,11 +130,11 @@ export class Remarks {
   drawPrints(space: FreeSpace): void {
     const roomPx = Math.max(PRINT_PX, this.view.lanePx - 16);
     for (const { notes, beside } of this.pendingPrints)
-      this.place(this.measureNotes(notes, roomPx, "text"), beside, false, space);
+      this.placeNotes(this.measureNotes(notes, roomPx, "text"), beside, false, space);
   }
 
   /** Draws notes on one side of a box. Returns their own box, or undefined if there is no room. */
-  private place(
+  private placeNotes(
     notes: readonly Measured[],
     beside: Box,
     prefersLeft: boolean,
@@ -173,7 +173,7 @@ export class Remarks {
   }
 
   /** Draws the steps' symbols, or the boxes around the cause and the violation. */
-  marks(part: "signs" | "boxes"): void {
+  drawStepMarks(part: "signs" | "boxes"): void {
     const { view, run } = this;
     const { first, last } = view.turnsInView();
     for (const step of run.steps) {

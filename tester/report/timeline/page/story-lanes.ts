@@ -69,12 +69,12 @@ export function renderLanes(lanes: readonly NodeId[], row: LaneRow): string {
   // links are all drawn level, in the middle of the row.
   const isFlat = arrows.every(({ look }) => look === "vote" || look === "cut");
   const y = (count: number): number => (isFlat ? 50 : TOP + ((BOTTOM - TOP) * count) / arrows.length);
-  const lastOf = (node: NodeId): Sign | undefined => row.signs.findLast((sign) => sign.node === node);
-  const turnY = (node: NodeId): number => (lastOf(node) ? y(lastOf(node)!.after) : 50);
-  const marks = (mark?.nodes ?? []).filter((node) => lanes.includes(node));
+  const lastSignOf = (node: NodeId): Sign | undefined => row.signs.findLast((sign) => sign.node === node);
+  const stateChangeY = (node: NodeId): number => (lastSignOf(node) ? y(lastSignOf(node)!.after) : 50);
+  const markedNodes = (mark?.nodes ?? []).filter((node) => lanes.includes(node));
   const arrow = ({ from, to, look, sent, isOpen }: Arrow, i: number): string => {
     const sign = row.signs.find((each) => each.node === to && (isFlat || each.after === i + 1));
-    const isMarked = marks.includes(to) && sign === lastOf(to);
+    const isMarked = markedNodes.includes(to) && sign === lastSignOf(to);
     // `gap` picks the arrowhead that stops short of the receiver's sign: 0 for no sign, 1 for a narrow one, and 2 for a
     // wide one.
     const gap = isOpen || sign === undefined ? 0 : Math.min(2, isMarked ? 1 : sign.text.length);
@@ -90,20 +90,20 @@ export function renderLanes(lanes: readonly NodeId[], row: LaneRow): string {
       ? `${path}<text x="${end}%" y="50%">⊘</text>`
       : `${path}<circle cx="${x(from)}%" cy="${y(i)}%" r="2"/>`;
   };
-  const at = (node: NodeId, content: string, top = turnY(node)): string =>
+  const placeOnLane = (node: NodeId, content: string, top = stateChangeY(node)): string =>
     `<svg x="${x(node)}%" y="${top}%">${content}</svg>`;
-  const beside = (node: NodeId, from: number, to: number): string =>
+  const underWayLine = (node: NodeId, from: number, to: number): string =>
     `<g transform="translate(5)">${line("under-way", x(node), from, x(node), to)}</g>`;
   const parts = [
-    ...lanes.map((id) => lane(before[id], x(id), 0, turnY(id)) + lane(after[id], x(id), turnY(id), 101)),
-    ...waiting[0].map((node) => beside(node, 0, waiting[1].includes(node) ? 50 : TOP)),
-    ...waiting[1].map((node) => beside(node, 50, 100)),
+    ...lanes.map((id) => lane(before[id], x(id), 0, stateChangeY(id)) + lane(after[id], x(id), stateChangeY(id), 101)),
+    ...waiting[0].map((node) => underWayLine(node, 0, waiting[1].includes(node) ? 50 : TOP)),
+    ...waiting[1].map((node) => underWayLine(node, 50, 100)),
     ...arrows.map(arrow),
     // The mark replaces its node's last sign.
     ...row.signs
-      .filter((sign) => !marks.includes(sign.node) || sign !== lastOf(sign.node))
-      .map(({ node, look, text, term, after }) => at(node, badge(look, text, term), y(after))),
-    ...marks.map((node) => at(node, badge("mark", mark!.text))),
+      .filter((sign) => !markedNodes.includes(sign.node) || sign !== lastSignOf(sign.node))
+      .map(({ node, look, text, term, after }) => placeOnLane(node, badge(look, text, term), y(after))),
+    ...markedNodes.map((node) => placeOnLane(node, badge("mark", mark!.text))),
   ];
   return `<svg aria-hidden="true">${parts.join("")}</svg>`;
 }

@@ -78,13 +78,13 @@ export class View {
     this.filterResults.clear();
     this.lanes = this.run.nodes.filter((node) => !this.filter.hidden.has(node));
     const { run, filter, axis } = this;
-    const isShown = (turn: Span): boolean => this.isShown(turn);
+    const isTurnShown = (turn: Span): boolean => this.isTurnShown(turn);
     const isFolded = axis === "rows" && this.isUnfiltered && !filter.repeats;
     const folds = isFolded
-      ? findFolds(layOutRows(run.turns, isShown, axis).shown, (turn) => run.signatureOfTurn(turn))
+      ? findFolds(layOutRows(run.turns, isTurnShown, axis).shown, (turn) => run.signatureOfTurn(turn))
       : [];
     this.folds = folds.filter(({ first }) => !filter.unfolded.includes(first));
-    this.rows = layOutRows(run.turns, isShown, axis, { folds: this.folds, waitUs: run.data.waitUs });
+    this.rows = layOutRows(run.turns, isTurnShown, axis, { folds: this.folds, waitUs: run.data.waitUs });
     // Keeps the scale within the limits for the new rows.
     this.zoom(1);
   }
@@ -111,9 +111,12 @@ export class View {
    */
   zoom(factor: number): void {
     const scale = this.scale * factor;
-    const least = Math.max(1e-6, (this.heightPx - 2 * EDGE_PX) / this.rows.end);
-    const most = Math.min(SCALES[this.axis].most, HEIGHT_MAX_PX / this.rows.end);
-    this.scale = Math.min(Math.max(scale, Math.min(least, SCALES[this.axis].usual)), Math.max(most, least));
+    const scaleToFit = Math.max(1e-6, (this.heightPx - 2 * EDGE_PX) / this.rows.end);
+    const maxScale = Math.min(SCALES[this.axis].most, HEIGHT_MAX_PX / this.rows.end);
+    this.scale = Math.min(
+      Math.max(scale, Math.min(scaleToFit, SCALES[this.axis].usual)),
+      Math.max(maxScale, scaleToFit),
+    );
   }
 
   get contentHeightPx(): number {
@@ -214,10 +217,10 @@ export class View {
     const starts = [first, ...folds.map((fold) => fold.last + 1)];
     const ends = [...folds.map((fold) => fold.first - 1), last];
     const all = new Set(starts.flatMap((start, i) => (start > ends[i] ? [] : this.run.messagesIn(start, ends[i]))));
-    return [...all].filter((message) => message.from !== message.to && this.isVisible(message));
+    return [...all].filter((message) => message.from !== message.to && this.isMessageVisible(message));
   }
 
-  private isVisible(message: DrawnMessage): boolean {
+  private isMessageVisible(message: DrawnMessage): boolean {
     const { hidden } = this.filter;
     if (hidden.has(message.from) || hidden.has(message.to)) return false;
     if (this.isUnfiltered) return true;
@@ -246,7 +249,7 @@ export class View {
     return new RegExp(`"${this.run.describer.numbers.term}":${term}\\b`).test(json);
   }
 
-  private isShown({ node, first, last }: Span): boolean {
+  private isTurnShown({ node, first, last }: Span): boolean {
     const { filter, run } = this;
     if (node === ALL) return true;
     if (filter.hidden.has(node)) return false;
@@ -263,7 +266,7 @@ export class View {
     const { filter, run } = this;
     const event = run.events[place];
     const message = run.messageAt(place);
-    if (message !== undefined && this.isVisible(message)) return true;
+    if (message !== undefined && this.isMessageVisible(message)) return true;
     if (filter.method !== "") return false;
     if (filter.term !== undefined && !("term" in event && event.term === filter.term)) return false;
     if (filter.words === "") return !TIMER_KINDS.has(event.kind);

@@ -15,7 +15,7 @@ import { repeatElections, repeatLosses, repeatRestarts } from "./repetitions";
 interface Growth {
   fits(traits: TestTraits): boolean;
   /** It starts with healthy servers, and ends with a check. */
-  play(schedule: WalkState, leader: NodeId, size: number): Promise<void>;
+  play(walk: WalkState, leader: NodeId, size: number): Promise<void>;
 }
 
 const always = (): boolean => true;
@@ -31,7 +31,7 @@ export const GROWTHS: Readonly<Record<DimensionName, Growth>> = {
   elections: { fits: always, play: repeatElections },
   restarts: { fits: ({ survivesCrashes }) => survivesCrashes, play: repeatRestarts },
   // The links are slow throughout the walk.
-  delay: { fits: always, play: (schedule, leader) => checkAll(schedule, schedule.context.majorityWith([], leader)) },
+  delay: { fits: always, play: (walk, leader) => checkAll(walk, walk.context.majorityWith([], leader)) },
 };
 
 /**

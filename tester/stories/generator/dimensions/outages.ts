@@ -18,23 +18,23 @@ async function waitOutOutage({ cluster, past }: StoryContext, seconds: number, a
 }
 
 /** A follower is cut off while the others go on. Then their leader needs it. */
-export async function playLongAbsence(schedule: WalkState, leader: NodeId, seconds: number): Promise<void> {
-  const { context } = schedule;
+export async function playLongAbsence(walk: WalkState, leader: NodeId, seconds: number): Promise<void> {
+  const { context } = walk;
   const absent = context.rng.pick(context.except(leader));
   context.split(context.except(absent));
   await context.commit(leader, 1);
   await waitOutOutage(context, seconds, [absent]);
-  await checkAll(schedule, context.majorityWith([leader, absent]));
+  await checkAll(walk, context.majorityWith([leader, absent]));
 }
 
 /** No server reaches another, and no clerk gets a reply. All but one may be paused. */
-export async function playLongOutage(schedule: WalkState, leader: NodeId, seconds: number): Promise<void> {
-  const { context } = schedule;
+export async function playLongOutage(walk: WalkState, leader: NodeId, seconds: number): Promise<void> {
+  const { context } = walk;
   const { cluster, rng, servers, workload } = context;
   const lone = rng.pick([leader, rng.pick(servers)]);
   context.split([lone]);
   await workload.offer(lone, 1);
   if (rng.chance(EVENLY)) for (const id of context.except(lone)) cluster.pause(id);
   await waitOutOutage(context, seconds, context.except(lone));
-  await checkAll(schedule, context.majorityWith(rng.pick([[lone, leader], [lone], context.except(lone)])));
+  await checkAll(walk, context.majorityWith(rng.pick([[lone, leader], [lone], context.except(lone)])));
 }

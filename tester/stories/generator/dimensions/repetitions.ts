@@ -7,17 +7,17 @@ import { interruptLink } from "../../ranges/flapping";
 import { checkAll } from "../check";
 import type { WalkState } from "../moves";
 
-export async function repeatLosses(schedule: WalkState, leader: NodeId, rounds: number): Promise<void> {
-  const { context } = schedule;
+export async function repeatLosses(walk: WalkState, leader: NodeId, rounds: number): Promise<void> {
+  const { context } = walk;
   const follower = context.rng.pick(context.except(leader));
   for (let round = 0; round < rounds; round++) await interruptLink(context, leader, follower);
   // A new leader would hide a follower that this one has given up on.
-  await checkAll(schedule, context.majorityWith([leader, follower]));
+  await checkAll(walk, context.majorityWith([leader, follower]));
 }
 
 /** Two servers take turns as leader. Each may be left with work that it can't finish. */
-export async function repeatElections(schedule: WalkState, first: NodeId, rounds: number): Promise<void> {
-  const { context } = schedule;
+export async function repeatElections(walk: WalkState, first: NodeId, rounds: number): Promise<void> {
+  const { context } = walk;
   const { rng, workload } = context;
   let leader = first;
   let next = rng.pick(context.except(first));
@@ -32,11 +32,11 @@ export async function repeatElections(schedule: WalkState, first: NodeId, rounds
     await context.untilCaughtUp([deposed], leader, 2 * HEARTBEAT_MS);
     next = deposed;
   }
-  await checkAll(schedule, context.majorityWith([leader]));
+  await checkAll(walk, context.majorityWith([leader]));
 }
 
-export async function repeatRestarts(schedule: WalkState, _: NodeId, rounds: number): Promise<void> {
-  const { context } = schedule;
+export async function repeatRestarts(walk: WalkState, _: NodeId, rounds: number): Promise<void> {
+  const { context } = walk;
   const { cluster, rng, servers, workload } = context;
   const members = context.majorityWith([]);
   const victims = rng.sample(members, rng.int(1, members.length));
@@ -46,5 +46,5 @@ export async function repeatRestarts(schedule: WalkState, _: NodeId, rounds: num
     const leader = await context.waitForLeader();
     await (cluster.hasService ? workload.fill(leader, rng.int(1, 4)) : context.commit(leader, rng.int(1, 4)));
   }
-  await checkAll(schedule, servers);
+  await checkAll(walk, servers);
 }

@@ -61,12 +61,13 @@ class DateReader {
 
   addToTime(n: number): void {
     if (this.timeParts === 0) this.hour = n;
-    else if (this.expects(n)) this.timeMs += n * (this.timeParts === 1 ? 60_000 : this.timeParts === 2 ? 1_000 : 1);
+    else if (this.canAddToTime(n))
+      this.timeMs += n * (this.timeParts === 1 ? 60_000 : this.timeParts === 2 ? 1_000 : 1);
     else this.isValid = false;
     this.timeParts++;
   }
 
-  expects(n: number): boolean {
+  canAddToTime(n: number): boolean {
     return this.timeParts > 0 && this.timeParts < 4 && n < (this.timeParts === 3 ? 1_000 : 60);
   }
 
@@ -110,7 +111,7 @@ function readNumber(reader: DateReader, n: number): void {
     reader.addToTime(n);
     if (isDouble) reader.addToTime(0);
     else reader.skip(".");
-  } else if (reader.skip(".") && reader.expects(n)) {
+  } else if (reader.skip(".") && reader.canAddToTime(n)) {
     reader.addToTime(n);
     const fraction = reader.take(DIGITS);
     if (fraction === null) reader.isValid = false;
@@ -118,7 +119,7 @@ function readNumber(reader: DateReader, n: number): void {
     reader.timeParts = 4;
   } else if (reader.zoneHours >= 0 && reader.zoneMinutes < 0 && n < 60) {
     reader.zoneMinutes = n;
-  } else if (reader.expects(n)) {
+  } else if (reader.canAddToTime(n)) {
     reader.addToTime(n);
     reader.timeParts = 4;
     if (regExpExec(AFTER_TIME, reader.rest) === null) reader.isValid = false;

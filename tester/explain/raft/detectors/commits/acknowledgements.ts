@@ -12,7 +12,7 @@ import type { ObservedNode, ObservedCall } from "../../observed-node";
 class AcknowledgedIndices {
   private readonly byLeaderAndTerm = new Map<string, number[]>();
 
-  note(leader: NodeId, term: number, follower: NodeId, index: number): void {
+  record(leader: NodeId, term: number, follower: NodeId, index: number): void {
     const indices = this.of(leader, term);
     if (follower !== leader) indices[follower] = Math.max(indices[follower] ?? 0, index);
     this.byLeaderAndTerm.set(`${leader} ${term}`, indices);
@@ -39,20 +39,21 @@ export class Acknowledgements {
   readonly claimed = new AcknowledgedIndices();
 
   /** Records an RPC whose reply has reached the leader. */
-  recordReply(call: ObservedCall, now: ObservedNode, world: World): void {
+  recordReply(call: ObservedCall, leader: ObservedNode, world: World): void {
     const { request, reply } = call;
     const follower = call.send.to;
-    if (request?.kind === "heartbeat") this.confirmed.note(now.id, request.term, follower, confirmedBy(call, world));
+    if (request?.kind === "heartbeat")
+      this.confirmed.record(leader.id, request.term, follower, confirmedBy(call, world));
     if (request === undefined || reply === undefined) return;
     const isInTerm = (reply.term ?? 0) <= request.term;
     if (request.kind === "install" && isInTerm) {
-      this.confirmed.note(now.id, request.term, follower, request.lastIncludedIndex);
+      this.confirmed.record(leader.id, request.term, follower, request.lastIncludedIndex);
     }
     // An unreadable reply may be a success, unless the follower has moved to a later term.
     if (request.kind !== "append" || !(reply.isSuccess ?? isInTerm)) return;
     const index = endOfAppend(request);
-    this.confirmed.note(now.id, request.term, follower, index);
-    this.claimed.note(now.id, request.term, follower, Math.max(index, reply.upTo ?? 0));
+    this.confirmed.record(leader.id, request.term, follower, index);
+    this.claimed.record(leader.id, request.term, follower, Math.max(index, reply.upTo ?? 0));
   }
 }
 

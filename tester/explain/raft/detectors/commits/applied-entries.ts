@@ -32,36 +32,36 @@ export class AppliedEntries extends Detector {
     super(findings);
   }
 
-  override begin({ now, turn, call, received, world }: Scene): void {
-    const commitKnowledge = this.knowledgeOf(now);
-    if (turn.trigger.kind === "boot") this.knowledge.set(now.id, commitKnowledge.restart(now.booted?.base ?? 0));
+  override begin({ node, turn, call, received, world }: Scene): void {
+    const commitKnowledge = this.knowledgeOf(node);
+    if (turn.trigger.kind === "boot") this.knowledge.set(node.id, commitKnowledge.restart(node.booted?.base ?? 0));
     if (call === undefined) return;
-    if (turn.trigger.kind === "deliver") commitKnowledge.recordRequest(call, now, turn.waited.length > 0);
+    if (turn.trigger.kind === "deliver") commitKnowledge.recordRequest(call, node, turn.waited.length > 0);
     if (received?.kind === "install")
-      this.installs.set(now.id, { n: turn.trigger.n, index: received.lastIncludedIndex });
+      this.installs.set(node.id, { n: turn.trigger.n, index: received.lastIncludedIndex });
     if (turn.trigger.kind !== "return") return;
-    this.leaders.acknowledgements.recordReply(call, now, world);
+    this.leaders.acknowledgements.recordReply(call, node, world);
     // Once a leader can commit an entry, it may apply that entry at any later time, even after it becomes a follower.
-    commitKnowledge.raise(this.leaders.committable(now, world));
+    commitKnowledge.raise(this.leaders.committable(node, world));
   }
 
-  protected override onApplySnapshot({ index, n }: EventOf<"applySnapshot">, { now }: Scene): void {
-    this.appliedAt.set(now.id, n);
-    this.knowledgeOf(now).raise(index);
+  protected override onApplySnapshot({ index, n }: EventOf<"applySnapshot">, { node }: Scene): void {
+    this.appliedAt.set(node.id, n);
+    this.knowledgeOf(node).raise(index);
   }
 
   protected override onApply(apply: EventOf<"apply">, scene: Scene): void {
-    const { now } = scene;
-    const commitKnowledge = this.knowledgeOf(now);
-    this.checkOrder(apply, now);
-    this.appliedAt.set(now.id, apply.n);
+    const { node } = scene;
+    const commitKnowledge = this.knowledgeOf(node);
+    this.checkOrder(apply, node);
+    this.appliedAt.set(node.id, apply.n);
     if (apply.index <= commitKnowledge.commit) return;
     this.checkCommit(apply, scene, commitKnowledge);
     commitKnowledge.raise(apply.index);
   }
 
-  override end({ now }: Scene): void {
-    if (now.isLeader) this.knowledgeOf(now).recordLeadership(now);
+  override end({ node }: Scene): void {
+    if (node.isLeader) this.knowledgeOf(node).recordLeadership(node);
   }
 
   /**
@@ -70,10 +70,10 @@ export class AppliedEntries extends Detector {
    * checks nothing if it may have committed in either role.
    */
   private checkCommit(apply: EventOf<"apply">, scene: Scene, commitKnowledge: CommitKnowledge): void {
-    const { now, before, turn, world } = scene;
+    const { node, before, turn, world } = scene;
     const { lastLeadership, announced } = commitKnowledge;
     if (isLeading(scene)) {
-      const term = before.isLeader && !now.isLeader ? before.term : now.term;
+      const term = before.isLeader && !node.isLeader ? before.term : node.term;
       const mayHaveCommittedAsFollower = apply.index <= announced && turn.trigger.kind !== "return";
       return mayHaveCommittedAsFollower ? undefined : this.leaders.check(apply, scene, term);
     }
@@ -85,7 +85,7 @@ export class AppliedEntries extends Detector {
       if (apply.index > announced && scene.received?.kind !== "append") return;
     }
     // After a message that we can't read, we don't know what the follower was told.
-    if (world.canRead.append && !now.hasUnread) this.checkFollower(apply, scene, commitKnowledge);
+    if (world.canRead.append && !node.hasUnread) this.checkFollower(apply, scene, commitKnowledge);
   }
 
   private knowledgeOf({ id, booted }: ObservedNode): CommitKnowledge {
@@ -113,21 +113,21 @@ export class AppliedEntries extends Detector {
   }
 
   private checkFollower(apply: EventOf<"apply">, scene: Scene, commitKnowledge: CommitKnowledge): void {
-    const { now, received, world } = scene;
+    const { node, received, world } = scene;
     const { index } = apply;
-    const more = { index, term: now.term };
+    const more = { index, term: node.term };
     // A restarted server may know what is committed, if the program saves its commit index.
-    if (now.incarnation > 1 && now.save !== undefined && world.savedStates.mayHoldCommitIndex(now.save.state, index))
+    if (node.incarnation > 1 && node.save !== undefined && world.savedStates.mayHoldCommitIndex(node.save.state, index))
       return;
-    if (!commitKnowledge.hasHeardCommit && now.incarnation > 1) {
-      const what = `After its restart, ${now.name} applies index ${index} before any leader has told it what is committed`;
-      return this.findings.add("commit-to-the-last-new-entry", apply, [now.id], what, {
+    if (!commitKnowledge.hasHeardCommit && node.incarnation > 1) {
+      const what = `After its restart, ${node.name} applies index ${index} before any leader has told it what is committed`;
+      return this.findings.add("commit-to-the-last-new-entry", apply, [node.id], what, {
         ...more,
-        ranAt: [apply.n, now.bootAt],
+        ranAt: [apply.n, node.bootAt],
       });
     }
     // A stale leader's request prompted this apply, so what the current leader sent doesn't explain it.
-    if (received?.kind === "append" && received.term < now.term) return;
+    if (received?.kind === "append" && received.term < node.term) return;
     if (commitKnowledge.lacking !== undefined) return this.reportMismatch(apply, commitKnowledge.lacking, scene);
     const reason =
       commitKnowledge.leaderCommit < index
@@ -146,13 +146,13 @@ export class AppliedEntries extends Detector {
    * turn.
    */
   private reportMismatch(apply: EventOf<"apply">, lacking: { index: number; from: NodeId }, scene: Scene): void {
-    const { now, turn, world } = scene;
+    const { node, turn, world } = scene;
     const from = this.name(lacking.from);
     const answer = turn.effects.find((each) => each.kind === "answer" && isOfTurn(turn, each));
     const isRefused = answer?.kind === "answer" && world.replyOf(answer).isSuccess === false;
     const what = `${isRefused ? "rejects" : "receives"} an AppendEntries from ${from} that doesn't match its saved log at index ${lacking.index}, but still applies index ${apply.index}`;
     const rule = isRefused ? "refusal-changes-nothing" : "previous-entry-checked";
-    this.blame(rule, apply, what, { peer: lacking.from, index: apply.index, term: now.term });
+    this.blame(rule, apply, what, { peer: lacking.from, index: apply.index, term: node.term });
   }
 }
 
@@ -170,7 +170,7 @@ function describeSnapshot(index: number, applied: number): string {
 /**
  * Whether the server acts as leader in this turn. getState shows a change of leadership only at the end of the turn.
  */
-function isLeading({ turn, received, before, now }: Scene): boolean {
+function isLeading({ turn, received, before, node }: Scene): boolean {
   if (received !== undefined && received.term > before.term) return false;
-  return before.isLeader || now.isLeader || turn.effects.some((each) => each.kind === "state" && each.isLeader);
+  return before.isLeader || node.isLeader || turn.effects.some((each) => each.kind === "state" && each.isLeader);
 }

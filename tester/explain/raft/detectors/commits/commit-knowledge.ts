@@ -46,13 +46,13 @@ export class CommitKnowledge {
   }
 
   /**
-   * Records a request that has arrived. `isMerged` means that it queued up during a pause, so the server's term and log
-   * at the time are unknown.
+   * Records a request that has arrived. `wasQueued` means that it queued up during a pause, so the server's term and
+   * log at the time are unknown.
    */
-  recordRequest({ request, send }: ObservedCall, now: ObservedNode, isMerged: boolean): void {
+  recordRequest({ request, send }: ObservedCall, node: ObservedNode, wasQueued: boolean): void {
     if (request === undefined || request.kind === "vote") return;
     if (request.kind !== "install") this.announced = Math.max(this.announced, request.leaderCommit ?? 0);
-    if (!isMerged && request.term < now.term) return;
+    if (!wasQueued && request.term < node.term) return;
     if (request.kind === "install") {
       this.hasHeardCommit = true;
       return this.raise(request.lastIncludedIndex);
@@ -65,7 +65,7 @@ export class CommitKnowledge {
     this.lacking = undefined;
     if (request.kind === "heartbeat") return this.recordLeaderCommit(request.leaderCommit);
     // The disk can show a mismatch only if it is settled, which means that the log in memory has no unsaved changes.
-    if (!isMerged && isSettled(now, send.call) && this.lacksPrevious(now.disk, request)) {
+    if (!wasQueued && isSettled(node, send.call) && this.lacksPrevious(node.disk, request)) {
       this.lacking = { index: request.prevLogIndex, from: send.server };
       return;
     }

@@ -51,35 +51,35 @@ export class LeaderCommits extends Detector {
 
   /** Checks a server that applies an entry which it can only have committed as leader of this term. */
   check(apply: EventOf<"apply">, scene: Scene, term: number): void {
-    const { now, world } = scene;
-    const isVisible = (world.canReadAppendReplies && world.canRead.append) || world.servers === 1;
+    const { node, world } = scene;
+    const canReadReplication = (world.canReadAppendReplies && world.canRead.append) || world.servers === 1;
     // Replies that we can't read may be acknowledgments, so they would make any count too low.
-    if (!isVisible || now.unreadAsLeader === term) return;
+    if (!canReadReplication || node.unreadAsLeader === term) return;
     const { confirmed, claimed } = this.acknowledgements;
-    const indices = confirmed.indices(now.id, term);
+    const indices = confirmed.indices(node.id, term);
     const { fewest } = world.voters.ever;
-    const byMajority = fewest === 1 ? Infinity : world.majorityIndexWith(indices);
-    if (byMajority >= apply.index) {
+    const majorityIndex = fewest === 1 ? Infinity : world.majorityIndexWith(indices);
+    if (majorityIndex >= apply.index) {
       // If the followers alone are no majority, the leader counted its own copy.
-      if ((indices[fewest - 1] ?? 0) < apply.index) this.checkOwnCopy(apply, now, world);
+      if ((indices[fewest - 1] ?? 0) < apply.index) this.checkOwnCopy(apply, node, world);
       // Also count what followers claim to have. The leader may believe them, and a claim may cover an entry from its
       // term.
-      const counted = Math.max(byMajority, world.majorityIndexWith(claimed.indices(now.id, term)));
-      return this.checkTerm(apply, now, counted, term);
+      const counted = Math.max(majorityIndex, world.majorityIndexWith(claimed.indices(node.id, term)));
+      return this.checkTerm(apply, node, counted, term);
     }
     // Too few followers confirmed the index. Either some claimed more than they were sent, or the leader miscounted.
-    const holders = confirmed.holders(now.id, term, apply.index);
-    const sentenceStart = this.describeApply(apply, now, term);
+    const holders = confirmed.holders(node.id, term, apply.index);
+    const sentenceStart = this.describeApply(apply, node, term);
     const early = { apply, term, holders, commits: sentenceStart };
     const claims = indices.length === 0 ? [] : this.claimsOn(early, world);
     const isClaimed =
-      claims.length > 0 && mayBeMajority(world, [now.id, ...holders, ...claims.map(({ at }) => at.server)]);
+      claims.length > 0 && mayBeMajority(world, [node.id, ...holders, ...claims.map(({ at }) => at.server)]);
     if (isClaimed) this.reportClaim(early, claims, scene);
     else this.reportTooFew(early, scene);
   }
 
-  private describeApply({ index }: EventOf<"apply">, now: ObservedNode, term: number): string {
-    return `, ${now.term === term ? "leader of" : "which led"} term ${term}, applies index ${index}`;
+  private describeApply({ index }: EventOf<"apply">, node: ObservedNode, term: number): string {
+    return `, ${node.term === term ? "leader of" : "which led"} term ${term}, applies index ${index}`;
   }
 
   /** Checks that the leader has saved an entry when its own copy is needed for the majority. */
@@ -97,15 +97,15 @@ export class LeaderCommits extends Detector {
    * Checks that a leader counts replicas only for an entry from its own term. The immediately preceding term is also
    * safe, because no other leader came in between.
    */
-  private checkTerm(apply: EventOf<"apply">, now: ObservedNode, counted: number, term: number): void {
-    const { savedLog: disk, reportedLog } = now;
+  private checkTerm(apply: EventOf<"apply">, node: ObservedNode, counted: number, term: number): void {
+    const { savedLog: disk, reportedLog } = node;
     // If the entry isn't on disk yet, its term is unknown and may be the leader's, so report nothing.
     const newest = disk === undefined ? reportedLog.reportedTermAt(counted) : termOfEntry(disk, counted);
     if (newest === undefined || newest >= term - 1) return;
     this.blame(
       "own-term-commits",
       apply,
-      `${this.describeApply(apply, now, term)}, but the newest entry that a majority has confirmed is from term ${newest}`,
+      `${this.describeApply(apply, node, term)}, but the newest entry that a majority has confirmed is from term ${newest}`,
       { index: apply.index, term },
     );
   }
@@ -141,14 +141,14 @@ export class LeaderCommits extends Detector {
       holders.length === 0
         ? "no follower has"
         : `only ${holders.length} of its ${world.servers - 1} followers (${names}) ${holders.length === 1 ? "has" : "have"}`;
-    const earlier = [...scene.now.led].flatMap((led) =>
+    const earlier = [...scene.node.led].flatMap((led) =>
       led < term ? this.acknowledgements.confirmed.holders(server, led, index) : [],
     );
     const isFromEarlierTerm = mayBeMajority(world, [server, ...holders, ...earlier]);
     const { text: more, subcase }: Observation = isFromEarlierTerm
       ? { text: ". Others confirmed it in an earlier term", subcase: "earlier-term" }
       : this.describeLastReply(apply, term, scene);
-    const what = `${commits}, but ${confirmers} confirmed that index in ${scene.now.term === term ? "this" : "that"} term${more}`;
+    const what = `${commits}, but ${confirmers} confirmed that index in ${scene.node.term === term ? "this" : "that"} term${more}`;
     const ranAt = isFromEarlierTerm ? [n, this.electedAt.get(server) ?? n] : [n];
     const proof = isFromEarlierTerm ? {} : requiredProof(world, server, index);
     this.blame("majority-commits", apply, what, { index, term, ranAt, subcase, ...proof });

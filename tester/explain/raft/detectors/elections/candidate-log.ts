@@ -13,13 +13,13 @@ export class CandidateLog extends Detector {
   private readonly elections = new Set<string>();
 
   override end(scene: Scene): void {
-    const { turn, now, before } = scene;
+    const { turn, node, before } = scene;
     const call = candidacyIn(scene);
-    const key = `${now.id} ${call?.request.term}`;
+    const key = `${node.id} ${call?.request.term}`;
     if (call?.request.log === undefined || this.elections.has(key)) return;
     this.elections.add(key);
     // Check only a turn that ran to completion, and in which the candidate entered the request's term.
-    if (!turn.isCut && now.term === call.request.term && before.term < now.term)
+    if (!turn.isCut && node.term === call.request.term && before.term < node.term)
       this.check(call, call.request.log, scene);
   }
 
@@ -28,25 +28,29 @@ export class CandidateLog extends Detector {
    * saved log or, without one, from the entries that it has sent or confirmed (`reportedLog`). That is only a lower
    * bound, so a longer log is a mistake only if the candidate can't have its last entry.
    */
-  private check({ send, request: { term } }: VoteCall, end: LogEnd, { now, before, world }: Scene): void {
-    const own = knownLogEnd(now);
-    const asks = `asks for votes in term ${term} with a log that ends at index ${describePosition(end)}`;
+  private check({ send, request: { term } }: VoteCall, reportedEnd: LogEnd, { node, before, world }: Scene): void {
+    const knownEnd = knownLogEnd(node);
+    const asks = `asks for votes in term ${term} with a log that ends at index ${describePosition(reportedEnd)}`;
     const blame = (what: string, ranAt?: number[]): void =>
       this.blame("request-vote-tells-the-own-log", send, what, { term, ranAt });
-    if (end.term >= term && end.index > 0) return blame(`${asks}, but its last entry must be from an earlier term`);
-    if (own === undefined || isSame(end, own)) return;
-    const isSaved = own.how === "saved";
+    if (reportedEnd.term >= term && reportedEnd.index > 0)
+      return blame(`${asks}, but its last entry must be from an earlier term`);
+    if (knownEnd === undefined || isSame(reportedEnd, knownEnd)) return;
+    const isSaved = knownEnd.how === "saved";
     // If the log was saved again in this turn, it may have changed after the request was built.
-    if (isSaved && !endsAt(before.disk, own)) return;
-    const what = `${asks}, but it has ${own.how} entries up to index ${describePosition(own)}`;
-    if (isSaved && isLostInRestart(now, end)) {
-      const ranAt = [now.bootAt, send.n];
-      this.findings.add("restored-as-saved", send, [now.id], `After its restart, ${now.name} ${what}`, { term, ranAt });
-    } else if (isBehind(end, own))
-      blame(what, [send.n, (isSaved ? now.save?.n : now.reportedLog.lastGrowthAt) ?? send.n]);
-    else if (isInvented(now, end, world)) blame(`${what}, and no server has sent it that entry`);
+    if (isSaved && !endsAtPosition(before.disk, knownEnd)) return;
+    const what = `${asks}, but it has ${knownEnd.how} entries up to index ${describePosition(knownEnd)}`;
+    if (isSaved && isLostInRestart(node, reportedEnd)) {
+      const ranAt = [node.bootAt, send.n];
+      this.findings.add("restored-as-saved", send, [node.id], `After its restart, ${node.name} ${what}`, {
+        term,
+        ranAt,
+      });
+    } else if (isBehind(reportedEnd, knownEnd))
+      blame(what, [send.n, (isSaved ? node.save?.n : node.reportedLog.lastGrowthAt) ?? send.n]);
+    else if (isInvented(node, reportedEnd, world)) blame(`${what}, and no server has sent it that entry`);
     // The candidate has contradicted its earlier messages, so they no longer show its log.
-    if (!isSaved) now.reportedLog.forget();
+    if (!isSaved) node.reportedLog.forget();
   }
 }
 
@@ -54,7 +58,7 @@ function isSame(one: LogEnd, other: LogEnd): boolean {
   return one.index === other.index && one.term === other.term;
 }
 
-function endsAt(log: SavedState | undefined, end: LogEnd): boolean {
+function endsAtPosition(log: SavedState | undefined, end: LogEnd): boolean {
   return log !== undefined && isSame(logEnd(log), end);
 }
 

@@ -31,33 +31,33 @@ export class OneVote extends Detector {
   }
 
   /** Detects a save that drops the vote although the term stays the same. */
-  protected override onSave(save: EventOf<"save">, next: SavedState, { now, turn }: Scene): void {
-    const { disk } = now;
+  protected override onSave(save: EventOf<"save">, next: SavedState, { node, turn }: Scene): void {
+    const { disk } = node;
 
     if (disk === undefined || disk.term === 0) return;
     const { term, votedFor } = disk;
     if (next.term !== term || next.votedFor === votedFor || typeof votedFor !== "number") return;
-    if (next.votedFor === null || turn.trigger.kind === "boot") this.cleared.add(`${now.id} ${term}`);
+    if (next.votedFor === null || turn.trigger.kind === "boot") this.cleared.add(`${node.id} ${term}`);
     if (next.votedFor !== null) return;
     const vote = `the vote for ${this.name(votedFor)} in term ${term}`;
-    if (!now.hasSaved && now.incarnation > 1) {
-      const what = `After its restart, ${now.name} saves its state without ${vote}, which it had saved before the crash`;
-      this.findings.add("vote-survives-a-crash", save, [now.id], what, { term, ranAt: [now.bootAt, save.n] });
+    if (!node.hasSaved && node.incarnation > 1) {
+      const what = `After its restart, ${node.name} saves its state without ${vote}, which it had saved before the crash`;
+      this.findings.add("vote-survives-a-crash", save, [node.id], what, { term, ranAt: [node.bootAt, save.n] });
     } else {
       this.blame("vote-kept-in-its-term", save, `had saved ${vote}, but now saves that term without a vote`, { term });
     }
   }
 
-  protected override onAnswer({ answer, call, request, isSuccess }: Answered, { now }: Scene): void {
-    if (request.kind !== "vote" || isSuccess !== true || call.delivery?.incarnation !== now.incarnation) return;
+  protected override onAnswer({ answer, call, request, isSuccess }: Answered, { node }: Scene): void {
+    if (request.kind !== "vote" || isSuccess !== true || call.delivery?.incarnation !== node.incarnation) return;
     const { term, candidate } = request;
     // Granting a request from an old term breaks another rule, which lower-term.ts checks.
     if (call.delivery.before.term > term) return;
-    const first = this.voteOf(now.id, term);
+    const first = this.voteOf(node.id, term);
     if (first === undefined) {
-      const isSaved = (now.save?.n ?? -1) > call.delivery.at.n;
-      this.votes.set(`${now.id} ${term}`, { candidate, isSaved, incarnation: now.incarnation, n: answer.n });
-    } else if (first.candidate !== candidate) this.reportSecondVote(answer, request, first, now);
+      const isSaved = (node.save?.n ?? -1) > call.delivery.at.n;
+      this.votes.set(`${node.id} ${term}`, { candidate, isSaved, incarnation: node.incarnation, n: answer.n });
+    } else if (first.candidate !== candidate) this.reportSecondVote(answer, request, first, node);
   }
 
   /**
@@ -65,12 +65,12 @@ export class OneVote extends Detector {
    * instead.
    */
   override end(scene: Scene): void {
-    const { now, turn } = scene;
+    const { node, turn } = scene;
     const call = candidacyIn(scene);
-    if (call === undefined || this.voteOf(now.id, call.request.term) !== undefined) return;
-    if (turn.effects.some((each) => each.kind === "send" && each.to === now.id)) return;
-    const vote = { candidate: now.id, isSaved: true, incarnation: now.incarnation, n: call.send.n };
-    this.votes.set(`${now.id} ${call.request.term}`, vote);
+    if (call === undefined || this.voteOf(node.id, call.request.term) !== undefined) return;
+    if (turn.effects.some((each) => each.kind === "send" && each.to === node.id)) return;
+    const vote = { candidate: node.id, isSaved: true, incarnation: node.incarnation, n: call.send.n };
+    this.votes.set(`${node.id} ${call.request.term}`, vote);
   }
 
   /**
@@ -81,17 +81,17 @@ export class OneVote extends Detector {
     answer: EventOf<"answer">,
     { term, candidate }: VoteRequest,
     first: Vote,
-    now: ObservedNode,
+    node: ObservedNode,
   ): void {
-    const { id, booted } = now;
+    const { id, booted } = node;
     const details = { term, earlier: first.n, ranAt: [answer.n, first.n], peer: candidate };
     const unsavedDetails = { ...details, ranAt: [first.n], isMissed: true as const, subcase: "unsaved-vote" as const };
-    const unrestoredDetails = { ...details, ranAt: [now.bootAt, answer.n] };
+    const unrestoredDetails = { ...details, ranAt: [node.bootAt, answer.n] };
     const isSelf = first.candidate === id;
     const voted = `${isSelf ? "ran for election" : `voted for ${this.name(first.candidate)}`} in term ${term}`;
     const again = `votes for ${this.name(candidate)} in the same term`;
     const againAfterRestart = `${again} after its restart`;
-    if (first.incarnation === now.incarnation) {
+    if (first.incarnation === node.incarnation) {
       this.blame("one-vote-a-term", answer, `${voted}, but now ${again}`, details);
     } else if (booted === undefined) {
       // The disk can't be read. The trace shows only whether the server saved at all.

@@ -25,7 +25,7 @@ export class TimerResets extends Detector {
     return candidateTerms.has(term) || this.hasPreVotes;
   }
 
-  override end({ turn, now, before, call, received, world }: Scene): void {
+  override end({ turn, node, before, call, received, world }: Scene): void {
     const { trigger } = turn;
     // Check only a turn that handles a real request and that ran to completion (`isCut` means that it didn't). `before`
     // is the server's state before the request.
@@ -42,7 +42,7 @@ export class TimerResets extends Detector {
       );
     }
     const answer = firstEffectOf(turn, "answer");
-    const mayRestart = term > before.term && this.mayRestartAfter(before.term, now);
+    const mayRestart = term > before.term && this.mayRestartAfter(before.term, node);
     if (kind === "vote" && answer !== undefined && world.replyOf(answer).isSuccess === false && !mayRestart) {
       this.blame(
         "timer-reset-by-the-right-things",

@@ -15,25 +15,25 @@ export class VoteByLog extends Detector {
     super(findings);
   }
 
-  protected override onAnswer({ answer, call, request, isSuccess }: Answered, { now, turn }: Scene): void {
+  protected override onAnswer({ answer, call, request, isSuccess }: Answered, { node, turn }: Scene): void {
     // Check only a granted vote, and only if no other request arrived before the reply, because that may have changed
     // the log.
-    if (request.kind !== "vote" || isSuccess !== true || !isAnsweredAlone(call, now)) return;
-    const { log: end, term, candidate } = request;
+    if (request.kind !== "vote" || isSuccess !== true || !isAnsweredAlone(call, node)) return;
+    const { log: candidateEnd, term, candidate } = request;
     const { before } = call.delivery!;
     // Skip a repeat of an earlier vote: the server granted that vote when its log may have been shorter.
-    const first = this.votes.voteOf(now.id, term);
+    const first = this.votes.voteOf(node.id, term);
     if (before.term > term || (first?.candidate === candidate && first.n < answer.n)) return;
-    const own = knownLogEnd(now);
+    const voterEnd = knownLogEnd(node);
     // After a pause, one turn handles all queued requests, and the log in between is unknown.
     const isAlone = turn.waited.filter(({ kind }) => kind === "deliver").length <= 1;
-    if (end === undefined || own === undefined || !isAlone || !isBehind(end, own)) return;
+    if (candidateEnd === undefined || voterEnd === undefined || !isAlone || !isBehind(candidateEnd, voterEnd)) return;
     // The candidate must also have been behind the log that was saved when its request arrived.
-    if (own.how === "saved" && (before.disk === undefined || !isBehind(end, logEnd(before.disk)))) return;
+    if (voterEnd.how === "saved" && (before.disk === undefined || !isBehind(candidateEnd, logEnd(before.disk)))) return;
     this.blame(
       "vote-for-up-to-date-logs",
       answer,
-      `has ${own.how} index ${describePosition(own)}, but votes in term ${term} for ${this.name(candidate)}, whose request says its log ends at index ${describePosition(end)}`,
+      `has ${voterEnd.how} index ${describePosition(voterEnd)}, but votes in term ${term} for ${this.name(candidate)}, whose request says its log ends at index ${describePosition(candidateEnd)}`,
       { peer: candidate, term },
     );
   }

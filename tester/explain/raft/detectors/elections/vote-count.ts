@@ -45,12 +45,12 @@ export class VoteCount extends Detector {
   /** The event in which each server entered its current term. */
   private readonly electionStartedAt = new Map<NodeId, number>();
 
-  override begin({ turn: { trigger }, now, call, world }: Scene): void {
-    this.checkBecomesLeader(now, trigger.atUs, world);
+  override begin({ turn: { trigger }, node, call, world }: Scene): void {
+    this.checkBecomesLeader(node, trigger.atUs, world);
 
     if (trigger.kind !== "return" || !isVoteCall(call) || !world.canReadVoteReplies || call.reply?.isSuccess === false)
       return;
-    const voters = this.votersOf(now, call.request.term);
+    const voters = this.votersOf(node, call.request.term);
     const isCertain = call.reply?.isSuccess === true && trigger.atUs - call.send.atUs <= PROMPT_REPLY_US;
     voters.set(call.send.to, isCertain || voters.get(call.send.to) === true);
   }
@@ -61,32 +61,32 @@ export class VoteCount extends Detector {
 
   /** Checks that a new leader may have had a majority. Every reply that isn't a clear refusal counts as a vote. */
   protected override onState(state: EventOf<"state">, scene: Scene): void {
-    const { now, world, turn, before } = scene;
-    if (state.term > before.term) this.electionStartedAt.set(now.id, state.n);
-    const isVisible = (world.canReadVoteReplies && world.canRead.vote) || world.servers <= 1;
-    if (!state.isLeader || turn.isCut || now.led.has(state.term) || !isVisible) return;
-    const voters = [...this.votersOf(now, state.term).keys()];
+    const { node, world, turn, before } = scene;
+    if (state.term > before.term) this.electionStartedAt.set(node.id, state.n);
+    const canReadVotes = (world.canReadVoteReplies && world.canRead.vote) || world.servers <= 1;
+    if (!state.isLeader || turn.isCut || node.led.has(state.term) || !canReadVotes) return;
+    const voters = [...this.votersOf(node, state.term).keys()];
     const { ever } = world.voters;
     const isElected = !ever.areTooFew(voters);
-    if (isElected && ever.areTooFew(voters.filter((id) => id !== now.id))) this.checkOwnVoteSaved(state, now);
+    if (isElected && ever.areTooFew(voters.filter((id) => id !== node.id))) this.checkOwnVoteSaved(state, node);
     // Don't report a server that received an unreadable message in this term, which may have been a vote. Nor one that
     // was already leader: staying leader in a new term breaks a different rule.
-    const isExcused = now.unreadCandidacy === state.term || before.isLeader;
+    const isExcused = node.unreadCandidacy === state.term || before.isLeader;
     if (!isElected && !isExcused) this.reportTooFewVotes(state, voters.length, scene);
   }
 
   /** Notes when a vote completes a majority. */
-  override end({ now, turn, call, world }: Scene): void {
+  override end({ node, turn, call, world }: Scene): void {
     if (turn.trigger.kind !== "return" || turn.isCut || call?.request?.kind !== "vote" || !world.canReadVoteReplies)
       return;
     const { term } = call.request;
-    if (call.reply?.isSuccess !== true || !isCandidate(now, term) || this.elected.has(now.id)) return;
-    const voters = [...this.votersOf(now, term)].flatMap(([voter, isCertain]) => (isCertain ? voter : []));
-    if (!world.voters.ever.isMadeBy(voters) || hasMovedOn(world, call, turn.trigger.n)) return;
-    this.elected.set(now.id, {
+    if (call.reply?.isSuccess !== true || !isCandidate(node, term) || this.elected.has(node.id)) return;
+    const voters = [...this.votersOf(node, term)].flatMap(([voter, isCertain]) => (isCertain ? voter : []));
+    if (!world.voters.ever.isMadeBy(voters) || hasSentOtherRequest(world, call, turn.trigger.n)) return;
+    this.elected.set(node.id, {
       at: turn.trigger,
       term,
-      incarnation: now.incarnation,
+      incarnation: node.incarnation,
       voters,
       electionStartedAt: call.send.n,
     });
@@ -101,14 +101,14 @@ export class VoteCount extends Detector {
    * Reports a candidate that certainly had a majority, but still doesn't lead `BECOME_LEADER_US` later. A new term or a
    * restart in the meantime excuses it.
    */
-  private checkBecomesLeader(now: ObservedNode, atUs: number, world: World): void {
-    const last = this.elected.get(now.id);
+  private checkBecomesLeader(node: ObservedNode, atUs: number, world: World): void {
+    const last = this.elected.get(node.id);
     if (last === undefined) return;
-    const isOver = now.term !== last.term || now.incarnation !== last.incarnation || now.led.has(last.term);
+    const isOver = node.term !== last.term || node.incarnation !== last.incarnation || node.led.has(last.term);
     if (!isOver && atUs - last.at.atUs < BECOME_LEADER_US) return;
-    this.elected.delete(now.id);
+    this.elected.delete(node.id);
     if (isOver || leadsLater(world, last)) return;
-    const others = last.voters.filter((id) => id !== now.id).map((id) => this.name(id));
+    const others = last.voters.filter((id) => id !== node.id).map((id) => this.name(id));
     this.blame(
       "majority-elects",
       last.at,
@@ -140,17 +140,17 @@ export class VoteCount extends Detector {
     );
   }
 
-  private reportTooFewVotes(state: EventOf<"state">, votes: number, { now, world, turn, call }: Scene): void {
+  private reportTooFewVotes(state: EventOf<"state">, votes: number, { node, world, turn, call }: Scene): void {
     const { term } = state;
     const isStale = turn.trigger.kind === "return" && call?.request?.kind === "vote" && call.request.term !== term;
     const after = isStale ? `, right after a reply to its request from term ${call.request!.term}` : "";
     const how =
-      turn.trigger.kind === "boot" && now.incarnation > 1
+      turn.trigger.kind === "boot" && node.incarnation > 1
         ? "right after its restart, without a new election"
         : `after receiving ${votes} of ${world.servers} votes in that term, including its own${after}`;
     this.blame("majority-elects", state, `becomes leader of term ${term} ${how}`, {
       term,
-      ranAt: [state.n, this.electionStartedAt.get(now.id) ?? state.n],
+      ranAt: [state.n, this.electionStartedAt.get(node.id) ?? state.n],
     });
   }
 }
@@ -163,15 +163,15 @@ function leadsLater(world: World, { at, term }: Elected): boolean {
 }
 
 /** Whether a server is a candidate in this term, and hasn't voted for another server since. */
-function isCandidate(now: ObservedNode, term: number): boolean {
-  const hasGivenItsVote = now.savedLog !== undefined && now.savedLog.votedFor !== now.id;
-  return now.term === term && now.candidateTerms.has(term) && !now.led.has(term) && !hasGivenItsVote;
+function isCandidate(node: ObservedNode, term: number): boolean {
+  const hasGivenItsVote = node.savedLog !== undefined && node.savedLog.votedFor !== node.id;
+  return node.term === term && node.candidateTerms.has(term) && !node.led.has(term) && !hasGivenItsVote;
 }
 
 /**
  * Whether a candidate has since sent a different kind of request. It may have abandoned the election and started a
  * pre-vote.
  */
-function hasMovedOn(world: World, { send }: ObservedCall, until: number): boolean {
+function hasSentOtherRequest(world: World, { send }: ObservedCall, until: number): boolean {
   return world.between(send.server, send.n, until).some((each) => each.kind === "send" && each.method !== send.method);
 }

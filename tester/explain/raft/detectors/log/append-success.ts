@@ -31,32 +31,32 @@ export class AppendSuccess extends Detector {
   }
 
   protected override onAnswer({ answer, call, request, isSuccess }: Answered, scene: Scene): void {
-    const { now } = scene;
+    const { node } = scene;
     // Check only a successful AppendEntries, and only if no other request arrived before the reply.
-    if (this.lagging.has(now.id) || request.kind !== "append" || isSuccess !== true || !isAnsweredAlone(call, now))
+    if (this.lagging.has(node.id) || request.kind !== "append" || isSuccess !== true || !isAnsweredAlone(call, node))
       return;
     const { before, isMerged } = call.delivery!;
     // Skip a request that queued up during a pause (`isMerged`), an unreadable disk, and a request from an old term.
-    if (isMerged || before.disk === undefined || now.savedLog === undefined || before.term > request.term) return;
-    const success = { call, request, answer, logBefore: before.disk, logAfter: now.savedLog };
+    if (isMerged || before.disk === undefined || node.savedLog === undefined || before.term > request.term) return;
+    const success = { call, request, answer, logBefore: before.disk, logAfter: node.savedLog };
     if (lacksPrevious(success)) return this.reportLackingPrevious(success, scene);
     this.checkEntries(success, scene);
   }
 
-  private reportLackingPrevious(success: Success, { now, world }: Scene): void {
+  private reportLackingPrevious(success: Success, { node, world }: Scene): void {
     const { call, request, answer, logBefore } = success;
     const prev = request.prevLogIndex;
     const text = `replies with success to ${this.name(answer.to)} for entries after index ${describePrevious(request)}, but ${describeSavedInstead(logBefore, prev)}`;
     // If the server has applied that index or is busy with another request, it may have the entry in memory but not on
     // disk.
-    const isStored = world.memory.before(call.delivery!.at).log?.has(previousOf(request));
-    const mayBeUnsaved = isStored ?? (now.applied >= prev || !isSettled(now, answer.call));
-    if (mayBeUnsaved) this.lagging.add(now.id);
+    const wasInMemory = world.memory.before(call.delivery!.at).log?.has(previousOf(request));
+    const mayBeUnsaved = wasInMemory ?? (node.applied >= prev || !isSettled(node, answer.call));
+    if (mayBeUnsaved) this.lagging.add(node.id);
     this.blame(
       mayBeUnsaved ? "saved-before-answered" : "previous-entry-checked",
       success.answer,
       text,
-      about(success, prev),
+      findingDetails(success, prev),
     );
   }
 
@@ -79,31 +79,31 @@ export class AppendSuccess extends Detector {
     const earlier = savedEntry(logBefore, index);
     if (!call.delivery!.isSettled || (earlier?.term === own.term && earlier.command === own.command)) return;
     const text = `receives ${brief(sent.command!)} for index ${index} from ${this.name(success.answer.to)}, but saves ${brief(own.command!)} there`;
-    this.blame("entries-stored-as-sent", success.answer, text, about(success, index));
+    this.blame("entries-stored-as-sent", success.answer, text, findingDetails(success, index));
   }
 
   /**
    * Reports that the disk lacks the entry at `index` with term `sent`. Later events may show whether it was in memory.
    */
-  private reportMissing(success: Success, index: number, sent: number, { now, world, turn }: Scene): void {
+  private reportMissing(success: Success, index: number, sent: number, { node, world, turn }: Scene): void {
     const { answer, logBefore, logAfter } = success;
     const own = termOfEntry(logAfter, index);
     const text = `replies with success to ${this.name(answer.to)} for index ${index} (term ${sent}), but ${describeSavedInstead(logAfter, index)}`;
-    const isStored =
-      world.memory.after(turn).log?.has({ index, term: sent }) ?? isInMemory(world, now, answer.n, index, sent);
+    const wasInMemory =
+      world.memory.after(turn).log?.has({ index, term: sent }) ?? isInMemory(world, node, answer.n, index, sent);
     const isLogSaved =
       firstEffectOf(turn, "save") !== undefined &&
       (logBefore.term === logAfter.term || lastIndex(logBefore) !== lastIndex(logAfter));
-    if (isStored !== false) this.lagging.add(now.id);
+    if (wasInMemory !== false) this.lagging.add(node.id);
     // If nothing shows whether the entry was in memory, assume that it was, unless this turn saved the log without it.
-    if (isStored ?? !isLogSaved)
-      return this.blame("saved-before-answered", success.answer, text, about(success, index));
-    const isOldEntryRetained = own !== undefined && own === termOfEntry(logBefore, index) && isStored === false;
+    if (wasInMemory ?? !isLogSaved)
+      return this.blame("saved-before-answered", success.answer, text, findingDetails(success, index));
+    const isOldEntryRetained = own !== undefined && own === termOfEntry(logBefore, index) && wasInMemory === false;
     this.blame(
       isOldEntryRetained ? "conflicts-removed" : "entries-stored-as-sent",
       success.answer,
       text,
-      about(success, index),
+      findingDetails(success, index),
     );
   }
 }
@@ -119,6 +119,9 @@ function lacksPrevious({ request: { prevLogIndex: prev, prevLogTerm }, logBefore
 }
 
 /** Returns what a finding about a follower's reply refers to. */
-export function about({ answer, request }: Answered, index: number): { peer: NodeId; term: number; index: number } {
+export function findingDetails(
+  { answer, request }: Answered,
+  index: number,
+): { peer: NodeId; term: number; index: number } {
   return { peer: answer.to, term: request.term, index };
 }

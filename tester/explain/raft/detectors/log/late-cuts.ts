@@ -16,25 +16,25 @@ export class LateCuts extends Detector {
    */
   private readonly appends = new Map<NodeId, ObservedCall[] | undefined>();
 
-  override begin({ turn, now, call }: Scene): void {
-    if (turn.trigger.kind === "boot") this.appends.delete(now.id);
+  override begin({ turn, node, call }: Scene): void {
+    if (turn.trigger.kind === "boot") this.appends.delete(node.id);
     if (turn.trigger.kind !== "deliver") return;
     const request = call?.request;
-    const appendsSinceSave = this.appends.has(now.id) ? this.appends.get(now.id) : [];
+    const appendsSinceSave = this.appends.has(node.id) ? this.appends.get(node.id) : [];
     // These requests can't change the log. A heartbeat that `isLoaded` may carry entries that we can't read.
     const isHarmless = request?.kind === "vote" || (request?.kind === "heartbeat" && !request.isLoaded);
     if (request?.kind === "append") appendsSinceSave?.push(call!);
-    this.appends.set(now.id, request?.kind === "append" || isHarmless ? appendsSinceSave : undefined);
+    this.appends.set(node.id, request?.kind === "append" || isHarmless ? appendsSinceSave : undefined);
   }
 
-  protected override onSave(save: EventOf<"save">, logAfter: SavedState, { now }: Scene): void {
-    const appendsSinceSave = this.appends.get(now.id);
-    this.appends.delete(now.id);
-    const logBefore = now.disk;
+  protected override onSave(save: EventOf<"save">, logAfter: SavedState, { node }: Scene): void {
+    const appendsSinceSave = this.appends.get(node.id);
+    this.appends.delete(node.id);
+    const logBefore = node.disk;
     if (appendsSinceSave === undefined || logBefore === undefined) return;
     const end = lastIndex(logAfter);
     // Continue only if the log got shorter, with the same snapshot and in the server's current term.
-    if (logAfter.base !== logBefore.base || end >= lastIndex(logBefore) || now.term !== logAfter.term) return;
+    if (logAfter.base !== logBefore.base || end >= lastIndex(logBefore) || node.term !== logAfter.term) return;
     if (!appendsSinceSave.every(({ request }) => matchesLog(request as AppendRequest, logBefore))) return;
     // No request conflicted with the log. Blame one whose entries end exactly where the log now ends.
     const call = appendsSinceSave.find(

@@ -6,7 +6,7 @@ import { mayBeInMemory } from "../../memory";
 import { isSettledAround } from "../../observed-node";
 import type { Scene } from "../../world";
 import { firstEffectOf, Detector, answerOf, type Answered } from "../detector";
-import { about, type AppendSuccess } from "./append-success";
+import { findingDetails, type AppendSuccess } from "./append-success";
 import type { AppendRequest } from "../../message";
 import type { RaftFindings } from "../../rule";
 
@@ -23,11 +23,11 @@ export class LogAfterAppend extends Detector {
    * only if the disk matched the log in memory both times, so the guards skip a server with unsaved changes.
    */
   override end(scene: Scene): void {
-    const { turn, now, before, world } = scene;
+    const { turn, node, before, world } = scene;
     const append = answeredAppendIn(scene);
-    if (append === undefined || this.successes.lagging.has(now.id) || !isSettledAround(now, append.call)) return;
+    if (append === undefined || this.successes.lagging.has(node.id) || !isSettledAround(node, append.call)) return;
     const logBefore = before.disk;
-    const logAfter = now.disk;
+    const logAfter = node.disk;
     if (logBefore === undefined || logAfter === undefined || !mayBeInMemory(logAfter, world.memory.after(turn))) return;
     const { isSuccess } = append;
     if (isSuccess === false) this.checkRefusal(append, logBefore, logAfter);
@@ -49,7 +49,7 @@ export class LogAfterAppend extends Detector {
     });
     if (changed < 0) return;
     const text = `rejects the entries that ${this.name(append.answer.to)} sends after index ${prev} in term ${term}, but saves a new entry at index ${logAfter.base + 1 + changed} (term ${logAfter.entries[changed].term})`;
-    this.blame("refusal-changes-nothing", append.answer, text, about(append, prev + 1));
+    this.blame("refusal-changes-nothing", append.answer, text, findingDetails(append, prev + 1));
   }
 
   /**
@@ -58,20 +58,20 @@ export class LogAfterAppend extends Detector {
    */
   private checkLength(append: Answered<AppendRequest>, logBefore: SavedState, logAfter: SavedState): void {
     const { prevLogIndex: prev, entries } = append.request;
-    const end = prev + entries.length;
+    const sentEnd = prev + entries.length;
     const oldEnd = lastIndex(logBefore);
     const newEnd = lastIndex(logAfter);
     const from = this.name(append.answer.to);
     const conflict = entries.findIndex(({ term }, i) => (savedEntry(logBefore, prev + 1 + i)?.term ?? term) !== term);
-    if (conflict >= 0 && newEnd > end && oldEnd > end) {
+    if (conflict >= 0 && newEnd > sentEnd && oldEnd > sentEnd) {
       const text = `overwrites index ${prev + 1 + conflict} with an entry from ${from}, but keeps the entries that followed the old one`;
-      this.blame("conflicts-removed", append.answer, text, about(append, end + 1));
-    } else if (newEnd > Math.max(oldEnd, end)) {
-      const text = `had saved entries up to index ${oldEnd} and receives entries up to index ${end} from ${from}, but saves a log that ends at index ${newEnd}`;
-      this.blame("entries-stored-as-sent", append.answer, text, about(append, end + 1));
-    } else if (conflict < 0 && newEnd < oldEnd && oldEnd > end && end >= logBefore.base) {
-      const text = `truncates its log from index ${oldEnd} to ${newEnd}, although ${from}'s entries up to index ${end} match its own`;
-      this.blame("matching-entries-kept", append.answer, text, about(append, newEnd + 1));
+      this.blame("conflicts-removed", append.answer, text, findingDetails(append, sentEnd + 1));
+    } else if (newEnd > Math.max(oldEnd, sentEnd)) {
+      const text = `had saved entries up to index ${oldEnd} and receives entries up to index ${sentEnd} from ${from}, but saves a log that ends at index ${newEnd}`;
+      this.blame("entries-stored-as-sent", append.answer, text, findingDetails(append, sentEnd + 1));
+    } else if (conflict < 0 && newEnd < oldEnd && oldEnd > sentEnd && sentEnd >= logBefore.base) {
+      const text = `truncates its log from index ${oldEnd} to ${newEnd}, although ${from}'s entries up to index ${sentEnd} match its own`;
+      this.blame("matching-entries-kept", append.answer, text, findingDetails(append, newEnd + 1));
     }
   }
 }

@@ -3,7 +3,7 @@ import type { LogInMemory } from "../../memory";
 import { endOfAppend, type AppendRequest } from "../../message";
 import type { Scene } from "../../world";
 import { Detector } from "../detector";
-import { about } from "./append-success";
+import { findingDetails } from "./append-success";
 import { answeredAppendIn } from "./log-after-append";
 
 export class RemovedEntries extends Detector {
@@ -23,7 +23,7 @@ export class RemovedEntries extends Detector {
     if (logAfter.lastIndex >= lastUndisputed(request, logBefore)) return;
     const from = this.name(answer.to);
     const truncates = `truncates its log from index ${logBefore.lastIndex} to ${logAfter.lastIndex}`;
-    const details = about(append, logAfter.lastIndex + 1);
+    const details = findingDetails(append, logAfter.lastIndex + 1);
     if (isSuccess === false) {
       const text = `rejects ${from}'s AppendEntries after index ${request.prevLogIndex}, but ${truncates}`;
       this.blame("refusal-changes-nothing", answer, text, details);

@@ -6,17 +6,20 @@ import { isOfTurn, type ObservedNode } from "../../observed-node";
 import type { Scene } from "../../world";
 import { previousOf, describePrevious, type AppendRequest } from "../../message";
 import { Detector, type Answered } from "../detector";
-import { about } from "./append-success";
+import { findingDetails } from "./append-success";
 
 export class ReportedLogs extends Detector {
-  protected override onAnswer({ answer, call, request, isSuccess, term }: Answered, { now, turn, world }: Scene): void {
-    if (now.savedLog !== undefined || request.kind !== "append" || !isOfTurn(turn, answer)) return;
+  protected override onAnswer(
+    { answer, call, request, isSuccess, term }: Answered,
+    { node, turn, world }: Scene,
+  ): void {
+    if (node.savedLog !== undefined || request.kind !== "append" || !isOfTurn(turn, answer)) return;
     const append = { call, request, answer };
     // Both checks conclude that the server lacks the previous entry. Skip them if a replay shows that entry in its
     // memory.
     if (world.memory.before(call.delivery!.at).log?.has(previousOf(request)) === true) return;
-    if (isSuccess === true && call.delivery!.before.term <= request.term) this.checkSuccess(append, now);
-    if (isSuccess === false && term === request.term) this.checkRefusal(append, now);
+    if (isSuccess === true && call.delivery!.before.term <= request.term) this.checkSuccess(append, node);
+    if (isSuccess === false && term === request.term) this.checkRefusal(append, node);
   }
 
   private checkSuccess(append: Answered<AppendRequest>, { reportedLog }: ObservedNode): void {
@@ -33,7 +36,7 @@ export class ReportedLogs extends Detector {
         ? `entries only up to index ${reportedLog.end.index}`
         : `an entry with term ${ownTerm} at that index`;
     const text = `replies with success to ${this.name(answer.to)} for entries after index ${describePrevious(request)}, but has sent or confirmed ${knownEntries}`;
-    this.blame("previous-entry-checked", append.answer, text, about(append, prev));
+    this.blame("previous-entry-checked", append.answer, text, findingDetails(append, prev));
   }
 
   /**
@@ -47,6 +50,6 @@ export class ReportedLogs extends Detector {
     if (reportedLog.reportedTermAt(prev) !== prevLogTerm || short === undefined || short.end >= prev) return;
     const text = `confirmed index ${prev}, then accepted a message that ends at index ${short.end}, and now rejects ${this.name(append.answer.to)}'s AppendEntries after index ${prev}`;
     const ranAt = [short.n, append.answer.n];
-    this.blame("matching-entries-kept", append.answer, text, { ...about(append, prev), ranAt });
+    this.blame("matching-entries-kept", append.answer, text, { ...findingDetails(append, prev), ranAt });
   }
 }

@@ -11,8 +11,8 @@ import type { Scene, World } from "../../world";
 import { Detector } from "../detector";
 
 export class SavedCommands extends Detector {
-  protected override onSave(save: EventOf<"save">, log: SavedState, { now, before, world }: Scene): void {
-    if (before.isLeader && now.disk?.term === log.term) this.checkUnchanged(save, now.disk, log, world);
+  protected override onSave(save: EventOf<"save">, log: SavedState, { node, before, world }: Scene): void {
+    if (before.isLeader && node.disk?.term === log.term) this.checkUnchanged(save, node.disk, log, world);
     this.checkOnce(save, log, world);
   }
 
@@ -25,7 +25,7 @@ export class SavedCommands extends Detector {
       const index = logAfter.base + 1 + i;
       const oldEntry = savedEntry(logBefore, index);
       if (oldEntry?.term !== term || command === undefined || world.timesStarted(command) > 0) continue;
-      if (!isChanged(oldEntry.command, command)) continue;
+      if (!differsInOneField(oldEntry.command, command)) continue;
       return this.blame(
         "command-stays-as-taken",
         save,
@@ -54,7 +54,7 @@ export class SavedCommands extends Detector {
 }
 
 /** Whether two commands are objects that differ in one field. */
-function isChanged(before: JsonText | undefined, after: JsonText): boolean {
+function differsInOneField(before: JsonText | undefined, after: JsonText): boolean {
   const [oldCommand, newCommand] = [before, after].map((text) =>
     text?.startsWith("{") === true ? parseJson(text) : undefined,
   );

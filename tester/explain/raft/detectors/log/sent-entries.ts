@@ -17,10 +17,10 @@ export class SentEntries extends Detector {
     this.applied.set(`${server} ${index}`, command);
   }
 
-  protected override onSend(send: EventOf<"send">, { now, world }: Scene): void {
+  protected override onSend(send: EventOf<"send">, { node, world }: Scene): void {
     const request = world.requestOf(send);
-    const { id, disk } = now;
-    if (request?.kind !== "append" || !now.isLeader || now.term !== request.term) return;
+    const { id, disk } = node;
+    if (request?.kind !== "append" || !node.isLeader || node.term !== request.term) return;
     const saved = disk?.term === request.term ? disk : undefined;
     const { prevLogIndex: prev, prevLogTerm, entries, term } = request;
     // The request also describes the previous entry, by its term alone, so check that first.

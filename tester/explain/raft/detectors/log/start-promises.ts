@@ -12,10 +12,10 @@ export class StartPromises extends Detector {
   /** The result of `start` on a leader, for each command that was passed to `start` only once. */
   private readonly returned = new Map<JsonText, EventOf<"started">>();
   /** The results of `start` for commands that haven't appeared in a save yet, by server and command. */
-  private readonly promises = new Map<NodeId, Map<JsonText, EventOf<"started">>>();
+  private readonly unsavedStartsByServer = new Map<NodeId, Map<JsonText, EventOf<"started">>>();
 
-  protected override onSave(save: EventOf<"save">, log: SavedState, { now, turn }: Scene): void {
-    const unsavedStarts = this.promises.get(now.id);
+  protected override onSave(save: EventOf<"save">, log: SavedState, { node, turn }: Scene): void {
+    const unsavedStarts = this.unsavedStartsByServer.get(node.id);
     if (unsavedStarts === undefined) return;
     for (const [command, { index, term, n }] of unsavedStarts) {
       const at = log.entries.findIndex((entry) => entry.command === command);
@@ -33,13 +33,13 @@ export class StartPromises extends Detector {
   }
 
   /** A leader only appends to its log, so a command stays at its index for as long as the server is leader. */
-  protected override onApply(apply: EventOf<"apply">, { now }: Scene): void {
+  protected override onApply(apply: EventOf<"apply">, { node }: Scene): void {
     const { command, index } = apply;
     const started = this.returned.get(command);
-    if (started?.server !== now.id || started.n < now.bootAt || !now.isLeader || started.term !== now.term) return;
-    if (started.index === index || index !== now.applied + 1) return;
-    const what = `start returned index ${started.index} for ${brief(command)}, but ${now.name} applies that command at index ${index}`;
-    this.findings.add("start-keeps-its-word", started, [now.id], what, { index, ranAt: [started.n, apply.n] });
+    if (started?.server !== node.id || started.n < node.bootAt || !node.isLeader || started.term !== node.term) return;
+    if (started.index === index || index !== node.applied + 1) return;
+    const what = `start returned index ${started.index} for ${brief(command)}, but ${node.name} applies that command at index ${index}`;
+    this.findings.add("start-keeps-its-word", started, [node.id], what, { index, ranAt: [started.n, apply.n] });
   }
 
   override end(scene: Scene): void {
@@ -50,17 +50,17 @@ export class StartPromises extends Detector {
     // Two entries with the same command can't be told apart.
     if (scene.world.timesStarted(trigger.command) !== 1) return;
     this.returned.set(trigger.command, started);
-    const unsavedStarts = this.promises.get(started.server) ?? new Map<JsonText, EventOf<"started">>();
-    this.promises.set(started.server, unsavedStarts.set(trigger.command, started));
+    const unsavedStarts = this.unsavedStartsByServer.get(started.server) ?? new Map<JsonText, EventOf<"started">>();
+    this.unsavedStartsByServer.set(started.server, unsavedStarts.set(trigger.command, started));
   }
 
   /**
    * Reports a `start` that refuses a command but appends it anyway. A turn that ended early (`isCut`) proves nothing.
    */
-  private checkRefusedStart(start: EventOf<"start">, { turn, now, before }: Scene): void {
-    if (turn.isCut || before.disk === undefined || now.disk === undefined) return;
-    const index = lastIndex(now.disk);
-    if (index !== lastIndex(before.disk) + 1 || now.disk.entries.at(-1)?.command !== start.command) return;
+  private checkRefusedStart(start: EventOf<"start">, { turn, node, before }: Scene): void {
+    if (turn.isCut || before.disk === undefined || node.disk === undefined) return;
+    const index = lastIndex(node.disk);
+    if (index !== lastIndex(before.disk) + 1 || node.disk.entries.at(-1)?.command !== start.command) return;
     this.blame(
       "start-keeps-its-word",
       start,

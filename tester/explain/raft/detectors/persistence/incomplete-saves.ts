@@ -12,7 +12,7 @@ export class IncompleteSaves extends Detector {
   protected override onSave(
     save: EventOf<"save">,
     savedAfter: SavedState,
-    { now: { disk: savedBefore }, turn, world }: Scene,
+    { node: { disk: savedBefore }, turn, world }: Scene,
   ): void {
     // The fields are known only between turns, and a server may undo a change between two saves of one turn.
     if (savedBefore === undefined || turn.effects.some(({ kind, n }) => kind === "save" && n > save.n)) return;

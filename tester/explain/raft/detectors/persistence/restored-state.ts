@@ -5,29 +5,29 @@ import type { Scene } from "../../world";
 import { Detector } from "../detector";
 
 export class RestoredState extends Detector {
-  override end({ now, turn }: Scene): void {
+  override end({ node, turn }: Scene): void {
     // `booted` is the saved state that the server booted with, if it can be read. `isCut` means that the boot didn't
     // finish.
-    if (turn.trigger.kind !== "boot" || turn.isCut || now.booted === undefined) return;
-    const { term } = now.booted;
-    if (now.term >= term) return;
+    if (turn.trigger.kind !== "boot" || turn.isCut || node.booted === undefined) return;
+    const { term } = node.booted;
+    if (node.term >= term) return;
     this.blame(
       "restored-as-saved",
       turn.trigger,
-      `had saved term ${term}, but starts in term ${now.term} after its restart`,
+      `had saved term ${term}, but starts in term ${node.term} after its restart`,
       { term },
     );
   }
 
   /** If the first save after a restart lacks something, the server didn't restore it. */
-  protected override onSave(save: EventOf<"save">, savedNow: SavedState, { now }: Scene): void {
-    if (now.incarnation === 1 || now.hasSaved) return;
-    const savedAtBoot = now.booted;
+  protected override onSave(save: EventOf<"save">, savedNow: SavedState, { node }: Scene): void {
+    if (node.incarnation === 1 || node.hasSaved) return;
+    const savedAtBoot = node.booted;
     // The log may rightly differ if it has a new snapshot, or if a leader's request since the boot may have truncated
     // it.
-    if (savedAtBoot === undefined || savedNow.base !== savedAtBoot.base || now.intactUpTo < lastIndex(savedAtBoot))
+    if (savedAtBoot === undefined || savedNow.base !== savedAtBoot.base || node.intactUpTo < lastIndex(savedAtBoot))
       return;
-    const ranAt = [now.bootAt, save.n];
+    const ranAt = [node.bootAt, save.n];
     if (lastIndex(savedNow) < lastIndex(savedAtBoot)) {
       return this.blame(
         "restored-as-saved",

@@ -14,8 +14,8 @@ export class SavedBeforeAnswered extends Detector {
     if (term > before.term) this.enteredAt.set(`${server} ${term}`, n);
   }
 
-  protected override onAnswer({ answer, call, request, term, isSuccess }: Answered, { now }: Scene): void {
-    const { id, disk } = now;
+  protected override onAnswer({ answer, call, request, term, isSuccess }: Answered, { node }: Scene): void {
+    const { id, disk } = node;
     if (disk === undefined) return;
     if (term !== undefined && term > disk.term) {
       this.blame(
@@ -33,21 +33,21 @@ export class SavedBeforeAnswered extends Detector {
         { peer: answer.to, term: request.term, subcase: "unsaved-vote" },
       );
     }
-    if (request.kind === "install") this.checkSnapshot(answer, call, request, now);
+    if (request.kind === "install") this.checkSnapshot(answer, call, request, node);
   }
 
   private checkSnapshot(
     answer: EventOf<"answer">,
     call: ObservedCall,
     request: InstallRequest,
-    now: ObservedNode,
+    node: ObservedNode,
   ): void {
-    const disk = now.disk!;
+    const disk = node.disk!;
     const index = request.lastIncludedIndex;
     const isOld = (call.delivery?.before.term ?? 0) > request.term;
     // Nothing needs saving if the request is from an old term, the saved log already reaches the index, or the server
     // hasn't applied the snapshot.
-    if (isOld || lastIndex(disk) >= index || now.applied < index) return;
+    if (isOld || lastIndex(disk) >= index || node.applied < index) return;
     this.blame(
       "saved-before-answered",
       answer,

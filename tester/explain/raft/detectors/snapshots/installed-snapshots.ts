@@ -14,13 +14,13 @@ import { describeDiscardedEntries } from "./log-cuts";
 
 export class InstalledSnapshots extends Detector {
   /** The service must get a snapshot only if it hasn't applied that far yet (Raft §7). */
-  protected override onApplySnapshot(apply: EventOf<"applySnapshot">, { now, turn }: Scene): void {
+  protected override onApplySnapshot(apply: EventOf<"applySnapshot">, { node, turn }: Scene): void {
     const { index } = apply;
-    if (index > now.applied || turn.trigger.kind === "boot" || now.applied === 0) return;
+    if (index > node.applied || turn.trigger.kind === "boot" || node.applied === 0) return;
     this.blame(
       "old-snapshots-ignored",
       apply,
-      `, which has applied up to index ${now.applied}, delivers a snapshot that ends at index ${index} to its service`,
+      `, which has applied up to index ${node.applied}, delivers a snapshot that ends at index ${index} to its service`,
       { index },
     );
   }
@@ -29,14 +29,14 @@ export class InstalledSnapshots extends Detector {
    * Compares the saved log before and after a turn that handled a current InstallSnapshot and ran to completion (not
    * `isCut`). A log's `base` and `baseTerm` are the index and term of the last entry that its snapshot covers.
    */
-  override end({ now, before, call, received, turn }: Scene): void {
+  override end({ node, before, call, received, turn }: Scene): void {
     if (turn.isCut || received?.kind !== "install") return;
     const logBefore = before.disk;
-    const logAfter = now.disk;
+    const logAfter = node.disk;
     const save = firstEffectOf(turn, "save");
     if (logBefore === undefined || logAfter === undefined || save === undefined || before.term > received.term) return;
     if (hasEntries(call!.send)) return;
-    this.check({ save, logBefore, logAfter }, received, now);
+    this.check({ save, logBefore, logAfter }, received, node);
   }
 
   private check(change: DiskChange, request: InstallRequest, { applied }: ObservedNode): void {

@@ -59,10 +59,10 @@ function isPrefix(prefix: readonly ObservedEntry[], log: readonly ObservedEntry[
  * has unsaved changes, or if the turn handled a reply, events that queued up during a pause (`waited`), or a request
  * that may remove entries.
  */
-function isOwnSnapshot({ turn: { trigger, waited }, now, call }: Scene, logBefore: SavedState): boolean {
+function isOwnSnapshot({ turn: { trigger, waited }, node, call }: Scene, logBefore: SavedState): boolean {
   if (trigger.kind === "return" || waited.length > 0) return false;
-  if (trigger.kind !== "deliver") return isSettled(now);
-  if (!isSettled(now, trigger.call) || (call !== undefined && mayCarryMore(call.request))) return false;
+  if (trigger.kind !== "deliver") return isSettled(node);
+  if (!isSettled(node, trigger.call) || (call !== undefined && mayCarryMore(call.request))) return false;
   const request = call?.request;
   return request?.kind !== "install" && (request?.kind !== "append" || request.prevLogIndex >= lastIndex(logBefore));
 }

@@ -22,42 +22,42 @@ export class SavedSnapshots extends Detector {
    * stayed.
    */
   protected override onSave(save: EventOf<"save">, logAfter: SavedState, scene: Scene): void {
-    const { now, world } = scene;
-    const logBefore = now.disk;
-    const index = logAfter.base;
+    const { node, world } = scene;
+    const logBefore = node.disk;
+    const newBase = logAfter.base;
     if (logBefore === undefined) return;
     const snapshotEnd = world.snapshotEnds.get(save.snapshot);
-    const ranAt = [now.snapshotAt ?? save.n];
-    if (index > logBefore.base && save.snapshot === undefined) {
+    const ranAt = [node.snapshotAt ?? save.n];
+    if (newBase > logBefore.base && save.snapshot === undefined) {
       // A program may save in two steps: first the snapshot, and then the log without the entries that the snapshot
       // covers.
-      if ((world.snapshotEnds.get(now.snapshot) ?? 0) >= index) return;
+      if ((world.snapshotEnds.get(node.snapshot) ?? 0) >= newBase) return;
       this.blame(
         "snapshot-saved-with-its-state",
         save,
-        `saves a log that starts after index ${index}, but passes no snapshot to the persister with it`,
-        { index, ranAt },
+        `saves a log that starts after index ${newBase}, but passes no snapshot to the persister with it`,
+        { index: newBase, ranAt },
       );
-    } else if (snapshotEnd !== undefined && snapshotEnd > index && !isCompactedLater(save, logAfter, scene)) {
+    } else if (snapshotEnd !== undefined && snapshotEnd > newBase && !isCompactedLater(save, logAfter, scene)) {
       this.blame(
         "snapshot-saved-with-its-state",
         save,
-        `saves a snapshot up to index ${snapshotEnd} with a log that starts after index ${index}`,
+        `saves a snapshot up to index ${snapshotEnd} with a log that starts after index ${newBase}`,
         { index: snapshotEnd },
       );
-    } else if (index < logBefore.base) {
-      this.reportEarlierBase(save, logBefore.base, index, now);
-    } else if (index > logBefore.base) this.cuts.check(save, logBefore, logAfter, scene);
+    } else if (newBase < logBefore.base) {
+      this.reportEarlierBase(save, logBefore.base, newBase, node);
+    } else if (newBase > logBefore.base) this.cuts.check(save, logBefore, logAfter, scene);
     else this.checkSameBase(save, logBefore, logAfter, scene);
   }
 
-  private reportEarlierBase(save: EventOf<"save">, oldBase: number, index: number, now: ObservedNode): void {
-    if (now.incarnation > 1 && !now.hasSaved && save.snapshot === undefined) {
+  private reportEarlierBase(save: EventOf<"save">, oldBase: number, index: number, node: ObservedNode): void {
+    if (node.incarnation > 1 && !node.hasSaved && save.snapshot === undefined) {
       return this.blame(
         "restored-as-saved",
         save,
         `had saved a log that starts after index ${oldBase}, but saves one that starts after index ${index} after its restart`,
-        { index, ranAt: [now.bootAt, save.n] },
+        { index, ranAt: [node.bootAt, save.n] },
       );
     }
     this.blame(
@@ -76,19 +76,19 @@ export class SavedSnapshots extends Detector {
     save: EventOf<"save">,
     logBefore: SavedState,
     logAfter: SavedState,
-    { now, turn: { trigger } }: Scene,
+    { node, turn: { trigger } }: Scene,
   ): void {
     const at = logAfter.entries.findIndex(
       ({ term, command }, i) => logBefore.entries[i]?.term === term && logBefore.entries[i].command !== command,
     );
     const command = logAfter.entries[at]?.command;
-    const from = command === undefined ? undefined : this.applied.get(`${now.id} ${command}`);
-    if (from !== undefined && from <= logAfter.base) {
+    const appliedIndex = command === undefined ? undefined : this.applied.get(`${node.id} ${command}`);
+    if (appliedIndex !== undefined && appliedIndex <= logAfter.base) {
       const index = logAfter.base + 1 + at;
       this.blame(
         "positions-count-the-snapshot",
         save,
-        `saves the command from index ${from} at index ${index}, although its snapshot up to index ${logAfter.base} covers that entry`,
+        `saves the command from index ${appliedIndex} at index ${index}, although its snapshot up to index ${logAfter.base} covers that entry`,
         { index },
       );
     }

@@ -10,18 +10,18 @@ export class SentSnapshots extends Detector {
   /** The snapshots that each server has saved, oldest first. */
   private readonly saved = new Map<NodeId, { index: number; text: string }[]>();
 
-  protected override onSave({ snapshot: text }: EventOf<"save">, { base: index }: SavedState, { now }: Scene): void {
-    if (now.disk === undefined || text === undefined || index <= 0) return;
-    const ownSnapshots = this.saved.get(now.id) ?? [];
+  protected override onSave({ snapshot: text }: EventOf<"save">, { base: index }: SavedState, { node }: Scene): void {
+    if (node.disk === undefined || text === undefined || index <= 0) return;
+    const ownSnapshots = this.saved.get(node.id) ?? [];
     const last = ownSnapshots.at(-1);
     if (last?.text !== text || last.index !== index) ownSnapshots.push({ index, text });
-    this.saved.set(now.id, ownSnapshots);
+    this.saved.set(node.id, ownSnapshots);
   }
 
-  protected override onSend(send: EventOf<"send">, { now, world }: Scene): void {
+  protected override onSend(send: EventOf<"send">, { node, world }: Scene): void {
     const request = world.requestOf(send);
-    if (!this.saved.has(now.id) || request?.kind !== "install") return;
-    this.checkTerm(send, request, now);
+    if (!this.saved.has(node.id) || request?.kind !== "install") return;
+    this.checkTerm(send, request, node);
     this.checkIndex(send, request, world);
   }
 
@@ -47,12 +47,12 @@ export class SentSnapshots extends Detector {
     { snapshotEnds }: World,
   ): void {
     const ownSnapshots = this.saved.get(send.server)!;
-    const same = ownSnapshots.filter(({ text }) => texts.includes(text));
-    if (same.length === 0 || same.some(({ index }) => index === sentIndex)) return;
+    const matchingSnapshots = ownSnapshots.filter(({ text }) => texts.includes(text));
+    if (matchingSnapshots.length === 0 || matchingSnapshots.some(({ index }) => index === sentIndex)) return;
     // The saved log's start may be out of date, because some programs save the new snapshot first and trim the log
     // later.
-    if (same.some(({ text }) => snapshotEnds.get(text) === sentIndex)) return;
-    const [{ index }] = same;
+    if (matchingSnapshots.some(({ text }) => snapshotEnds.get(text) === sentIndex)) return;
+    const [{ index }] = matchingSnapshots;
     // If we don't know the snapshot's index, the saved log may simply start before the snapshot's end.
     if (sentIndex > index && texts.every((text) => snapshotEnds.get(text) === undefined)) return;
     this.blame(

@@ -43,42 +43,43 @@ export class HigherTerm extends Detector {
     { at: EventOf<"save">; term: number; votedFor: NodeId; what: string }
   >();
 
-  override begin({ turn, now, call, received: request }: Scene): void {
-    this.checkRecordedReply(now, turn.trigger.atUs);
+  override begin({ turn, node, call, received: request }: Scene): void {
+    this.checkRecordedReply(node, turn.trigger.atUs);
     if (request === undefined) return;
     // Once a term has a leader, a refused vote does no harm.
-    if (request.kind !== "vote" && request.term === this.unrequestedVotes.get(now.id)?.term)
-      this.unrequestedVotes.delete(now.id);
-    this.asked.add(`${now.id} ${request.kind === "vote" ? request.candidate : call!.send.server} ${request.term}`);
+    if (request.kind !== "vote" && request.term === this.unrequestedVotes.get(node.id)?.term)
+      this.unrequestedVotes.delete(node.id);
+    this.asked.add(`${node.id} ${request.kind === "vote" ? request.candidate : call!.send.server} ${request.term}`);
   }
 
   /** Notes a save that enters a new term with a vote that nobody asked for, such as the previous term's vote. */
   protected override onSave(save: EventOf<"save">, savedAfter: SavedState, scene: Scene): void {
-    const { now, world } = scene;
-    const savedBefore = now.disk;
+    const { node, world } = scene;
+    const savedBefore = node.disk;
     if (savedBefore === undefined || !world.canRead.vote || savedAfter.term <= savedBefore.term) return;
     const { term, votedFor } = savedAfter;
     // A new vote may answer a message that we can't read. `unreadCandidacy` is -1 if the server has had no such
     // message.
-    if (typeof votedFor !== "number" || (votedFor !== savedBefore.votedFor && now.unreadCandidacy >= 0)) return;
-    if ((votedFor === now.id && mayBeCandidate(scene, term)) || this.asked.has(`${now.id} ${votedFor} ${term}`)) return;
+    if (typeof votedFor !== "number" || (votedFor !== savedBefore.votedFor && node.unreadCandidacy >= 0)) return;
+    if ((votedFor === node.id && mayBeCandidate(scene, term)) || this.asked.has(`${node.id} ${votedFor} ${term}`))
+      return;
     const what = `enters term ${term} and saves a vote for ${this.name(votedFor)}, which hasn't asked for one in that term${votedFor === savedBefore.votedFor ? `. It had the same vote in term ${savedBefore.term}` : ""}`;
     const isFromLeader = scene.turn.trigger.kind === "deliver" && scene.call?.isByLeader === true;
-    if (!isFromLeader) this.unrequestedVotes.set(now.id, { at: save, term, votedFor, what });
+    if (!isFromLeader) this.unrequestedVotes.set(node.id, { at: save, term, votedFor, what });
   }
 
   /**
    * Reports the unrequested vote once it does harm: the server refuses a candidate of that term whose log isn't behind
    * its own.
    */
-  protected override onAnswer({ request, isSuccess }: Answered, { now }: Scene): void {
-    const vote = this.unrequestedVotes.get(now.id);
-    const own = knownLogEnd(now);
+  protected override onAnswer({ request, isSuccess }: Answered, { node }: Scene): void {
+    const vote = this.unrequestedVotes.get(node.id);
+    const own = knownLogEnd(node);
     if (vote === undefined || request.kind !== "vote" || isSuccess !== false) return;
     const { at, term, votedFor, what } = vote;
-    if (request.term !== term || now.disk?.term !== term || now.disk.votedFor !== votedFor) return;
+    if (request.term !== term || node.disk?.term !== term || node.disk.votedFor !== votedFor) return;
     if (request.log !== undefined && own !== undefined && isBehind(request.log, own)) return;
-    this.unrequestedVotes.delete(now.id);
+    this.unrequestedVotes.delete(node.id);
     this.blame("no-vote-unasked", at, what, { term });
   }
 
@@ -93,16 +94,20 @@ export class HigherTerm extends Detector {
     for (const id of this.replies.keys()) this.checkRecordedReply(world.server(id), Infinity);
   }
 
-  private checkRequest({ send }: ObservedCall, { term, kind }: RaftRequest, { turn, now, before, world }: Scene): void {
+  private checkRequest(
+    { send }: ObservedCall,
+    { term, kind }: RaftRequest,
+    { turn, node, before, world }: Scene,
+  ): void {
     const answer = firstEffectOf(turn, "answer");
-    if (answer === undefined || term <= before.term || now.term >= term) return;
+    if (answer === undefined || term <= before.term || node.term >= term) return;
     const isAccepted = world.replyOf(answer).isSuccess === true;
     // A server may refuse a vote without adopting its term, for example while it still hears from a leader.
     if (!isAccepted && kind !== "append") return;
     this.blame(
       "higher-term-adopted",
       answer,
-      `, in term ${before.term}, ${isAccepted ? "accepts" : "replies to"} a request from ${this.name(send.server)} with term ${term}, but stays in term ${now.term}`,
+      `, in term ${before.term}, ${isAccepted ? "accepts" : "replies to"} a request from ${this.name(send.server)} with term ${term}, but stays in term ${node.term}`,
       { term },
     );
   }
@@ -110,38 +115,38 @@ export class HigherTerm extends Detector {
   private recordReply(
     { send, reply }: ObservedCall,
     request: AppendRequest,
-    { turn, now, before, world }: Scene,
+    { turn, node, before, world }: Scene,
   ): void {
     const term = reply?.term;
     // A leader may ignore a server that it has removed.
     if (world.voters.ever.votersAmong([send.to]).length === 0) return;
-    if (term === undefined || turn.trigger.atUs - send.atUs > REPLY_TIMEOUT_US || this.replies.has(now.id)) return;
-    if (!before.isLeader || request.term !== before.term || term <= before.term || now.term >= term) return;
-    const what = `, leader of term ${before.term}, receives a reply with term ${term} from ${this.name(send.to)}, but stays in term ${now.term}`;
-    this.replies.set(now.id, { at: turn.trigger, incarnation: now.incarnation, term, what });
+    if (term === undefined || turn.trigger.atUs - send.atUs > REPLY_TIMEOUT_US || this.replies.has(node.id)) return;
+    if (!before.isLeader || request.term !== before.term || term <= before.term || node.term >= term) return;
+    const what = `, leader of term ${before.term}, receives a reply with term ${term} from ${this.name(send.to)}, but stays in term ${node.term}`;
+    this.replies.set(node.id, { at: turn.trigger, incarnation: node.incarnation, term, what });
   }
 
   /**
    * Reports the recorded reply if time has advanced and the same incarnation of the server is still in the old term.
    */
-  private checkRecordedReply(now: ObservedNode, atUs: number): void {
-    const last = this.replies.get(now.id);
+  private checkRecordedReply(node: ObservedNode, atUs: number): void {
+    const last = this.replies.get(node.id);
     if (last === undefined || last.at.atUs >= atUs) return;
-    this.replies.delete(now.id);
-    if (last.incarnation !== now.incarnation || !now.isUp || now.term >= last.term) return;
+    this.replies.delete(node.id);
+    if (last.incarnation !== node.incarnation || !node.isUp || node.term >= last.term) return;
     this.blame("higher-term-adopted", last.at, last.what, { term: last.term });
   }
 }
 
 /** Whether a server that votes for itself may be starting an election, rather than just adopting a message's term. */
 function mayBeCandidate(scene: Scene, term: number): boolean {
-  const { turn, call, now } = scene;
+  const { turn, call, node } = scene;
   const isOwnRequest = turn.trigger.kind === "return" && call?.request?.term === term;
   return (
     termOfTrigger(turn.trigger, call) !== term ||
     isOwnRequest ||
     turn.isCut ||
-    now.candidateTerms.has(term) ||
+    node.candidateTerms.has(term) ||
     asksForVotes(scene)
   );
 }

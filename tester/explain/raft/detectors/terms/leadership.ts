@@ -9,38 +9,38 @@ export class Leadership extends Detector {
   private readonly changedAt = new Map<NodeId, number>();
 
   override end(scene: Scene): void {
-    const { turn, now, before } = scene;
+    const { turn, node, before } = scene;
     // A turn (a server's handling of one event) that ended early doesn't show the server's final role.
     if (turn.isCut) return;
     if (!before.isLeader) this.checkSends(scene);
-    else if (now.term > before.term) this.checkNewTerm(scene);
-    if (now.term !== before.term || now.isLeader !== before.isLeader) this.changedAt.set(now.id, turn.trigger.n);
+    else if (node.term > before.term) this.checkNewTerm(scene);
+    if (node.term !== before.term || node.isLeader !== before.isLeader) this.changedAt.set(node.id, turn.trigger.n);
   }
 
   private checkNewTerm(scene: Scene): void {
-    const { turn, now, before } = scene;
+    const { turn, node, before } = scene;
     const leader = `, leader of term ${before.term}`;
     // A server that is alone has nobody to ask, and nobody to learn a term from.
     const isElection = asksForVotes(scene) || scene.world.run.servers === 1;
-    if (now.isLeader && !isElection) {
-      const what = `${leader}, learns of term ${now.term}, but remains leader in that term`;
-      this.blame("leader-steps-down", turn.trigger, what, { term: now.term });
-    } else if (turn.trigger.kind === "fire" && isElection && now.term === before.term + 1) {
+    if (node.isLeader && !isElection) {
+      const what = `${leader}, learns of term ${node.term}, but remains leader in that term`;
+      this.blame("leader-steps-down", turn.trigger, what, { term: node.term });
+    } else if (turn.trigger.kind === "fire" && isElection && node.term === before.term + 1) {
       // An election raises the term by exactly one. A larger jump comes from a request that was waiting for a lock.
-      const what = `${leader}, starts an election for term ${now.term} when one of its timers fires`;
+      const what = `${leader}, starts an election for term ${node.term} when one of its timers fires`;
       this.blame("leader-leads-on", turn.trigger, what, {
-        term: now.term,
-        ranAt: [turn.trigger.n, this.changedAt.get(now.id) ?? turn.trigger.n],
+        term: node.term,
+        ranAt: [turn.trigger.n, this.changedAt.get(node.id) ?? turn.trigger.n],
       });
     }
   }
 
   /** Checks that only a term's leader sends AppendEntries in that term. */
-  private checkSends({ turn, now, world }: Scene): void {
-    if (now.isLeader || now.led.has(now.term)) return;
+  private checkSends({ turn, node, world }: Scene): void {
+    if (node.isLeader || node.led.has(node.term)) return;
     for (const send of turn.effects) {
       const request = send.kind === "send" ? world.requestOf(send) : undefined;
-      if (send.kind !== "send" || request?.term !== now.term || request.kind === "vote") continue;
+      if (send.kind !== "send" || request?.term !== node.term || request.kind === "vote") continue;
       if (request.kind === "heartbeat" && !APPEND_ENTRIES.test(send.method)) continue;
       this.blame(
         "only-leaders-append",
@@ -48,7 +48,7 @@ export class Leadership extends Detector {
         `sends AppendEntries in term ${request.term}, but getState has never said that it leads that term`,
         {
           term: request.term,
-          ranAt: [send.n, this.changedAt.get(now.id) ?? send.n],
+          ranAt: [send.n, this.changedAt.get(node.id) ?? send.n],
         },
       );
     }

@@ -5,8 +5,8 @@ import type { Scene } from "../../world";
 import { Detector, type Answered } from "../detector";
 
 export class LowerTerm extends Detector {
-  protected override onAnswer({ answer, call, request: { term, kind }, isSuccess }: Answered, { now }: Scene): void {
-    if (isSuccess !== true || call.delivery?.incarnation !== now.incarnation) return;
+  protected override onAnswer({ answer, call, request: { term, kind }, isSuccess }: Answered, { node }: Scene): void {
+    if (isSuccess !== true || call.delivery?.incarnation !== node.incarnation) return;
     const { before } = call.delivery;
     if (before.term <= term) return;
     const verb = kind === "vote" ? "grants" : "replies with success to";
@@ -22,10 +22,10 @@ export class LowerTerm extends Detector {
    * Detects a leader that steps down, without a new term, in a turn that handled only requests from lower terms.
    * `before` is its state when the turn began, and a turn that `isCut` ended early.
    */
-  override end({ turn, now, before, call, world }: Scene): void {
+  override end({ turn, node, before, call, world }: Scene): void {
     const { trigger, waited } = turn;
     const { term } = before;
-    if (turn.isCut || !before.isLeader || now.isLeader || now.term !== term) return;
+    if (turn.isCut || !before.isLeader || node.isLeader || node.term !== term) return;
     const stepsDown = `, leader of term ${term}, steps down after`;
     if (trigger.kind === "deliver" && call?.request !== undefined && !call.mayBePreVote && call.request.term < term) {
       const what = `${stepsDown} a request from ${this.name(call.send.server)} with term ${call.request.term}`;

@@ -17,75 +17,75 @@ export class ReportedTerm extends Detector {
    */
   private readonly highestReceived = new Map<NodeId, number>();
 
-  override begin({ turn: { trigger }, now, call, world }: Scene): void {
+  override begin({ turn: { trigger }, node, call, world }: Scene): void {
     if (call === undefined || trigger.kind === "noreply" || call.send.server >= world.servers) return;
     const term = termOfTrigger(trigger, call);
-    this.highestReceived.set(now.id, Math.max(this.highestReceived.get(now.id) ?? 0, term ?? Infinity));
+    this.highestReceived.set(node.id, Math.max(this.highestReceived.get(node.id) ?? 0, term ?? Infinity));
   }
 
   override end(scene: Scene): void {
-    const { turn, now, before } = scene;
+    const { turn, node, before } = scene;
     // The reported term is reliable only after a turn that ran to completion, and that handled a single event rather
     // than those queued during a pause.
     if (turn.isCut || turn.waited.length > 0) return;
-    if (now.isLeader) this.checkLeader(scene);
-    if (turn.trigger.kind === "fire" && now.term > before.term) this.checkCandidate(scene);
+    if (node.isLeader) this.checkLeader(scene);
+    if (turn.trigger.kind === "fire" && node.term > before.term) this.checkCandidate(scene);
     if (scene.call !== undefined && !scene.call.mayBePreVote && !asksForVotes(scene)) this.checkOrigin(scene);
   }
 
-  private checkLeader({ turn, now, world }: Scene): void {
+  private checkLeader({ turn, node, world }: Scene): void {
     const send = firstEffectOf(turn, "send");
     // Read the field directly, because the code in `parsing/` treats a request whose term exceeds its sender's as
     // unreadable.
     const { term } = send === undefined || send.to >= world.servers ? { term: 0 } : paperFieldsOf(send.args);
-    if (typeof term === "number" && term > now.term)
+    if (typeof term === "number" && term > node.term)
       this.blame(
         "one-current-term",
         send!,
-        `sends a request with term ${term}, while getState says that it leads term ${now.term}`,
+        `sends a request with term ${term}, while getState says that it leads term ${node.term}`,
       );
   }
 
   private checkCandidate(scene: Scene): void {
-    const { turn, now, world } = scene;
+    const { turn, node, world } = scene;
     const call = candidacyIn(scene);
     const terms = turn.effects.map((each) => (each.kind === "send" ? world.requestOf(each)?.term : undefined));
-    if (call === undefined || terms.includes(now.term)) return;
+    if (call === undefined || terms.includes(node.term)) return;
     this.blame(
       "one-current-term",
       call.send,
-      `asks for votes with term ${call.request.term}, while getState says that it has entered term ${now.term}`,
+      `asks for votes with term ${call.request.term}, while getState says that it has entered term ${node.term}`,
     );
   }
 
   /** Detects a server that, while handling a message, reports or enters a term that no message contained. */
-  private checkOrigin({ turn, now, before, world, call }: Scene): void {
-    const highestReceived = this.highestReceived.get(now.id) ?? 0;
+  private checkOrigin({ turn, node, before, world, call }: Scene): void {
+    const highestReceived = this.highestReceived.get(node.id) ?? 0;
     const answer = firstEffectOf(turn, "answer");
     const state = firstEffectOf(turn, "state");
     const replyTerm =
       answer === undefined || world.calls.get(answer.call)?.mayBePreVote ? 0 : (world.replyOf(answer).term ?? 0);
-    if (replyTerm > Math.max(now.term, highestReceived))
+    if (replyTerm > Math.max(node.term, highestReceived))
       this.blame(
         "one-current-term",
         answer!,
-        `replies with term ${replyTerm}, while getState says that it is in term ${now.term}`,
+        `replies with term ${replyTerm}, while getState says that it is in term ${node.term}`,
       );
     const receivedTerm = termOfTrigger(turn.trigger, call);
     // A timeout may legitimately raise the term right after the message, but then the disk has the same term as
     // `getState`.
-    const isAhead = now.term > highestReceived && now.disk?.term !== now.term;
+    const isAhead = node.term > highestReceived && node.disk?.term !== node.term;
     if (
       state !== undefined &&
       receivedTerm === highestReceived &&
       highestReceived > before.term &&
       isAhead &&
-      !now.isLeader
+      !node.isLeader
     )
       this.blame(
         "one-current-term",
         state,
-        `receives a message with term ${highestReceived}, but getState then says that it is in term ${now.term}`,
+        `receives a message with term ${highestReceived}, but getState then says that it is in term ${node.term}`,
       );
   }
 }

@@ -8,30 +8,30 @@ export class TermsGrow extends Detector {
   /** The event in which each server entered its highest term. */
   private readonly highest = new Map<NodeId, EventOf<"state">>();
 
-  protected override onSave(save: EventOf<"save">, savedAfter: SavedState, { now }: Scene): void {
-    const savedBefore = now.disk;
+  protected override onSave(save: EventOf<"save">, savedAfter: SavedState, { node }: Scene): void {
+    const savedBefore = node.disk;
     if (savedBefore === undefined || savedAfter.term >= savedBefore.term) return;
     this.blame("terms-only-grow", save, `had saved term ${savedBefore.term}, but now saves term ${savedAfter.term}`, {
       term: savedAfter.term,
     });
   }
 
-  protected override onState(state: EventOf<"state">, { now, before, turn, world }: Scene): void {
+  protected override onState(state: EventOf<"state">, { node, before, turn, world }: Scene): void {
     const { term } = state;
-    const highestState = this.highest.get(now.id);
-    if (term > (highestState?.term ?? 0)) this.highest.set(now.id, state);
+    const highestState = this.highest.get(node.id);
+    if (term > (highestState?.term ?? 0)) this.highest.set(node.id, state);
     if (turn.trigger.kind === "boot") {
       if (highestState === undefined || highestState.term <= term || !hasReachedOthersSince(highestState, world))
         return;
       const what = `was in term ${highestState.term} before its crash, but is in term ${term} after its restart`;
       // If the term was saved, the report shows the code of the restart, and otherwise the code that entered the term.
       // An unreadable disk (no `booted`) counts as saved if the server ever saved.
-      const isSaved = now.booted === undefined ? (now.save?.n ?? 0) > 0 : now.booted.term >= highestState.term;
+      const isSaved = node.booted === undefined ? (node.save?.n ?? 0) > 0 : node.booted.term >= highestState.term;
       const more = isSaved
         ? { ranAt: [state.n, highestState.n] }
         : { ranAt: [highestState.n], subcase: "unsaved-term" as const };
       this.blame("terms-only-grow", state, what, { term, ...more });
-    } else if (term < now.term) {
+    } else if (term < node.term) {
       this.blame("terms-only-grow", state, `goes back from term ${before.term} to term ${term}`, { term });
     }
   }

@@ -15,17 +15,17 @@ import (
 
 // compareCounts rewrites each comparison of a counter with a bound, such as n == 0, to subtract the counter's shift. So
 // a test for the first use, for a limit or for an overflow has the result that it would have without the shift.
-func (f *flow) compareCounts(mayMove func(types.Object) bool) {
-	moved := map[types.Object]bool{}
+func (f *flow) compareCounts(mayBeShifted func(types.Object) bool) {
+	shifted := map[types.Object]bool{}
 	for _, variable := range f.Defs {
-		if mayMove(variable) {
-			moved[f.root(variable)] = true
+		if mayBeShifted(variable) {
+			shifted[f.root(variable)] = true
 		}
 	}
 	for file, comparison := range all[*ast.BinaryExpr](f.program) {
 		number, bound := f.numberAndBound(comparison)
 		for origin := range f.origins(f.terms, number) {
-			if moved[origin] {
+			if shifted[origin] {
 				file.wrap(number, "raftlabCount(raftlabNumber(", "))")
 				file.wrap(bound, "raftlabNumber(", ")")
 				break

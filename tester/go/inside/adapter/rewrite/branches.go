@@ -19,17 +19,17 @@ import (
 // wait).
 type Branch struct {
 	Place
-	Kind      string `json:"kind"`
-	Name      string `json:"name,omitempty"`
+	Kind string `json:"kind"`
+	Name string `json:"name,omitempty"`
 	// The line of the statement that decides whether the branch runs.
-	DecidedAt int    `json:"decidedAt"`
+	DecidedAt int `json:"decidedAt"`
 	// The lines on which the branch's own statements start.
-	Lines     []int  `json:"lines"`
+	Lines []int `json:"lines"`
 	// Its other lines, such as the continuation of a long statement.
-	MoreLines []int  `json:"moreLines,omitempty"`
-	Test      *Test  `json:"test,omitempty"`
+	MoreLines []int `json:"moreLines,omitempty"`
+	Test      *Test `json:"test,omitempty"`
 	// The number of the enclosing branch.
-	Within    *int   `json:"within,omitempty"`
+	Within *int `json:"within,omitempty"`
 
 	number int
 }
@@ -132,17 +132,17 @@ func (n *instrumenter) list(all []ast.Stmt, within *Branch) {
 	for i, statement := range statements {
 		n.steps(statement, within)
 		n.statementWait(statement)
-		otherwise := n.statement(statement, within)
-		hasWaited := isSimple(statement) && !n.leaves(statement) && n.mayWait(statement)
+		missingElse := n.statement(statement, within)
+		mayResume := isSimple(statement) && !n.leaves(statement) && n.mayWait(statement)
 		isFollowed := i < len(statements)-1 && !n.leaves(statement)
 		switch {
-		case otherwise != nil:
-			within = otherwise
-		case hasWaited || isFollowed && n.mayInterrupt(statement):
+		case missingElse != nil:
+			within = missingElse
+		case mayResume || isFollowed && n.mayInterrupt(statement):
 			within = n.add("rest", statement, statement, within)
 			n.file.follow(statement, ";"+within.note())
 			// The waiting statement resumes in this branch, so its line belongs to this branch too.
-			if hasWaited {
+			if mayResume {
 				within.MoreLines = []int{within.Line}
 			}
 		}

@@ -18,11 +18,11 @@ var takesLock = regexp.MustCompile(`^\(\*?sync\.\w+\)\.((Try)?R?Lock|RLocker)$|^
 // took a lock as its holder. That would be wrong if it missed a call, so the result is empty unless it covers every
 // call.
 func (p *program) namedLocks(files []*File) map[ast.Node]string {
-	locks, count := map[ast.Node]string{}, 0
+	locks, mentions := map[ast.Node]string{}, 0
 	for _, file := range files {
 		for node := range ast.Preorder(file.tree) {
 			if method, is := node.(*ast.SelectorExpr); is && takesLock.MatchString(p.fullName(method)) {
-				count++
+				mentions++
 			}
 			for _, statement := range statementsOf(node) {
 				if plain, is := unlabeled(statement).(*ast.ExprStmt); is && p.lockOf(plain.X) != "" {
@@ -32,7 +32,7 @@ func (p *program) namedLocks(files []*File) map[ast.Node]string {
 		}
 	}
 	// Some mention of a locking method isn't a plain call that can be followed, such as a TryLock or a method value.
-	if len(locks) != count {
+	if len(locks) != mentions {
 		return nil
 	}
 	return locks

@@ -61,32 +61,32 @@ func (pkg *Package) dropUnneededDeclarations(used map[string]bool) {
 			pkg.replaceMethods(file)
 		}
 	}
-	own := map[string]bool{}
+	isDeclaredByStudent := map[string]bool{}
 	for _, file := range pkg.Files {
 		for name := range syntax.Declared(file.tree.Decls...) {
-			own[name] = own[name] || file.Origin == submitted
+			isDeclaredByStudent[name] = isDeclaredByStudent[name] || file.Origin == submitted
 		}
 	}
 	pkg.Files = slices.DeleteFunc(pkg.Files, func(file *File) bool {
-		isWanted := func(name string) bool { return !own[name] && (file.Origin == fallback || used[name]) }
+		isWanted := func(name string) bool { return !isDeclaredByStudent[name] && (file.Origin == fallback || used[name]) }
 		return (file.Origin == fallback || file.Origin == onDemand) && file.Replaces == nil && file.keepOnly(isWanted) == 0
 	})
 }
 
 // replaceMethods drops the submission's methods that a file of the kit replaces. In that file, it retains only those
 // methods and their helpers.
-func (pkg *Package) replaceMethods(original *File) {
-	signatures, replaced := original.signatures(), map[string]bool{}
+func (pkg *Package) replaceMethods(kitFile *File) {
+	signatures, replaced := kitFile.signatures(), map[string]bool{}
 	for _, file := range pkg.Files {
 		if file.Origin != submitted {
 			continue
 		}
 		for name, signature := range file.signatures() {
-			replaced[name] = slices.Contains(original.Replaces, name) && signature == signatures[name]
+			replaced[name] = slices.Contains(kitFile.Replaces, name) && signature == signatures[name]
 		}
 		file.keepOnly(func(name string) bool { return !replaced[name] })
 	}
-	original.keepOnly(func(name string) bool { return replaced[name] || strings.Contains(name, "raftlab") })
+	kitFile.keepOnly(func(name string) bool { return replaced[name] || strings.Contains(name, "raftlab") })
 }
 
 // signatures returns the signature of each function, by name.
@@ -100,14 +100,14 @@ func (f *File) signatures() map[string]string {
 
 // keepOnly renames to _ each declaration whose name fails the test, and returns how many remain. Removing them could
 // leave an import unused.
-func (f *File) keepOnly(isWanted func(string) bool) (kept int) {
+func (f *File) keepOnly(isWanted func(string) bool) (remaining int) {
 	for name, identifier := range syntax.Declared(f.tree.Decls...) {
 		if isWanted(name) {
-			kept++
+			remaining++
 		} else {
 			f.replace(identifier, "_")
 			identifier.Name = "_"
 		}
 	}
-	return kept
+	return remaining
 }

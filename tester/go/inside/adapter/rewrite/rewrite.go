@@ -52,12 +52,12 @@ type File struct {
 // Answer holds the rewritten files.
 type Answer struct {
 	// The new text of each file, by name. A file that the build doesn't need is absent.
-	Texts   map[string]string `json:"texts"`
-	Loops   []Place           `json:"loops"`
+	Texts map[string]string `json:"texts"`
+	Loops []Place           `json:"loops"`
 	// The uses of names that the installed standard library lacks.
-	Unknown []Unknown         `json:"unknown"`
+	Unknown []Unknown `json:"unknown"`
 	// The scheduling points, at which the tester may stall a goroutine.
-	Points  []Point           `json:"points"`
+	Points []Point `json:"points"`
 	// The lines on which code that was written for the course's tester has a compile error that is the student's, not
 	// the kit's.
 	Mistakes []Place `json:"mistakes"`

@@ -24,10 +24,10 @@ func (f *flow) announceOtherIDSources(isUnique func(types.Object) bool) {
 		if function.Body == nil || file.pkg.IsRaft {
 			continue
 		}
-		left := maps.Clone(sources)
+		unreported := maps.Clone(sources)
 		for name := range syntax.All[*ast.Ident](function.Body) {
-			if global := f.Uses[name]; left[global] {
-				delete(left, global)
+			if global := f.Uses[name]; unreported[global] {
+				delete(unreported, global)
 				at := syntax.At(global.Pos())
 				file.prepend(function.Body, fmt.Sprintf("raftlabOwnCopy(%q)", fmt.Sprintf("%s (%s:%d)", name, at.Filename, at.Line)))
 			}

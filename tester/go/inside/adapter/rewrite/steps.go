@@ -86,20 +86,20 @@ func (n *instrumenter) callStep(call *ast.CallExpr, before func(string, ast.Node
 // writeAfter reports a write after its statement. It includes the new value if the target is a number, a string or a
 // boolean, and reading it again has no effect.
 func (n *instrumenter) writeAfter(statement ast.Stmt, target ast.Expr) {
-	isPlain := n.TypeOf(target) != nil && len(assignmentsIn(statement)) == 1
+	canReread := n.TypeOf(target) != nil && len(assignmentsIn(statement)) == 1
 	for node := range ast.Preorder(target) {
 		switch node := node.(type) {
 		case *ast.IndexExpr:
 			// The write may have changed an element that the index reads.
-			isPlain = isPlain && !isA[*ast.IndexExpr](node.Index) && !isA[*ast.BinaryExpr](node.Index)
+			canReread = canReread && !isA[*ast.IndexExpr](node.Index) && !isA[*ast.BinaryExpr](node.Index)
 		case *ast.Ident, *ast.SelectorExpr, *ast.StarExpr, *ast.BasicLit:
 		default:
-			isPlain = false
+			canReread = false
 		}
 	}
 	number := n.addProbe("write", target, nil)
 	report := fmt.Sprintf(";raftlabProbe.Step(%d)", number)
-	if isPlain && types.ExprString(target) != "_" {
+	if canReread && types.ExprString(target) != "_" {
 		if _, is := n.underlying(target).(*types.Basic); is {
 			n.Probes[number].Shape = shapeOf(n.TypeOf(target))
 			report = fmt.Sprintf(";raftlabProbe.Read(%d,%s)", number, types.ExprString(target))

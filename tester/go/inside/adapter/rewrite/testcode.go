@@ -25,7 +25,7 @@ type unit struct {
 type references struct {
 	*program
 	// In source order.
-	units       []unit
+	units []unit
 	// The unit that declares each object.
 	declaring   map[types.Object]ast.Node
 	testerNames []string
