@@ -4,41 +4,41 @@
  * raftlab/realm, the kit's runtime inside each server's Go instance.
  */
 
-const HELPERS = `type raftlabLoop = raftlabGuest.Loop
-func raftlabExpect(values ...any) { raftlabGuest.Expect(values) }
-func raftlabWatch(channel any) { raftlabGuest.Watch(channel) }
-func raftlabSending(channel any) int { return raftlabGuest.Sending(channel) }
-func raftlabSent(number int) { raftlabGuest.Sent(number) }
-func raftlabSelected() { raftlabGuest.Selected() }
-func raftlabNeedPredecessors() { raftlabGuest.NeedPredecessors() }
-func raftlabGlobal(pointer any, isCounter bool) { raftlabGuest.Global(pointer, isCounter) }
-func raftlabCounterField(names string, index int) { raftlabGuest.CounterField(names, index) }
+const HELPERS = `type raftlabLoop = raftlabRealm.Loop
+func raftlabExpect(values ...any) { raftlabRealm.Expect(values) }
+func raftlabWatch(channel any) { raftlabRealm.Watch(channel) }
+func raftlabSending(channel any) int { return raftlabRealm.Sending(channel) }
+func raftlabSent(number int) { raftlabRealm.Sent(number) }
+func raftlabSelected() { raftlabRealm.Selected() }
+func raftlabNeedPredecessors() { raftlabRealm.NeedPredecessors() }
+func raftlabGlobal(pointer any, isCounter bool) { raftlabRealm.Global(pointer, isCounter) }
+func raftlabCounterField(names string, index int) { raftlabRealm.CounterField(names, index) }
 type raftlabNumber = float64
-func raftlabCount(value float64) float64 { return raftlabGuest.Count(value) }
-func raftlabOwnCopy(global string) { raftlabGuest.OwnCopy(global) }
-func raftlabBegin() { raftlabGuest.Begin() }
-func raftlabPass(point int) { raftlabGuest.Pass(point) }
-var raftlabWait = raftlabGuest.Wait
-func raftlabTurn() { raftlabGuest.Turn() }
-func raftlabCompute(loop *raftlabLoop) { raftlabGuest.Compute(loop) }
-func raftlabPoll(loop *raftlabLoop) { raftlabGuest.Poll(loop) }
-var raftlabNotify = raftlabGuest.Notify
-var raftlabNotifyContext = raftlabGuest.NotifyContext
-var raftlabStartProfile = raftlabGuest.StartProfile
-var raftlabNoFlag = raftlabGuest.NoFlag
+func raftlabCount(value float64) float64 { return raftlabRealm.Count(value) }
+func raftlabOwnCopy(global string) { raftlabRealm.OwnCopy(global) }
+func raftlabBegin() { raftlabRealm.Begin() }
+func raftlabPass(point int) { raftlabRealm.Pass(point) }
+var raftlabWait = raftlabRealm.Wait
+func raftlabTurn() { raftlabRealm.Turn() }
+func raftlabCompute(loop *raftlabLoop) { raftlabRealm.Compute(loop) }
+func raftlabPoll(loop *raftlabLoop) { raftlabRealm.Poll(loop) }
+var raftlabNotify = raftlabRealm.Notify
+var raftlabNotifyContext = raftlabRealm.NotifyContext
+var raftlabStartProfile = raftlabRealm.StartProfile
+var raftlabNoFlag = raftlabRealm.NoFlag
 `;
 
 const PERSISTER_HELPERS = `func RaftlabPersister() *Persister {
   ps := MakePersister()
-  raftlabGuest.Mount(&ps.raftstate, &ps.snapshot)
+  raftlabRealm.Mount(&ps.raftstate, &ps.snapshot)
   return ps
 }
-func raftlabSaved(state *[]byte, setsSnapshot bool) { raftlabGuest.Saved(state, setsSnapshot) }
-func raftlabSize(bytes []byte) int { return raftlabGuest.SizeOf(bytes) }
+func raftlabSaved(state *[]byte, setsSnapshot bool) { raftlabRealm.Saved(state, setsSnapshot) }
+func raftlabSize(bytes []byte) int { return raftlabRealm.SizeOf(bytes) }
 `;
 
 /** Returns the file's text. Its first line lets it use generics, regardless of the version in go.mod. */
 export function generateGlue({ name, hasPersister }: { name: string; hasPersister: boolean }): string {
-  const head = `//go:build go1.21\npackage ${name}\nimport raftlabGuest "raftlab/guest"\n`;
+  const head = `//go:build go1.21\npackage ${name}\nimport raftlabRealm "raftlab/realm"\n`;
   return head + HELPERS + (hasPersister ? PERSISTER_HELPERS : "");
 }

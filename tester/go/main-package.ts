@@ -39,13 +39,13 @@ function generateServerMain(
   const { make, start, message, index } = skeleton.names;
   // The first statement only uses each import, because Go rejects an unused one.
   const init = `_, _, _ = raft.${make}, labrpc.Ends, codec.Encode
-guest.Skeleton.Start, guest.Skeleton.Message, guest.Skeleton.Index = "${start}", "${message}", "${index}"
-guest.Skeleton.AllowsNegativeTerms = ${skeleton.allows.includes("negative-terms")}
-guest.Skeleton.InstallsAtOnce = ${skeleton.installsAtOnce === true}
-guest.NewServer = func(boot guest.Boot) any { return ${server} }
+realm.Skeleton.Start, realm.Skeleton.Message, realm.Skeleton.Index = "${start}", "${message}", "${index}"
+realm.Skeleton.AllowsNegativeTerms = ${skeleton.allows.includes("negative-terms")}
+realm.Skeleton.InstallsAtOnce = ${skeleton.installsAtOnce === true}
+realm.NewServer = func(boot realm.Boot) any { return ${server} }
 ${statement}`;
   return generateMainFile(
-    ['"raftlab/codec"', '"raftlab/labrpc"', '"raftlab/guest"', ...submissionImports],
+    ['"raftlab/codec"', '"raftlab/labrpc"', '"raftlab/realm"', ...submissionImports],
     init,
     skeleton.adapter,
   );
@@ -59,14 +59,14 @@ export function generateRaftMain(
 ): SubmittedFile {
   const { make } = skeleton.names;
   const isVariadic = raft.some(({ functions }) => functions.some((each) => each.name === make && each.isVariadic));
-  const makeFunction = isVariadic ? `guest.Variadic(raft.${make})` : `raft.${make}`;
+  const makeFunction = isVariadic ? `realm.Variadic(raft.${make})` : `raft.${make}`;
   // `disk` is the package that declares the persister. A skeleton without persistence has none.
   const persister = folders.disk === undefined ? "struct{}{}" : "disk.RaftlabPersister()";
   const needsInts =
     skeleton.allows.includes("int-commands") && raft.some(({ text }) => stripComments(text).includes(".(int)"));
   // A skeleton (a course's starter code) with another interface has an `adapter`: Go source that declares the
   // constructor `adapted`.
-  const server = `guest.Raft(${skeleton.adapter === undefined ? makeFunction : "adapted"}, ${persister}, boot)`;
+  const server = `realm.Raft(${skeleton.adapter === undefined ? makeFunction : "adapted"}, ${persister}, boot)`;
   const calls = raftCalls(`${skeleton.adapter === undefined ? `raft.${make}` : "adapted"}(nil, 0, ${persister}, nil)`);
   return generateServerMain(skeleton, folders, server, `codec.NumbersCommands = ${needsInts}\n${calls}`);
 }
@@ -88,8 +88,8 @@ const CLERK_CALLS = `_ = func(text string) string {
 
 /** Returns the main file of Lab 3. */
 export function generateStoreMain(skeleton: Skeleton, folders: ImportedFolders): SubmittedFile {
-  const server = "guest.KVServer(kvraft.StartKVServer(boot.Peers, boot.Me, disk.RaftlabPersister(), boot.Limit))";
-  const clerk = "guest.NewClerk = func(ends []*labrpc.ClientEnd) any { return kvraft.MakeClerk(ends) }";
+  const server = "realm.KVServer(kvraft.StartKVServer(boot.Peers, boot.Me, disk.RaftlabPersister(), boot.Limit))";
+  const clerk = "realm.NewClerk = func(ends []*labrpc.ClientEnd) any { return kvraft.MakeClerk(ends) }";
   return generateServerMain(skeleton, folders, server, `${clerk}\n${CLERK_CALLS}`);
 }
 

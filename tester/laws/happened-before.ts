@@ -206,11 +206,11 @@ export class HappenedBefore {
    * yet.
    */
   private beginEpochMidTurn(node: NodeId): void {
-    const knowledgeOf = this.knowledgeOf(node);
-    knowledgeOf.beginEpoch();
+    const knowledge = this.knowledgeOf(node);
+    knowledge.beginEpoch();
     for (const call of this.sentThisTurn[node]) {
-      if (call >= 0) this.requests[call] = knowledgeOf.stamp();
-      else this.replies[~call] = knowledgeOf.stamp();
+      if (call >= 0) this.requests[call] = knowledge.stamp();
+      else this.replies[~call] = knowledge.stamp();
     }
   }
 

@@ -83,11 +83,11 @@ export class Groups {
   private describeLeaders(names: readonly string[]): string {
     const { cluster } = this;
     const replicated = names.map((name) => this.groupNamed(name)).filter(({ isPlain }) => isPlain === undefined);
-    const describeLeaders = replicated.map(({ name, servers }) => {
+    const descriptions = replicated.map(({ name, servers }) => {
       const leader = cluster.claimant(cluster.healthy(servers));
       return leader === undefined ? `${name} has no leader` : `${cluster.name(leader)} leads ${name}`;
     });
-    return ["none", ...describeLeaders].join("; ");
+    return ["none", ...descriptions].join("; ");
   }
 
   private demandsOf(name: string): Demands {

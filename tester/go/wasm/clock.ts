@@ -34,7 +34,7 @@ export class GoClock {
   }
 
   /**
-   * Keeps Go's timers from expiring, so that no goroutine wakes while inside/guest/peek.go has released the program's
+   * Keeps Go's timers from expiring, so that no goroutine wakes while inside/realm/peek.go has released the program's
    * locks.
    */
   holdTimers(isHeld: boolean): void {

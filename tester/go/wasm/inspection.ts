@@ -7,7 +7,7 @@ import type { ReplicaClass } from "../../engine/runtime/entries";
 import { ServiceFields, type Receiver } from "./service-fields";
 import { valueText, type ValueShape } from "./values";
 
-/** A Go type, as described by inside/guest/layout.go. */
+/** A Go type, as described by inside/realm/layout.go. */
 interface GoType {
   kind: string;
   size: number;

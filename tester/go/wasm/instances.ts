@@ -61,7 +61,7 @@ export class Instance implements CallingInstance {
     this.exports._initialize();
   }
 
-  /** The state of the runtime's cheap random numbers. See inside/guest/random.go. */
+  /** The state of the runtime's cheap random numbers. See inside/realm/random.go. */
   get randomState(): bigint {
     return this.words.getBigUint64((this.randomStateAt ??= this.exports.findRandomState()));
   }
@@ -70,7 +70,7 @@ export class Instance implements CallingInstance {
     this.words.setBigUint64((this.randomStateAt ??= this.exports.findRandomState()), state);
   }
 
-  /** See inside/guest/review.go. */
+  /** See inside/realm/review.go. */
   review(): number {
     return this.exports.review();
   }

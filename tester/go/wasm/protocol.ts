@@ -8,7 +8,7 @@ import type { Boot, EventIn } from "../../engine/runtime/mailbox";
 import type { ExportedClass, ServerClass, ServiceInterface } from "../../engine/runtime/entries";
 import type { WireField } from "../../engine/runtime/wire";
 
-/** The event kinds, in the same order as in inside/guest/realm.go. */
+/** The event kinds, in the same order as in inside/realm/realm.go. */
 const EVENTS = [
   "server",
   "clerk",

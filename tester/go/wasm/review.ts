@@ -48,7 +48,7 @@ export function review(instance: Instance): RunWarning[] {
   return [...warnings, ...findLeaks(dumpAfter(JUMPS), () => dumpAfter(MORE_JUMPS))];
 }
 
-/** The texts for each kind of mistake, in the order of inside/guest/review.go. */
+/** The texts for each kind of mistake, in the order of inside/realm/review.go. */
 const MISTAKES = [
   (field: string): string =>
     `the field ${field} of this Call's arguments was overwritten before the Call returned. ` +

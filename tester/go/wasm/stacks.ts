@@ -65,7 +65,7 @@ export function stackOverflow(): Effect {
  */
 export function describeCrash(printed: string, how: string, loops: Loops): Effect {
   const goroutine = parseGoroutines(printed).at(0);
-  if (goroutine?.text.includes("raftlab/guest.endless(")) return endlessLoopFailure(goroutine, loops);
+  if (goroutine?.text.includes("raftlab/realm.endless(")) return endlessLoopFailure(goroutine, loops);
   // Hide addresses, which don't help a student and differ between Go versions.
   const cause = /^(panic|fatal error): .*/m.exec(printed)?.[0].replace(/\b0x[0-9a-f]+/g, "0x…");
   if (cause === undefined)
@@ -92,7 +92,7 @@ const WAITS: readonly (readonly [RegExp, string])[] = [
  */
 export function describeDeadlock(printed: string, seconds: number, loops: Loops): Effect {
   const goroutines = parseGoroutines(printed).filter(({ frames }) => frames.length > 0);
-  const spinning = goroutines.find(({ text }) => text.includes("raftlab/guest.preempted("));
+  const spinning = goroutines.find(({ text }) => text.includes("raftlab/realm.preempted("));
   if (spinning !== undefined) return endlessLoopFailure(spinning, loops);
   const waits = goroutines.map(({ status, text, frames }) => {
     const rank = WAITS.findIndex(([pattern]) => pattern.test(`${status}\n${text}`));

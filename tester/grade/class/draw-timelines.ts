@@ -62,14 +62,14 @@ export async function drawTimelines(requested: readonly PlannedTimeline[], conte
     warning(listener).note(
       `${counted(handledCount - drawnCount, "run is", "runs are")} too long to draw. A replay with --html draws one.`,
     );
-  for (const { timeline: requested, fault } of missed) {
-    const what = `${requested.token} of ${showName(requested.submission)}`;
-    if (fault === undefined && !requested.isCodeOnly)
+  for (const { timeline, fault } of missed) {
+    const what = `${timeline.token} of ${showName(timeline.submission)}`;
+    if (fault === undefined && !timeline.isCodeOnly)
       warning(listener).note(`There is no timeline for ${what}, because the run didn't fail in the same way again.`);
   }
   const faults = new Set(missed.flatMap(({ fault }) => fault ?? []));
   for (const fault of faults) noteLines(`raftlab: ${fault}`, warning(listener));
-  const isComplete = handledCount + missed.length === requested.length && faults.size === 0;
+  const isComplete = handledCount + missed.length === timeline.length && faults.size === 0;
   if (!isComplete) warning(listener).note("Stopped before all timelines were drawn. Run the same command to continue.");
   return faults.size > 0 ? EXIT.testerError : isComplete ? EXIT.pass : EXIT.unknown;
 }

@@ -49,7 +49,7 @@ export function renderReportFiles(
   const isCurrent = (file: string): boolean => !outdated?.has(file) && !outdated?.has(codeFileFor(file));
   const parts = { script: built("class-page.js"), style: built("class-page.css") };
   // An absent student with `open` set may still own a submission, so she counts as waiting instead of missing.
-  const missing = absent.filter(({ open: studentFolderLink }) => studentFolderLink === undefined);
+  const missing = absent.filter(({ open }) => open === undefined);
   const withWaiting = { ...facts, waiting: absent.length - missing.length };
   const report = renderClassPage(grades, { ...parts, implOf, isAnonymous, absent: missing, facts: withWaiting });
   const pages = new Map([["report.html", report]]);

@@ -112,8 +112,8 @@ export class FirstFailure {
     for (; this.unresolved.length > 0 && !this.isOver; this.unresolved.shift()) {
       const [next] = this.unresolved;
       if (!(next instanceof Tally ? next.isIdle : next.isDone)) return undefined;
-      const findLead = next instanceof Tally ? this.findLeadInTest(next) : findLeadInEarlyRun(next);
-      if (findLead !== undefined) return findLead;
+      const lead = next instanceof Tally ? this.findLeadInTest(next) : findLeadInEarlyRun(next);
+      if (lead !== undefined) return lead;
     }
     return undefined;
   }

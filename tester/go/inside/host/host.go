@@ -1,5 +1,5 @@
 // Package host connects the WebAssembly module of a server or a client to the host, which is the tester's TypeScript
-// side. It wraps the functions that tester/go/realm/imports.ts provides. All that the module tells the host, such as an
+// side. It wraps the functions that tester/go/wasm/imports.ts provides. All that the module tells the host, such as an
 // RPC, a save or a warning, is an effect.
 package host
 
@@ -9,7 +9,7 @@ import (
 	"unsafe"
 )
 
-// Kind is the kind of an effect. tester/go/realm/protocol.ts has the same list, and defines the arguments of each kind.
+// Kind is the kind of an effect. tester/go/wasm/protocol.ts has the same list, and defines the arguments of each kind.
 type Kind int32
 
 const (

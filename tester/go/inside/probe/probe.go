@@ -9,7 +9,7 @@ import (
 	"raftlab/goroutine"
 )
 
-// The kinds of note, that is, of report to the tester. tester/go/realm/recorder.ts has the same list.
+// The kinds of note, that is, of report to the tester. tester/go/wasm/recorder.ts has the same list.
 const (
 	ran = iota
 	read

@@ -8,12 +8,12 @@ import (
 	"slices"
 	"strconv"
 
-	"raftlab/guest"
 	"raftlab/host"
 	"raftlab/labrpc"
+	"raftlab/realm"
 )
 
-// Node holds the startup parameters of a server or a client. tester/go/realm/protocol.ts creates it.
+// Node holds the startup parameters of a server or a client. tester/go/wasm/protocol.ts creates it.
 type Node struct {
 	// The lab's name for the node's class.
 	Class string
@@ -49,8 +49,8 @@ type Constructor struct {
 
 // Run registers these classes with the realm. A server's constructor gets the matching values from serverArguments.
 func Run(constructors []Constructor, serverArguments func(Node) []any) {
-	guest.Ask = ask
-	guest.BootNode = func(nodeJSON string) any {
+	realm.Ask = ask
+	realm.BootNode = func(nodeJSON string) any {
 		loadSelf(nodeJSON)
 		construct := constructorOf(Self.Class, constructors)
 		switch {
@@ -60,7 +60,7 @@ func Run(constructors []Constructor, serverArguments func(Node) []any) {
 			// In the course, these servers would take ids from the same global counters, so give this boot its own
 			// range.
 			if ServersShareGlobals && !Self.Groups[Self.Group].IsPlain {
-				guest.FindCounters().Spread(Self.Serial)
+				realm.FindCounters().Spread(Self.Serial)
 			}
 			return offer(Call(construct, serverArguments(Self)...))
 		default:
@@ -83,8 +83,8 @@ func constructorOf(class string, all []Constructor) any {
 // makeClient creates this client. To keep ids unique that come from globals, it first repeats the constructors of the
 // earlier clients, and afterward shifts the global counters to this boot's own range.
 func makeClient(all []Constructor) {
-	counters := guest.FindCounters()
-	guest.Predecessors(len(Self.Earlier), func(i int) { Call(constructorOf(Self.Earlier[i], all)) })
+	counters := realm.FindCounters()
+	realm.Predecessors(len(Self.Earlier), func(i int) { Call(constructorOf(Self.Earlier[i], all)) })
 	client = reflect.ValueOf(Call(constructorOf(Self.Class, all)))
 	counters.Spread(Self.Serial)
 }
@@ -154,7 +154,7 @@ func offer(made any) any {
 	for _, each := range elementsOf(made) {
 		name := reflect.Indirect(reflect.ValueOf(each)).Type().Name()
 		labrpc.Offer(name, each)
-		if guest.IsRaft(each) && (raft == nil || name == "Raft") {
+		if realm.IsRaft(each) && (raft == nil || name == "Raft") {
 			raft = each
 		}
 		if part, is := each.(interface{ Kill() }); is {
@@ -162,7 +162,7 @@ func offer(made any) any {
 		}
 	}
 	if !Self.Groups[Self.Group].IsPlain {
-		guest.Hold(raft)
+		realm.Hold(raft)
 	}
 	// Starting in 2026, the course kills a server by terminating its process.
 	if _, is := raft.(interface{ Kill() }); !is {

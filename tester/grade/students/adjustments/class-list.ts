@@ -68,9 +68,9 @@ export class ClassList {
    * Returns the list with an entry for each student who submitted nothing, and with a lookup of the names in earlier
    * gradings.
    */
-  forAdjustments(lookUpEarlier?: EarlierNameLookup): ClassList {
+  forAdjustments(earlier?: EarlierNameLookup): ClassList {
     const added = this.absent.map((student) => ({ submission: absenteeName(student), students: [student] }));
-    return new ClassList([...this.entries, ...added], [], this.others, this.ledger, lookUpEarlier);
+    return new ClassList([...this.entries, ...added], [], this.others, this.ledger, earlier);
   }
 
   /** Returns the keys of the students whom a text fits, or undefined if it has never fitted anything. */

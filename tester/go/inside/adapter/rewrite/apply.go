@@ -12,7 +12,7 @@ import (
 	"adapter/syntax"
 )
 
-// watchApplyChannel lets the tester observe applyCh (guest/relay.go). A service passes it to Make, or to another exported function
+// watchApplyChannel lets the tester observe applyCh (realm/relay.go). A service passes it to Make, or to another exported function
 // that returns a Raft.
 func (p *program) watchApplyChannel() {
 	for file, decl := range all[*ast.FuncDecl](p) {

@@ -93,7 +93,7 @@ func (f *flow) sizes() map[types.Object]bool {
 	}, used...)
 }
 
-// narrowKinds lists the types whose ranges are too small for guest.Count to recognize.
+// narrowKinds lists the types whose ranges are too small for realm.Count to recognize.
 var narrowKinds = []types.BasicKind{types.Int8, types.Uint8, types.Int16, types.Uint16}
 
 // sizesIn returns the operands of a syntax node that would have another effect if their values were shifted.

@@ -19,7 +19,7 @@ var clientConstructors = []string{"MakeClerk", "MakeLock", "MakeShardCtrler"}
 var inertPackages = []string{"", "io", "log", "log/slog", "os", "time"}
 
 // announceStatefulConstructors tells the realm if one client's constructor may affect the next one's through a global. The realm
-// then repeats the earlier constructors (guest/predecessors.go). A needless announcement costs only time.
+// then repeats the earlier constructors (realm/predecessors.go). A needless announcement costs only time.
 func (p *program) announceStatefulConstructors() {
 	written := p.writtenAfterStart()
 	isStateful := p.reaching(func(node ast.Node) bool {

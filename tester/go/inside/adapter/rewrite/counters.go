@@ -47,7 +47,7 @@ func (p *program) announceCounters() {
 	p.announceCaptured(func(local types.Object) bool { return captured[local] && isCounter(local) })
 }
 
-// isDuration reports whether a variable counts nanoseconds. guest.Count would mistake a few milliseconds for a node's range.
+// isDuration reports whether a variable counts nanoseconds. realm.Count would mistake a few milliseconds for a node's range.
 func isDuration(variable types.Object) bool {
 	name := typeName(variable.Type())
 	return name != nil && name.Type().String() == "time.Duration"

@@ -5,7 +5,7 @@ import (
 	"go/types"
 )
 
-// standIns lists the library functions that can't work in WebAssembly, with their replacements in guest/library.go.
+// standIns lists the library functions that can't work in WebAssembly, with their replacements in realm/library.go.
 var standIns = map[string]string{
 	"os/signal.Notify":              "raftlabNotify",
 	"os/signal.NotifyContext":       "raftlabNotifyContext",

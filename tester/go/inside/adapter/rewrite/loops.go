@@ -14,7 +14,7 @@ import (
 	"adapter/syntax"
 )
 
-// The kinds of loop, named after the function that counts their iterations (guest/loops.go). A wrong guess changes only how
+// The kinds of loop, named after the function that counts their iterations (realm/loops.go). A wrong guess changes only how
 // many iterations a loop gets before it is put to sleep.
 const (
 	// The loop has a range or a counter, and never waits.

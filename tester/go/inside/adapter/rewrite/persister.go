@@ -9,7 +9,7 @@ import (
 	"adapter/syntax"
 )
 
-// connectPersister connects the kit's or the student's persister to the simulated disk (guest/disk.go).
+// connectPersister connects the kit's or the student's persister to the simulated disk (realm/disk.go).
 func (p *program) connectPersister() {
 	for _, pkg := range p.packages {
 		for _, file := range pkg.Files {

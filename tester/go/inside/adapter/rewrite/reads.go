@@ -14,7 +14,7 @@ import (
 	"adapter/syntax"
 )
 
-// Probe is an expression whose evaluations the program reports. GoProbe in tester/go/realm/program.ts documents the
+// Probe is an expression whose evaluations the program reports. GoProbe in tester/go/wasm/program.ts documents the
 // fields.
 type Probe struct {
 	Place

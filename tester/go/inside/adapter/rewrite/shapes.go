@@ -6,7 +6,7 @@ import (
 )
 
 // Shape describes the memory layout of a type, so that the tester can read a value straight from the WebAssembly
-// memory, without running any Go code (tester/go/realm/values.ts).
+// memory, without running any Go code (tester/go/wasm/values.ts).
 type Shape struct {
 	Kind string `json:"kind"`
 	Size int64  `json:"size"`

@@ -14,7 +14,7 @@ import (
 	"adapter/syntax"
 )
 
-// Point is a scheduling point: a statement through which goroutines can affect each other. tester/go/realm/points.ts
+// Point is a scheduling point: a statement through which goroutines can affect each other. tester/go/wasm/points.ts
 // lists the kinds.
 type Point struct {
 	Place

@@ -1,7 +1,7 @@
 package rewrite
 
 // This file finds a submission's uses of names that the installed standard library lacks.
-// tester/go/build/newer-names.ts then decides whether each is a typo or may come from a newer Go.
+// tester/go/toolchain/newer-names.ts then decides whether each is a typo or may come from a newer Go.
 
 import (
 	"go/ast"

@@ -11,7 +11,7 @@ import (
 	"slices"
 )
 
-// blockingCalls says what each library function waits for. tester/go/realm/waits.ts reads these strings.
+// blockingCalls says what each library function waits for. tester/go/wasm/waits.ts reads these strings.
 var blockingCalls = map[string]string{
 	"(*raftlab/labrpc.ClientEnd).Call": "reply",
 	"time.Sleep":                       "timer",

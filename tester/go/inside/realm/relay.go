@@ -1,4 +1,4 @@
-package guest
+package realm
 
 // This file lets the tester see what a Raft applies when a student's service reads applyCh. A relay goroutine sits
 // between the two. In a run with stalls (injected delays), a sender also waits until the service has accepted its

@@ -1,4 +1,4 @@
-package guest
+package realm
 
 // This file simulates a slow service, a fault in which the reader of applyCh stops reading for a while.
 

@@ -1,4 +1,4 @@
-package guest
+package realm
 
 // This file makes the tester's calls to the submission's Raft: Start when the tester submits a command, and GetState
 // after every event. Each runs in a goroutine, because it may block on the Raft's lock.

@@ -1,7 +1,7 @@
-package guest
+package realm
 
 // This file locates the Go runtime's random state in memory. The tester copies that state into the instrumented
-// instance of a server, so that its selects choose the same cases (tester/go/realm/instrumented-copy.ts).
+// instance of a server, so that its selects choose the same cases (tester/go/wasm/instrumented-copy.ts).
 
 import "unsafe"
 

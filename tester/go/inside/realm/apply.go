@@ -1,4 +1,4 @@
-package guest
+package realm
 
 // This file reads the messages that a Raft sends on applyCh, whatever the student's ApplyMsg type looks like, and
 // reports the applied commands and snapshots to the tester.

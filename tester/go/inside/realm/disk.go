@@ -1,4 +1,4 @@
-package guest
+package realm
 
 // This file connects the submission's Persister to the tester's simulated disk: it fills the persister at boot, and
 // reports each save.

@@ -1,4 +1,4 @@
-package guest
+package realm
 
 // This file drives the key/value store of Lab 3: it creates a clerk and runs its operations, and registers a server for
 // RPCs.

@@ -1,4 +1,4 @@
-package guest
+package realm
 
 import (
 	"math/rand/v2"

@@ -1,4 +1,4 @@
-package guest
+package realm
 
 // This file is the service that the tester runs on top of a bare Raft in Lab 2. Like the course's tester, it reads
 // applyCh, reports what is applied, and calls Snapshot and CondInstallSnapshot.

@@ -1,4 +1,4 @@
-package guest
+package realm
 
 // This file stalls goroutines. A stall is a delay of one goroutine at a scheduling point, such as just before it takes
 // a lock. The tester injects stalls to expose races.
@@ -10,7 +10,7 @@ import (
 	"raftlab/host"
 )
 
-// The scheduling points at which the tester calls the submission. tester/go/realm/points.ts has the same numbers.
+// The scheduling points at which the tester calls the submission. tester/go/wasm/points.ts has the same numbers.
 const (
 	// An RPC handler, Start or GetState begins.
 	testerCalls = -1

@@ -1,7 +1,7 @@
-package guest
+package realm
 
 // This file answers the tester's check after a run for likely mistakes that cost no points: misused RPC arguments or
-// replies, and leaked goroutines (tester/go/realm/review.ts).
+// replies, and leaked goroutines (tester/go/wasm/review.ts).
 
 import (
 	"runtime"

@@ -1,5 +1,5 @@
-// Package guest runs one server or clerk. It receives the host's events, and calls the submission as the course's tester would.
-package guest
+// Package realm runs one server or clerk. It receives the host's events, and calls the submission as the course's tester would.
+package realm
 
 import (
 	"runtime"
@@ -13,7 +13,7 @@ import (
 	"raftlab/labrpc"
 )
 
-// The event kinds. tester/go/realm/protocol.ts has the same list, and defines the arguments of each kind.
+// The event kinds. tester/go/wasm/protocol.ts has the same list, and defines the arguments of each kind.
 const (
 	bootServer = iota
 	bootClerk

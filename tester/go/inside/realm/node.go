@@ -1,4 +1,4 @@
-package guest
+package realm
 
 // This file connects the realm to package service, which creates the nodes (servers and clients) of a lab that lists
 // its service's classes in a table.

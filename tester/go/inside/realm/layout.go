@@ -1,4 +1,4 @@
-package guest
+package realm
 
 import (
 	"reflect"
@@ -12,7 +12,7 @@ import (
 const layoutDepth = 5
 
 // reportLayout sends the memory layout of a Raft to the tester, which then reads the fields directly, so that
-// inspecting them doesn't change the run. tester/go/realm/inspection.ts defines the format.
+// inspecting them doesn't change the run. tester/go/wasm/inspection.ts defines the format.
 func reportLayout(made any) {
 	pointer := reflect.ValueOf(made)
 	if pointer.Kind() != reflect.Pointer {
