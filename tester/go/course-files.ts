@@ -19,7 +19,7 @@ export interface PlannedFile extends SubmittedFile {
    * refers to.
    */
   origin: "submission" | "kit" | "fallback" | "on-demand";
-  /** If set, a `createFallback` supplies only these methods, in place of the submission's own with the same signature. */
+  /** If set, a fallback supplies only these methods, in place of the submission's own with the same signature. */
   replaces?: string[];
   /** The path that replaces each of these imports. */
   imports?: Record<string, string>;

@@ -59,7 +59,6 @@ export async function runReal({ program, scenario, seed, file, signal }: RealRun
   // `cluster` is what the scenario drives, as in a simulated run. It reaches the processes of `live` through `host`.
   const cluster = new ClusterEngine({
     ...scenario,
-
     seed,
     record,
     edits: new Edits(),

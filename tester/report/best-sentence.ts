@@ -46,8 +46,8 @@ export function chooseBestSentences(
   const { stuck, isLocked } = context;
   const { violation, origin, facts } = failure;
   const fromViolation = { source: "law", sentences: [violation.what] } as const;
-  // `addsInformation` is false if the broken rule's text adds nothing to the violation's message. The message then stands in for
-  // it.
+  // `addsInformation` is false if the broken rule's text adds nothing to the violation's message. The message then
+  // stands in for it.
   const fromRule =
     origin?.addsInformation === true ? ({ source: "rule", sentences: [origin.what] } as const) : fromViolation;
   // `isLocked` means that a lock was never released, or that the reader of applyCh stopped. `stuck` says who waits

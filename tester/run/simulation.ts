@@ -341,7 +341,7 @@ export class Simulation {
       this.isCutShort = true;
       return this.endEarly();
     }
-    if ((kind === "ok" || kind === "throw") && this.isFairToGiveUp(data)) return this.endEarly();
+    if (this.isFairToGiveUp(data)) return this.endEarly();
     const event = this.trace.record(this.cluster.sim.nowUs, data);
     if (this.continuesPastViolation) this.countOvertime(event);
     this.violation = this.check(event);
@@ -378,7 +378,9 @@ export class Simulation {
    * Whether a client may give up here, because an extra run's outage lasted longer than the course allows. A test's own
    * runs never have such outages.
    */
-  private isFairToGiveUp(ending: Extract<EventData, { kind: "ok" | "throw" }>): boolean {
+  private isFairToGiveUp(ending: EventData): boolean {
+    // A client ends an operation by returning (`ok`), or by stopping its program (`throw`).
+    if (ending.kind !== "ok" && ending.kind !== "throw") return false;
     const { hasOwnMessages, answersRequiredSinceUs, nowUs } = this.cluster;
     const isExtra = this.auditedAtUs !== undefined || this.isWalkOrList;
     if (!isExtra || !hasOwnMessages) return false;

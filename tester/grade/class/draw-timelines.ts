@@ -69,7 +69,7 @@ export async function drawTimelines(requested: readonly PlannedTimeline[], conte
   }
   const faults = new Set(missed.flatMap(({ fault }) => fault ?? []));
   for (const fault of faults) noteLines(`raftlab: ${fault}`, warning(listener));
-  const isComplete = handledCount + missed.length === timeline.length && faults.size === 0;
+  const isComplete = handledCount + missed.length === requested.length && faults.size === 0;
   if (!isComplete) warning(listener).note("Stopped before all timelines were drawn. Run the same command to continue.");
   return faults.size > 0 ? EXIT.testerError : isComplete ? EXIT.pass : EXIT.unknown;
 }

@@ -91,29 +91,27 @@ export function attributeGrades(
   const owned = handedIn.map((each) => ({ ...each, ...teams.ownershipOf(each) }));
   const daysLateOf = (each: OwnedSubmission): number => resolveTiming(each, each.authors, late).lateness?.days ?? 0;
   const submissionsByOwner = groupByOwner(owned);
-  const countingByStudent = new Map(
+  const countedFor = new Map(
     [...submissionsByOwner].map(([student, own]) => [
       student,
       selectCountingSubmissions(student, own, hashes, daysLateOf),
     ]),
   );
-  const attributedSubmissions = owned.map((each) => {
-    const students = each.owners.filter((owner) => countingByStudent.get(owner)!.includes(each));
+  const attributed = owned.map((each) => {
+    const students = each.owners.filter((owner) => countedFor.get(owner)!.includes(each));
     // The time of a teammate who could get any of several submissions must not make one of their authors late.
     const timed = students.filter(
       (student) => each.authors.includes(student) || submissionsByOwner.get(student)!.length === 1,
     );
     return { ...each, students, timing: resolveTiming(each, timed, late) };
   });
-  const byName = indexBy(attributedSubmissions, "name");
-  const submissionsOf = (student: Enrolled): typeof attributedSubmissions =>
-    countingByStudent.get(student)?.map(({ name }) => byName.get(name)!) ?? [];
+  const byName = indexBy(attributed, "name");
+  const submissionsOf = (student: Enrolled): typeof attributed =>
+    countedFor.get(student)?.map(({ name }) => byName.get(name)!) ?? [];
   const studentOf = (enrolled: Enrolled): Student => listed(enrolled, submissionsOf(enrolled).length);
   const attemptsOf = (student: Enrolled): Attempt[] =>
     submissionsOf(student).map((each) => {
-      const others = submissionsByOwner
-        .get(student)!
-        .filter((other) => !countingByStudent.get(student)!.includes(other));
+      const others = submissionsByOwner.get(student)!.filter((other) => !countedFor.get(student)!.includes(other));
       return {
         name: each.name,
         hash: hashes.get(each.name) ?? "",
@@ -122,31 +120,26 @@ export function attributeGrades(
         ...(others.length > 0 && { copies: others.map(({ name }) => name) }),
       };
     });
-  const attempts = new Map([...countingByStudent.keys()].map((student) => [studentKey(student), attemptsOf(student)]));
-  const namesOf = (matches: (each: (typeof attributedSubmissions)[number]) => boolean): string[] =>
-    attributedSubmissions.filter(matches).map(({ name }) => name);
-  const teammates = attributedSubmissions.flatMap(({ students, authors }) =>
-    students.filter((owner) => !authors.includes(owner)),
-  );
+  const attempts = new Map([...countedFor.keys()].map((student) => [studentKey(student), attemptsOf(student)]));
+  const namesOf = (matches: (each: (typeof attributed)[number]) => boolean): string[] =>
+    attributed.filter(matches).map(({ name }) => name);
+  const teammates = attributed.flatMap(({ students, authors }) => students.filter((owner) => !authors.includes(owner)));
   return {
     grades: grades.map((grade) => {
       const each = byName.get(grade.submission)!;
       const timed = { ...withSubmissionFacts(grade, each, late, worth), ...findTimeDoubts(each, late, roster) };
       return withStudents(timed, each.students.map(studentOf));
     }),
-    absent: roster?.students
-      .filter((student) => !countingByStudent.has(student) && !student.isOffRoster)
-      .map(studentOf),
-    offRoster: [...countingByStudent.keys()]
+    absent: roster?.students.filter((student) => !countedFor.has(student) && !student.isOffRoster).map(studentOf),
+    offRoster: [...countedFor.keys()]
       .filter((each) => each.isOffRoster && each.exportedTeam !== undefined)
       .map(studentOf),
     attempts,
     sharingTeams: [...new Set(teammates.map(({ team }) => team))].sort(),
     strangers: roster === undefined ? [] : namesOf(({ owners, confirmed }) => owners.length === 0 && confirmed !== ""),
-    lacksNames:
-      roster?.students.every(({ name }) => name === "") === true && attributedSubmissions.some(isUnmatchedFullName),
-    undecided: roster === undefined ? new Map<string, Caution>() : findUndecidedMatches(attributedSubmissions, roster),
-    doubles: findSeveralSubmissions(countingByStudent, studentOf),
+    lacksNames: roster?.students.every(({ name }) => name === "") === true && attributed.some(isUnmatchedFullName),
+    undecided: roster === undefined ? new Map<string, Caution>() : findUndecidedMatches(attributed, roster),
+    doubles: findSeveralSubmissions(countedFor, studentOf),
     untimed: late.dueMs === undefined ? [] : namesOf(isUntimed),
   };
 }

@@ -37,7 +37,7 @@ export class Relevance {
   private readonly affectedByWrite: (AffectedOperations | undefined)[];
   /** The invocation times of the operations that overwrite the whole state, in order. */
   private readonly overwriteInvocations: number[] = [];
-  /** For each entry of `overwriteInvocations`, the earliest return time of that operation or any later one in the list. */
+  /** For each entry of `overwriteInvocations`, the earliest return time of that operation or any later one. */
   private readonly firstReturns: number[] = [];
   /** One operation from each group of pending operations that aren't valid in every state. */
   private readonly pendingWithResults: readonly number[];
