@@ -1,4 +1,4 @@
-/** The package that npm links to in a handout. It unpacks the tester into its own folder, and merges later releases. */
+/** The package that npm links to in a handout. It unpacks the tester into its own folder, and gets later releases. */
 import { basename } from "node:path";
 import { HANDOUT_PACKAGE } from "../../base/kit-root";
 import { readText } from "../../base/read-text";
@@ -6,14 +6,19 @@ import { LAUNCHER } from "../lab-scripts";
 
 const FOLDER = "tester/build/handout/installer";
 
+/** The parts of `make update`. */
+const UPDATER = ["base", "changes", "commits", "course", "files", "git", "merge-file", "repository", "update"];
+
 /** The scripts that lie next to each other in the package. */
 const SCRIPTS = [
   "tester/build/packages.cjs",
-  ...["conflicts", "git", "install", "jest-preset", "unpack", "update"].map((name) => `${FOLDER}/${name}.cjs`),
+  ...[...UPDATER, "install", "jest-preset", "unpack"].map((name) => `${FOLDER}/${name}.cjs`),
 ];
 
 /** Makes git ignore the unpacked files. */
-const IGNORED = ["*", "!*/", "!/.gitignore", "!/package.json", "!/*.cjs", `!/${LAUNCHER}`, ""].join("\n");
+const IGNORED = ["*", "!*/", "!/.gitignore", "!/package.json", "!/release.txt", "!/*.cjs", `!/${LAUNCHER}`, ""].join(
+  "\n",
+);
 
 /** Returns the package's files, with their paths in the handout. @param manifest the tester's package.json */
 export function installerOf(root: string, manifest: string): [path: string, text: string][] {

@@ -1,103 +1,117 @@
-/** Tests how `make update` merges, with real git and a tiny handout whose installer does nothing. */
-import { cpSync, existsSync } from "node:fs";
+/** Tests what `make update` does to each file, and when it stops. */
+import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { HANDOUT_PACKAGE, kitRoot } from "../../base/kit-root";
-import { updateFolder } from "../../base/written-folder";
+import { kitRoot } from "../../base/kit-root";
 import { folderWith } from "../course/course.fixture";
 import { attempt, cloneOf, commandsBelow, commit, read, type } from "./desk.fixture";
-import { installerOf } from "./installer";
-
-const INSTALLER = { ...Object.fromEntries(installerOf(kitRoot(), "{}")), [`${HANDOUT_PACKAGE}/install.cjs`]: "" };
-const UPDATE = `node ${HANDOUT_PACKAGE}/update.cjs`;
-
-const manifest = (dependencies: object): string => `${JSON.stringify({ dependencies }, undefined, 2)}\n`;
-const FIRST = { "starter/raft.ts": "todo\n", "labs/2a/README.md": "A\n", "package.json": manifest({ jest: "1" }) };
-const SECOND = { ...INSTALLER, ...FIRST, "labs/2b/README.md": "B\n" };
-const MINE = { "starter/raft.ts": "my work\n" };
-
-function release(files: Record<string, string>, course = folderWith({})): string {
-  updateFolder(course, new Map(Object.entries(files).map(([path, text]) => [path, Buffer.from(text)])), {
-    force: true,
-  });
-  return commit(course);
-}
-
-function copyOf(course: string): string {
-  const copy = folderWith({});
-  cpSync(course, copy, { recursive: true, filter: (path) => !path.endsWith(".git") });
-  return commit(copy);
-}
-
-function expectUpdated(desk: string): void {
-  expect([read(desk, "starter/raft.ts"), read(desk, "labs/2b/README.md")]).toEqual(["my work\n", "B\n"]);
-}
+import {
+  downloadOf,
+  expectUpdated,
+  GIT,
+  labsUpTo,
+  manifest,
+  MINE,
+  release,
+  UPDATE,
+  writeHandout,
+} from "./update.fixture";
 
 let course: string;
-beforeEach(() => (course = release({ ...INSTALLER, ...FIRST })));
+beforeEach(() => (course = release("2a")));
 
-test.each([
-  ["a fork", cloneOf],
-  ["a copy of a template", copyOf],
-])("%s names the course once, and gets every later release", (_, own) => {
-  const desk = commit(folderWith(MINE, cloneOf(own(course))));
-  release(SECOND, course);
-  expect(type(desk, UPDATE)).toContain("make update FROM=URL");
-  type(desk, `${UPDATE} "${course}"`);
-  expectUpdated(desk);
-  release({ ...SECOND, "labs/2c/README.md": "C\n" }, course);
-  expect(type(desk, UPDATE)).toContain("New: Lab 2C");
+test("if both have changed a file, hers stays, and she is offered the course's once", () => {
+  const desk = folderWith({ ...MINE, "starter/server.ts": "my server\n" }, commit(downloadOf(course)));
+  release("2b", course, { "starter/server.ts": "todo\n" });
+  commit(folderWith({ "starter/raft.ts": "better todo\n" }, course));
+  expect(type(desk, `${UPDATE} "${course}"`)).toContain("the course's is starter/raft.ts.new");
+  const files = ["raft.ts", "raft.ts.new", "server.ts", "server.ts.new"].map((name) => read(desk, `starter/${name}`));
+  expect(files).toEqual(["my work\n", "better todo\n", "my server\n", "todo\n"]);
+  expect(type(desk, `rm starter/*.new && ${UPDATE}`)).toMatch(/^Nothing is new/);
 });
 
-test("if both have changed a file, hers stays and the course's lies next to it", () => {
-  const desk = folderWith({ ...MINE, "starter/server.ts": "my server\n" }, cloneOf(course));
-  release({ ...SECOND, "starter/raft.ts": "better todo\n", "starter/server.ts": "todo\n" }, course);
-  expect(type(desk, UPDATE)).toContain("the course's is starter/raft.ts.new");
-  expectUpdated(desk);
-  const files = ["raft.ts.new", "server.ts", "server.ts.new"].map((name) => read(desk, `starter/${name}`));
-  expect(files).toEqual(["better todo\n", "my server\n", "todo\n"]);
+test("changes to different lines and to different packages are merged, also after the course starts over", () => {
+  const lines = (first: string, last: string): string => `${first}\n\n\n\n${last}\n`;
+  release("2a", course, { Makefile: lines("a", "z") });
+  const own = { Makefile: lines("mine", "z"), "package.json": manifest({ jest: "1", lodash: "4" }) };
+  const desk = commit(folderWith(own, cloneOf(course)));
+  type(course, "rm -rf .git");
+  release("2b", course, { Makefile: lines("a", "new"), "package.json": manifest({ jest: "2" }) });
+  type(desk, UPDATE);
+  expect(read(desk, "Makefile")).toBe(lines("mine", "new"));
+  expect(read(desk, "package.json")).toBe(manifest({ jest: "2", lodash: "4" }));
+});
+
+test("a file that she has deleted comes back only if the labs need it", () => {
+  const desk = cloneOf(course);
+  type(desk, `rm starter/raft.ts labs/2a/README.md raftlab-1.tgz && ${UPDATE}`);
+  const found = ["starter/raft.ts", "labs/2a/README.md", "raftlab-1.tgz"].map((path) => existsSync(join(desk, path)));
+  expect(found).toEqual([false, true, true]);
+});
+
+test("a file that the course has deleted stays only if she has changed it", () => {
+  release("2a", course, { "a.md": "a\n", "b.md": "b\n" });
+  const desk = folderWith({ "b.md": "my notes\n" }, cloneOf(course));
+  release("2b", course);
+  type(desk, UPDATE);
+  expect([existsSync(join(desk, "a.md")), read(desk, "b.md")]).toEqual([false, "my notes\n"]);
+});
+
+test("her staged and unstaged versions are both committed, and her other files are left alone", () => {
+  const desk = folderWith({ "starter/raft.ts": "staged\n" }, cloneOf(course));
+  type(desk, "git add starter");
+  folderWith({ ...MINE, "notes.txt": "private" }, desk);
+  release("2b", course);
+  type(desk, UPDATE);
+  const shown = type(desk, "git show HEAD~2:starter/raft.ts HEAD:starter/raft.ts && git status --short");
+  expect(shown).toBe("staged\nmy work\n?? notes.txt\n");
 });
 
 test("a commit that isn't a release arrives, even if a release after it was taken back", () => {
-  const desks = [cloneOf(course), copyOf(course)].map((desk) => commit(folderWith(MINE, desk)));
-  release(SECOND, course);
+  const desks = [cloneOf(course), downloadOf(course)].map((desk) => commit(folderWith(MINE, desk)));
+  release("2b", course);
   commit(folderWith({ "deadlines.txt": "soon" }, course));
-  release({ ...INSTALLER, ...FIRST }, course);
+  release("2a", course);
   for (const desk of desks) type(desk, `${UPDATE} "${course}"`);
   expect(desks.map((desk) => read(desk, "deadlines.txt"))).toEqual(["soon", "soon"]);
 });
 
-test("her packages and the course's are merged", () => {
-  const desk = commit(folderWith({ "package.json": manifest({ jest: "1", lodash: "4" }) }, cloneOf(course)));
-  release({ ...SECOND, "package.json": manifest({ jest: "2" }) }, course);
-  type(desk, UPDATE);
-  expect(read(desk, "package.json")).toBe(manifest({ jest: "2", lodash: "4" }));
+const CONFLICT = `git switch -qc other HEAD~ && echo other > starter/raft.ts && ${GIT} commit -qam other && git switch -q -`;
+
+test.each([
+  ["a merge", `${CONFLICT} && ! ${GIT} merge other`],
+  ["a rebase", `${CONFLICT} && ! ${GIT} rebase other`],
+  ["a detached HEAD", "git branch my-work && git switch -q --detach"],
+])("in %s, it changes nothing, and the command that it names helps", (_, setUp) => {
+  const desk = commit(folderWith(MINE, cloneOf(course)));
+  release("2b", course);
+  type(desk, setUp);
+  const state = (): string => type(desk, "git rev-parse HEAD && git status --short");
+  const before = state();
+  const { status, text } = attempt(desk, UPDATE);
+  expect([status, state()]).toEqual([1, before]);
+  type(desk, `${/^ {2}(git .+)$/m.exec(text)![1]} && ${UPDATE}`);
+  expectUpdated(desk, course);
 });
 
-test("a conflict between two people's edits is left for them to resolve", () => {
+test.each([
+  ["a file in the way of a folder", "echo mine > labs/2b && git add labs", "", "labs/2b is in the way"],
+  ["a lock that git has left", "touch .git/index.lock", "", "index.lock"],
+  ["a wrong address", "true", "nowhere", "make update FROM=URL"],
+  ["another repository", `git init -q other && ${GIT} -C other commit -q --allow-empty -m a`, "other", "no handout"],
+])("%s is named, and nothing changes", (_, setUp, from, message) => {
   const desk = folderWith(MINE, cloneOf(course));
-  commit(folderWith({ "starter/raft.ts": "my partner's work\n" }, course));
-  expect(attempt(desk, UPDATE)).toMatchObject({
-    status: 1,
-    text: expect.stringContaining("conflicts in starter/raft.ts"),
-  });
-  expect(read(desk, "starter/raft.ts")).toMatch(/my work[^]*my partner's work/);
-});
-
-test("another repository is refused, and nothing changes", () => {
-  const desk = folderWith(MINE, cloneOf(course));
-  const other = commit(folderWith({ "other.txt": "" }));
-  expect(attempt(desk, `${UPDATE} "${other}"`)).toMatchObject({
-    status: 1,
-    text: expect.stringContaining("doesn't come"),
-  });
-  expect([existsSync(join(desk, "other.txt")), type(desk, "git remote")]).toEqual([false, "origin\n"]);
+  release("2b", course);
+  type(desk, setUp);
+  const state = (): string => type(desk, "git rev-parse HEAD && git status --short && git remote");
+  const before = state();
+  expect(attempt(desk, `${UPDATE} ${from}`)).toEqual({ status: 1, text: expect.stringContaining(message) });
+  expect(state()).toBe(before);
 });
 
 test("the manual's command updates a handout that has no installer yet", () => {
-  const older = release(FIRST);
+  const older = commit(writeHandout(labsUpTo("2a")));
   const desk = commit(folderWith(MINE, cloneOf(older)));
-  release(SECOND, older);
+  release("2b", older);
   type(desk, commandsBelow("Update an older handout", read(kitRoot(), "docs/instructors/older-releases.md")));
-  expectUpdated(desk);
-  expect(type(desk, "git status --short")).toBe("");
+  expectUpdated(desk, older);
 });

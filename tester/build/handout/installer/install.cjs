@@ -35,8 +35,9 @@ function canRunTester() {
 function installPackages(isComplete) {
   if (isComplete()) return true;
   console.error("Installing the packages in package-lock.json ...");
-  const isNew = !existsSync(join(HANDOUT, "node_modules"));
-  return (isNew && npm(HANDOUT, "ci", { isQuiet: true }) && isComplete()) || npm(HANDOUT, REPAIR);
+  // Neither rewrites the lock file, which git would count as her change.
+  const command = existsSync(join(HANDOUT, "node_modules")) ? "install --no-save" : "ci";
+  return (npm(HANDOUT, command, { isQuiet: true }) && isComplete()) || npm(HANDOUT, REPAIR);
 }
 
 /** @returns {boolean} whether the tester can start. If not, the reason has been printed. */

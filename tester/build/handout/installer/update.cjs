@@ -1,147 +1,134 @@
 /**
- * `node update.cjs [URL]` merges the course's latest release into the student's repository, and installs its tester.
+ * `node update.cjs [URL]` brings the course's latest release into the student's repository, and installs its tester.
  * `make update` runs it. It needs only Node and git, so it also works if the packages are missing or broken.
  *
- * `git pull` isn't enough: on git's default settings it refuses to merge, and a template's copy shares no history with
- * the course.
+ * It compares files, and never runs `git merge`, which needs a shared history and can stop halfway. It builds the whole
+ * result as a commit, and only then moves her branch there.
  */
 const { spawnSync } = require("node:child_process");
-const { existsSync, realpathSync } = require("node:fs");
+const { readFileSync, rmSync, statSync, writeFileSync } = require("node:fs");
 const { join } = require("node:path");
-const { listConflicts, settleConflicts } = require("./conflicts.cjs");
-const { git, gitPaths, HANDOUT, Stop, tryGit } = require("./git.cjs");
+const { findBase } = require("./base.cjs");
+const { listChanges } = require("./changes.cjs");
+const { changeTree, Committer, exists, storeWork } = require("./commits.cjs");
+const { fetchCourse, NAME_THE_COURSE, rememberCourse } = require("./course.cjs");
+const { listFiles, LOCK, MANIFEST, readVersion, RECORD, storeVersion, SUMS } = require("./files.cjs");
+const { git, gitEntries, HANDOUT, isAncestor, objectId, Stop, tryGit } = require("./git.cjs");
+const { npm } = require("./packages.cjs");
+const { checkRepository } = require("./repository.cjs");
 
-/** The usual name for the original repository in a fork. */
-const UPSTREAM = "upstream";
+/** @typedef {import("./course.cjs").Course} Course */
+/** @typedef {Map<string, string | undefined>} Changes */
 
-/** Every release changes this file, so it tells which release a folder has. */
-const SUMS = "SHA256SUMS";
+const MESSAGE = "Update the course's files";
 
-const NAME_THE_COURSE = "name the course's repository once:\n  make update FROM=URL";
-
-/** The folders of her own work. */
-const OWN_FOLDERS = ["starter", "my-tests"];
-
-/** @returns {string} the current branch @throws {Stop} if git can't merge here */
-function checkRepository() {
-  const top = tryGit("rev-parse", "--show-toplevel");
-  if (top === undefined) throw new Stop("This folder isn't a git repository. Run git init, and try again.");
-  if (realpathSync.native(top) !== realpathSync.native(HANDOUT))
-    throw new Stop("This folder is inside a larger repository. Clone the course's, and copy your files into it.");
-  const branch = tryGit("symbolic-ref", "--short", "HEAD");
-  const isMerging = tryGit("rev-parse", "--verify", "MERGE_HEAD") !== undefined || listConflicts().length > 0;
-  if (branch === undefined || isMerging)
-    throw new Stop("First finish or abort your merge or rebase, or switch to a branch.\ngit status shows how.");
-  return branch;
+/**
+ * Whether the update should be a merge commit, so that `git pull` and a fork's web page see the release as merged. No
+ * later update needs that. It would harm a rebase onto her own fork, which would replay the course's commits.
+ *
+ * @param {Course} course @param {string} branch @returns {boolean}
+ */
+function suitsMerge({ isPulled }, branch) {
+  const rebase = tryGit("config", `branch.${branch}.rebase`) ?? tryGit("config", "pull.rebase") ?? "false";
+  return isPulled || /^(false|no|off|0)$/i.test(rebase);
 }
 
-/** @returns {string} @throws {Stop} */
-function courseRemote() {
-  const remotes = git("remote").split("\n");
-  const remote = [UPSTREAM, "origin"].find((name) => remotes.includes(name));
-  if (remote === undefined) throw new Stop(`This repository has no remote, so ${NAME_THE_COURSE}`);
-  return remote;
+/**
+ * @param {Committer} committer @param {string} saved her commit @param {Changes} changes @param {Course} course
+ * @param {{ isMerge: boolean }} options @returns {string} the commit with the update
+ */
+function commitUpdate(committer, saved, changes, course, { isMerge }) {
+  if (!isMerge || isAncestor(course.commit, saved)) {
+    const recorded = new Map([...changes, [RECORD, storeVersion(`${course.commit}\n`)]]);
+    return committer.commit(changeTree(saved, recorded), MESSAGE, saved);
+  }
+  if (isAncestor(saved, course.commit)) return course.commit;
+  return committer.commit(changeTree(saved, changes), MESSAGE, saved, course.commit);
 }
 
-/** @param {string} source a remote or a URL @param {string} branch @returns {string} the course's latest commit */
-function fetchCourse(source, branch) {
-  const isTracked = tryGit("config", `branch.${branch}.remote`) === source;
-  const ref = isTracked ? git("config", `branch.${branch}.merge`) : "HEAD";
-  git("fetch", "--quiet", "--", source, ref);
-  return git("rev-parse", "FETCH_HEAD");
+/** @param {string} path @returns {Buffer | undefined} undefined if it isn't a file */
+function readOwn(path) {
+  const file = join(HANDOUT, path);
+  return statSync(file, { throwIfNoEntry: false })?.isFile() ? readFileSync(file) : undefined;
 }
 
-/** @param {string} source a remote or a URL */
-function rememberCourse(source) {
-  const url = tryGit("remote", "get-url", "--", source) ?? source;
-  git("remote", tryGit("remote", "get-url", UPSTREAM) === undefined ? "add" : "set-url", "--", UPSTREAM, url);
+/** @param {string} path @param {Buffer} bytes @returns {string} the path of the new file */
+function writeBeside(path, bytes) {
+  const beside = `${path}.new`;
+  if (!exists(beside)) writeFileSync(join(HANDOUT, beside), bytes);
+  return readOwn(beside)?.equals(bytes) ? beside : writeBeside(beside, bytes);
 }
 
-/** @param {string} commit @returns {boolean} */
-function isMerged(commit) {
-  return tryGit("merge-base", "--is-ancestor", commit, "HEAD") !== undefined;
+/** @param {string} path @param {Course} course */
+function offerCourseVersion(path, course) {
+  const beside = writeBeside(path, readVersion(course.files.get(path)) ?? Buffer.alloc(0));
+  console.log(`You and the course have both changed ${path}.\nYours stays, and the course's is ${beside}.`);
 }
 
-/** @param {string} course @returns {string | undefined} the course's first commit with this folder's release */
-function currentRelease(course) {
-  const own = tryGit("hash-object", SUMS);
-  const releases = git("rev-list", course, "--", SUMS).match(/\w+/g) ?? [];
-  return own && releases.findLast((commit) => tryGit("rev-parse", `${commit}:${SUMS}`) === own);
-}
-
-/** git refuses to commit until it has been told a name. */
-function ensureIdentity() {
-  if (tryGit("var", "GIT_COMMITTER_IDENT") !== undefined) return;
-  for (const role of ["AUTHOR", "COMMITTER"])
-    Object.assign(process.env, { [`GIT_${role}_NAME`]: "student", [`GIT_${role}_EMAIL`]: "student@localhost" });
-}
-
-/** Commits her changes, her new code, and other new files that the course has too. @param {string} course */
-function commitWork(course) {
-  const shared = gitPaths("ls-tree", "-r", "--name-only", course).filter((path) => existsSync(join(HANDOUT, path)));
-  const tracked = new Set(gitPaths("ls-files"));
-  const added = shared.filter((path) => !tracked.has(path));
-  if (added.length > 0) git("--literal-pathspecs", "add", "--force", "--", ...added);
-  git("add", "--update");
-  for (const folder of OWN_FOLDERS) tryGit("add", "--", folder);
-  if (gitPaths("diff", "--cached", "--name-only").length === 0) return;
-  git("commit", "--message", "Save my work before an update");
-  console.log("Committed your changes first.");
-}
-
-/** @param {string} course @throws {Stop} */
-function merge(course) {
-  const message = ["--message", "Merge the course's release"];
-  try {
-    git("merge", "--ff", "--no-edit", ...message, course);
-  } catch (error) {
-    if (listConflicts().length === 0) throw error;
-    const open = settleConflicts(console.log);
-    if (open.length > 0)
-      throw new Stop(`git has marked conflicts in ${open.join(", ")}.\nResolve them, and run git commit -a.`);
-    git("commit", ...message);
+/** Deletes each NAME.new that an earlier update left, if NAME has just become equal to it. @param {Changes} changes */
+function removeCopies(changes) {
+  const tracked = new Set(gitEntries("ls-files"));
+  for (const path of changes.keys()) {
+    const copy = tracked.has(`${path}.new`) ? undefined : readOwn(`${path}.new`);
+    if (copy !== undefined && readOwn(path)?.equals(copy)) rmSync(join(HANDOUT, `${path}.new`));
   }
 }
 
 /**
- * @param {string} source a URL @param {string} course @param {string | undefined} origin the release that her
- *   repository was copied from, if it is a copy
+ * Adds her own packages to the course's lock file. Without a network, the next install does that.
+ *
+ * @param {Committer} committer @param {Course} course
  */
-function mergeRelease(source, course, origin) {
-  ensureIdentity();
-  commitWork(course);
-  // A copy of a template has the release's files without its history. This gives the next merge its base.
-  if (origin !== undefined)
-    git(
-      "merge",
-      "--ff",
-      "--strategy=ours",
-      "--allow-unrelated-histories",
-      "--message",
-      "Join the course's history",
-      origin,
-    );
-  const before = git("rev-parse", "HEAD");
-  merge(course);
-  const pages = gitPaths("diff", "--name-only", "--no-renames", "--diff-filter=A", before, "--", "labs/*/README.md");
-  console.log(`Merged what is new in ${source}.`);
-  for (const page of pages) console.log(`New: Lab ${page.split("/")[1].toUpperCase()}, in ${page}`);
+function lockOwnPackages(committer, course) {
+  if (listFiles("HEAD").get(MANIFEST) === course.files.get(MANIFEST)) return;
+  npm(HANDOUT, "install --package-lock-only", { isQuiet: true });
+  const { all } = storeWork(course.files);
+  if (all !== objectId("HEAD^{tree}"))
+    git("reset", "--quiet", committer.commit(all, "Add my packages to the lock file", "HEAD"), "--");
+}
+
+/**
+ * @param {ReturnType<typeof storeWork>} work @param {Course} course @param {string} branch
+ * @returns {boolean} false if nothing is new
+ */
+function bringRelease(work, course, branch) {
+  const mine = listFiles(work.all);
+  const base = findBase(mine, course);
+  const { changes, conflicts } = listChanges(mine, base, course);
+  if (changes.size === 0 && conflicts.length === 0 && objectId("MERGE_HEAD") === undefined) return false;
+
+  const committer = new Committer();
+  const head = objectId("HEAD");
+  const saved = committer.saveWork(work);
+  const isMerge = base.isShared && suitsMerge(course, branch);
+  const updated = commitUpdate(committer, saved, changes, course, { isMerge });
+  git("reset", "--quiet", saved, "--");
+  if (saved !== head) console.log("Committed your changes first.");
+  // Otherwise git would refuse to replace a file that differs only in its line endings.
+  git("add", "--update");
+  git("reset", "--quiet", "--keep", updated, "--");
+
+  removeCopies(changes);
+  for (const path of conflicts) offerCourseVersion(path, course);
+  if (changes.get(LOCK) !== undefined) lockOwnPackages(committer, course);
+  return true;
 }
 
 /** @param {string} from a URL, or "" @throws {Stop} */
 function update(from) {
   const branch = checkRepository();
-  const source = from || courseRemote();
-  const course = fetchCourse(source, branch);
-  const isCopy = tryGit("merge-base", course, "HEAD") === undefined;
-  const origin = isCopy ? currentRelease(course) : undefined;
-  if (isCopy && origin === undefined) throw new Stop(`Your handout doesn't come from ${source}, so ${NAME_THE_COURSE}`);
-  if (from) rememberCourse(from);
-  const sums = tryGit("hash-object", SUMS);
-  const url = tryGit("remote", "get-url", "--", source) ?? source;
-  if (isMerged(course)) console.log(`Nothing is new in ${url}.`);
-  else mergeRelease(url, course, origin);
-  if (!from && sums === tryGit("hash-object", SUMS))
+  const course = fetchCourse(from, branch);
+  if (from) rememberCourse(course.url);
+  const work = storeWork(course.files);
+  const before = listFiles(objectId("HEAD") ?? work.all);
+  const isUpdated = bringRelease(work, course, branch);
+  const after = isUpdated ? listFiles("HEAD") : before;
+  console.log(isUpdated ? `Updated from ${course.url}.` : `Nothing is new in ${course.url}.`);
+  for (const path of after.keys()) {
+    const [, lab] = /^labs\/([^/]+)\/README\.md$/.exec(path) ?? [];
+    if (lab !== undefined && !before.has(path)) console.log(`New: Lab ${lab.toUpperCase()}, in ${path}`);
+  }
+  if (!from && after.get(SUMS) === before.get(SUMS))
     console.log(`If that is your own fork or copy, ${NAME_THE_COURSE}`);
 }
 

@@ -1,0 +1,159 @@
+/** Tests that `make update` follows the course, whatever the student and the instructor have done with git. */
+import { join } from "node:path";
+import { HANDOUT_PACKAGE } from "../../base/kit-root";
+import handout11 from "../../released/files/0.11/handout.json";
+import { folderWith } from "../course/course.fixture";
+import { attempt, cloneOf, commit, read, type } from "./desk.fixture";
+import {
+  bareCloneOf,
+  downloadOf,
+  expectUpdated,
+  GIT,
+  labsUpTo,
+  MINE,
+  NO_INSTALL,
+  release,
+  UPDATE,
+  writeHandout,
+} from "./update.fixture";
+
+const SQUASH = `git reset -q "$(${GIT} commit-tree HEAD^{tree} -m all)"`;
+const AMEND = `git reset -q --soft HEAD~ && ${GIT} commit -q --amend -m again`;
+
+/** Returns a course that has a file of its own, which no checksum covers. */
+function courseWithDeadline(): string {
+  return commit(folderWith({ "DEADLINE.md": "Monday\n" }, release("2a")));
+}
+
+function releaseWithDeadline(last: "2b" | "2c", course: string): void {
+  release(last, folderWith({ "DEADLINE.md": `after ${last}\n` }, course));
+}
+
+test.each([
+  ["a fork", bareCloneOf],
+  ["a copy of a template", (course: string) => bareCloneOf(commit(downloadOf(course)))],
+])("%s names the course once, and can pull with a rebase between releases", (_, own) => {
+  const course = courseWithDeadline();
+  const desk = commit(folderWith(MINE, cloneOf(own(course))));
+  releaseWithDeadline("2b", course);
+  expect(type(desk, `git config pull.rebase true && git push -q && ${UPDATE}`)).toContain("make update FROM=URL");
+  type(desk, `${UPDATE} "${course}" && ${GIT} pull -q`);
+  releaseWithDeadline("2c", course);
+  type(course, AMEND);
+  expect(type(desk, UPDATE)).toContain("New: Lab 2C");
+  expectUpdated(desk, course);
+});
+
+describe("after one update, the next release arrives if", () => {
+  const FUSSY = [
+    "git config commit.gpgSign true && git config gpg.program false",
+    "echo 'exit 1' | tee .git/hooks/pre-commit .git/hooks/prepare-commit-msg && chmod +x .git/hooks/*",
+    "git config core.autocrlf true && printf '2b\\r\\n' > README.md",
+  ].join(" && ");
+  const term = folderWith({});
+
+  beforeAll(() => {
+    const course = courseWithDeadline();
+    const desk = commit(folderWith(MINE, cloneOf(course)));
+    releaseWithDeadline("2b", course);
+    type(desk, `${UPDATE} && git remote set-url origin ../course`);
+    releaseWithDeadline("2c", course);
+    type(term, `cp -R "${course}" course && cp -R "${desk}" desk`);
+  });
+
+  test.each([
+    ["she has squashed her history", SQUASH, "true"],
+    ["she has rebased the update away", `${GIT} rebase -q`, "true"],
+    ["she has undone the update", "git reset -q --hard HEAD~", "true"],
+    ["she has committed a conflict's marks", `echo '<<<<<<< HEAD' >> SHA256SUMS && ${GIT} commit -qam oops`, "true"],
+    ["she signs without a key, her hooks refuse commits, and her editor writes CRLF", FUSSY, "true"],
+    ["the release was amended", "true", AMEND],
+    ["both have started over", SQUASH, SQUASH],
+    ["the course's branch was renamed", "true", "git branch -m trunk"],
+  ])("%s", (_, student, instructor) => {
+    const copy = folderWith({});
+    const course = join(copy, "course");
+    const desk = join(copy, "desk");
+    type(copy, `cp -R "${term}/." .`);
+    type(course, instructor);
+    type(desk, `${student} && ${UPDATE}`);
+    expectUpdated(desk, course);
+  });
+});
+
+test.each([
+  ["a shallow clone", (course: string) => `git clone -q --depth 1 "file://${course}" .`],
+  ["a download", (course: string) => `git -C "${course}" archive HEAD | tar x && git init -q`],
+])("%s can skip a release that changed the tester's name, and a second run changes nothing", (_, get) => {
+  const course = courseWithDeadline();
+  const desk = folderWith({});
+  type(desk, get(course));
+  folderWith(MINE, desk);
+  releaseWithDeadline("2b", course);
+  releaseWithDeadline("2c", course);
+  type(course, `git mv raftlab-1.tgz raftlab-2.tgz && ${GIT} commit -qm newer`);
+  type(desk, `${UPDATE} "${course}"`);
+  const head = type(desk, "git rev-parse HEAD");
+  expect(type(desk, UPDATE)).toMatch(/^Nothing is new/);
+  expect(type(desk, "git rev-parse HEAD")).toBe(head);
+  expectUpdated(desk, course);
+});
+
+test("a release that the course takes back with a forced push goes away", () => {
+  const course = release("2b", release("2a"));
+  const desk = commit(folderWith(MINE, cloneOf(course)));
+  type(course, "git reset -q --hard HEAD~");
+  type(desk, UPDATE);
+  expectUpdated(desk, course);
+});
+
+test("a course without a default branch is found", () => {
+  const course = release("2a");
+  const desk = commit(folderWith(MINE, downloadOf(course)));
+  const hosted = bareCloneOf(release("2b", course));
+  type(hosted, "git symbolic-ref HEAD refs/heads/gone");
+  type(desk, `${UPDATE} "${hosted}"`);
+  expectUpdated(desk, course);
+});
+
+test("her own fork neither takes a release away, nor passes her work off as the course's", () => {
+  const course = release("2a");
+  const own = { ...MINE, "starter/log.ts": "my log\n", "NOTES.md": "my notes\n" };
+  const desk = commit(folderWith(own, cloneOf(bareCloneOf(course))));
+  release("2b", course);
+  type(desk, `git push -q && ${GIT} pull -q --no-rebase --no-edit "${course}"`);
+  expect(type(desk, UPDATE)).toMatch(/^Nothing is new/);
+  release("2c", course);
+  type(course, SQUASH);
+  type(desk, `git push -q && git remote set-url origin "${course}" && ${UPDATE}`);
+  expect(Object.keys(own).map((path) => read(desk, path))).toEqual(Object.values(own));
+  expectUpdated(desk, course);
+});
+
+test("files that a merge left at an older release are repaired, although nothing is new", () => {
+  const course = release("2a");
+  const desk = commit(folderWith(MINE, cloneOf(course)));
+  release("2b", course);
+  type(desk, `${GIT} pull -q --no-rebase --no-edit && git restore -s HEAD~ README.md raftlab-1.tgz`);
+  type(commit(desk), UPDATE);
+  expectUpdated(desk, course);
+});
+
+test("after an update, git pull has nothing to do in a clone of the course", () => {
+  const course = release("2a");
+  const desk = commit(folderWith(MINE, cloneOf(course)));
+  release("2b", course);
+  expect(type(desk, `${UPDATE} && git pull`)).toContain("Already up to date.");
+});
+
+test("if the updater of 0.11 stops in a merge, the next run ends it", () => {
+  const files = Object.entries(handout11).filter(([path]) => path.startsWith(`${HANDOUT_PACKAGE}/`));
+  const old = { ...Object.fromEntries(files), ...NO_INSTALL };
+  const course = commit(writeHandout({ ...old, ...labsUpTo("2a") }));
+  commit(writeHandout({ ...old, ...labsUpTo("2b") }, course));
+  const desk = commit(folderWith(MINE, cloneOf(course)));
+  type(release("2c", course), AMEND);
+  expect(attempt(desk, UPDATE).text).toContain("conflicts in SHA256SUMS");
+  type(desk, UPDATE);
+  expectUpdated(desk, course);
+});
