@@ -62,6 +62,10 @@ export function fingerprintOf(key: Buffer): string {
   return createHmac("sha256", key).update("fingerprint").digest("hex").slice(0, 16);
 }
 
+/** The warning for a grading in which no seed is hidden. */
+export const NO_SALT =
+  "This grading has no salt, so students know its seeds, and can tune their code to them. To hide the seeds, create a salt with raftlab salt, and pass it in RAFTLAB_SALT.";
+
 const WARNINGS: Readonly<Record<Weakness, string>> = {
   guessable:
     "Warning: students could guess this salt, and from it the hidden seeds. For the next assignment, generate one with raftlab salt.",

@@ -21,6 +21,7 @@ import { isWeighted } from "../../grade/settings";
 import { deadlineInWords, lateRuleFrom, pinDeadline } from "../../grade/rules";
 import { machineZoneName, zoneNamed } from "../../grade/time/zone";
 import { noteOlderDefaults, tellList } from "../../grade/listener";
+import { NO_SALT } from "../../grade/salt";
 import { planFrom, replicaFrom, tellOfUnusedCredit } from "../../grade/class/plan-options";
 import { testsOf } from "../../grade/result";
 import { writeWhole } from "../../grade/class/result-files";
@@ -185,6 +186,7 @@ function forGradescope(zip: string, options: BundleFlags): number {
     );
   const bytes = gradescopeBundle(kitRoot(), { args, salt, compilers: options, replica });
   writeBundle(zip, bytes);
+  if (salt === undefined) printer.note(NO_SALT);
   const hidden = line`${salt === undefined ? "" : ", with hidden seeds"}${hasHiddenTests ? ", with hidden tests" : ""}`;
   const size = Math.round(bytes.length / 1_024);
   say(

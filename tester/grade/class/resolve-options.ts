@@ -17,6 +17,7 @@ import { listedRoster, rosterFrom } from "../roster/roster-options";
 import { courseSettings } from "../settings";
 import { contextFrom } from "../formats/formats";
 import type { ExecutorOptions } from "./class-tests";
+import { NO_SALT } from "../salt";
 import { planFrom, tellOfUnusedCredit, replicaFrom } from "./plan-options";
 import type { WantedOutputs } from "./publication";
 import { choicesIn } from "../options";
@@ -80,6 +81,7 @@ export function resolveOptions(typed: GradeOptions, assignment?: Assignment): No
 export function readTables(resolved: ResolvedOptions, people?: readonly ListedPerson[]): Noticed<Grading> {
   const { options, reading, hunt, labs, check, reused } = resolved;
   return noticing("class", (listener) => {
+    if (resolved.tests.salt === undefined) warning(listener).note(NO_SALT);
     const roster = rosterFrom(options.roster, reading, listener) ?? hunt?.roster ?? listedRoster(people, reading);
     const bookReading = { ...reading, isBesideRoster: roster !== undefined };
     const book =

@@ -45,6 +45,16 @@ test("the output folder records the late penalty but not the salt", () => {
   expect(Object.values(first).join("")).not.toContain(SALT);
 });
 
+test("without a salt, the first grading says that students know its seeds, and the report keeps saying it", async () => {
+  const open = join(course, "open-grades");
+  const args = ["--out", open, "--labs", "2a/lone-server", "--seeds", "1"];
+  const warnings = (text: string): number => text.replace(/\s+/g, " ").split("students know its seeds").length - 1;
+  const once = await gradeFrom(course, {}, ...args);
+  const again = await gradeFrom(course, {}, ...args);
+  const report = readFileSync(join(open, "report.html"), "utf8");
+  expect([once.stderr, again.stderr, report, first["report.html"]].map(warnings)).toEqual([1, 0, 1, 0]);
+});
+
 test("a regrade in a new terminal stops without the salt, and changes nothing", async () => {
   const { code, stderr } = await gradeAgain(undefined, "--only", "cyd", "--force");
   expect({ code, stderr }).toEqual({ code: 1, stderr: expect.stringContaining("but the salt is missing") });
