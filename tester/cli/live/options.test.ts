@@ -46,6 +46,24 @@ test.each([
   expect(existsSync(data)).toBe(isKept);
 });
 
+test.each([
+  ["before Lab 2C", "2a", "1", false, "--data "],
+  ["after a change of the code", "3a", "2", false, "--data "],
+  ["with --fresh", "3a", "1", true, "its recording were deleted"],
+])("a start %s says what becomes of the last recording", async (_, lab, hash, fresh, message) => {
+  const data = join(mkdtempSync(join(folder, "recorded-")), "live");
+  mkdirSync(join(data, "S0"), { recursive: true });
+  writeFileSync(join(data, "S0", "record.jsonl"), "");
+  writeFileSync(join(data, "facts.json"), JSON.stringify({ lab }));
+  writeFileSync(join(data, "program.json"), '{"hash":"1"}');
+  const write = jest.spyOn(process.stdout, "write").mockReturnValue(true);
+  await prepare(data, { fresh } as LiveAsked, { hash } as Program, { lab } as LiveFacts);
+  const printed = write.mock.calls.join("");
+  write.mockRestore();
+  expect(printed).toContain(message);
+  expect([existsSync(data), existsSync(join(`${data}-previous`, "S0", "record.jsonl"))]).toEqual([false, !fresh]);
+});
+
 test("--hosts may have spaces and capitals", () => {
   expect(addressesIn("Here, alice:7110 ,[::1]:7110,bob")).toEqual(["here", "alice:7110", "[::1]:7110", "bob"]);
 });

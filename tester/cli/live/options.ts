@@ -1,5 +1,5 @@
 /** Code shared by the live commands: options, compiling the program, and the data folder. */
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { BUILT } from "../../base/outputs";
 import { line } from "../../base/text/shown";
@@ -20,6 +20,7 @@ import { protocolFor } from "../choose-protocol";
 import { terminalReport } from "../output";
 import { say } from "../say";
 import { checkImpl } from "../submission";
+import { clearFolder } from "./clear-folder";
 
 export interface LiveAsked {
   impl: string;
@@ -135,7 +136,7 @@ export async function prepare(
     throw new UsageError(`${data} holds data from another submission or different options. Use --fresh to delete it.`);
   if (isOther && !fresh)
     say(line`The code or the options have changed since last time, so the servers start with empty disks.`);
-  if (isOther || fresh || isVolatile(named, facts)) rmSync(data, { recursive: true, force: true });
+  if (isOther || fresh || isVolatile(named, facts)) clearFolder(data, { keepsRecording: !fresh });
 }
 
 /** Whether the default folder is used for a lab part whose servers needn't save anything. */
