@@ -11,9 +11,15 @@ import { errorsIn, plainText } from "./blame";
 import { archiveOf, OverLimit, runTool, sourcesOf, type BuildSite } from "./site";
 
 /** `defaultVetFlags` in Go's cmd/go/internal/test, without the check that concerns only test files. */
-const CHECKS = "atomic bool buildtags directive errorsas ifaceassert nilfunc printf slog stringintconv"
-  .split(" ")
-  .map((name) => `-${name}`);
+const CHECKS = "atomic bools buildtag directive errorsas ifaceassert nilfunc printf slog stringintconv".split(" ");
+
+/** From this minor version on, `go test` rejects a name of the standard library that is too new for go.mod. */
+const STDVERSION_SINCE = 27;
+
+/** Returns the flags of the checks that `go test` makes in Go 1.`minor`. */
+export function vetFlagsFor(minor: number): string[] {
+  return [...CHECKS, ...(minor >= STDVERSION_SINCE ? ["stdversion"] : [])].map((name) => `-${name}`);
+}
 
 /** One wrong habit often gives many findings, which would push the results off the screen. */
 const SHOWN_MAX = 2;
@@ -88,7 +94,7 @@ async function ownFindings(plan: GoPlan, { texts }: Rewritten, compiled: string,
 async function findingsIn(config: VetConfig, site: BuildSite): Promise<Problem[]> {
   const file = join(site.scratch, "vet.cfg");
   writeFileSync(file, JSON.stringify(config));
-  const output = await runTool(site, join(site.go.tools, "vet"), [...CHECKS, file]);
+  const output = await runTool(site, join(site.go.tools, "vet"), [...vetFlagsFor(site.go.minor), file]);
   return output ? errorsIn(output.replaceAll(sourcesOf(site), "")) : [];
 }
 
