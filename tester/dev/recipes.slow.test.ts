@@ -14,7 +14,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { zipSync } from "fflate";
 import { parse } from "yaml";
@@ -90,6 +90,24 @@ test("the kit's test workflow runs every shard of the slow suites", () => {
   expect(strategy.matrix).toEqual({ shard: [1, 2, 3, 4] });
   expect(steps.at(-1).run).toMatch(/^npm run jest:kit -- --selectProjects slow /);
   expect(steps.at(-1).run).toContain("--shard=${{ matrix.shard }}/${{ strategy.job-total }}");
+});
+
+test("on GitHub, the other versions of Node need no conda", () => {
+  const { steps } = parse(readFileSync(join(kitRoot(), ".github/actions/install-tools/action.yml"), "utf8")).runs;
+  const others = steps.flatMap((step: { with?: { "node-version"?: number } }) => step.with?.["node-version"] ?? []);
+  const majors = [...others, Number(readFileSync(join(kitRoot(), ".nvmrc"), "utf8"))].sort((a, b) => a - b);
+  const runner = join(folder, "runner");
+  const write = (path: string, text: string): void => {
+    mkdirSync(dirname(join(runner, path)), { recursive: true });
+    writeFileSync(join(runner, path), text, { mode: 0o755 });
+  };
+  for (const major of majors) write(`node/${major}.1.0/x64/bin/node`, `${major}`);
+  write(".ci/install-nodes", readFileSync(join(kitRoot(), ".ci", "install-nodes"), "utf8"));
+  write("micromamba", "#!/bin/sh\nexit 1");
+  const env = { PATH: `${runner}:${process.env.PATH}`, RUNNER_TOOL_CACHE: runner };
+  execFileSync("bash", [join(runner, ".ci", "install-nodes")], { env });
+  const installed = majors.map((major) => readFileSync(join(runner, `.raftlab/nodes/node${major}/bin/node`), "utf8"));
+  expect(installed).toEqual(["20", "22", "24", "26"]);
 });
 
 test("a valid workflow runs make test-long once a week", () => {

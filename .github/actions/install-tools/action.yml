@@ -1,9 +1,19 @@
 name: install-tools
-description: Installs the programs without which tests are skipped. The runner comes with Chromium and conda.
+description: Installs the programs without which tests are skipped. The runner comes with Chromium.
 
 runs:
   using: composite
   steps:
+    # `npm run nodes` finds these in the runner's cache. The last one comes first on the PATH.
+    - uses: actions/setup-node@v5
+      with:
+        node-version: 20
+    - uses: actions/setup-node@v5
+      with:
+        node-version: 22
+    - uses: actions/setup-node@v5
+      with:
+        node-version: 26
     - uses: actions/setup-node@v5
       with:
         node-version-file: .nvmrc
