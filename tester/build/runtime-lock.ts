@@ -37,7 +37,6 @@ export interface RuntimeManifests {
     version: string;
     private: true;
     dependencies: PackageVersions;
-    optionalDependencies?: PackageVersions;
   };
   lock: LockFile;
 }

@@ -13,7 +13,7 @@ import { builtGrader } from "../bundling";
 import { insideFiles } from "../inside-files";
 import { LICENSES, licenseSection } from "../licenses";
 import { kitLock, manifestFiles, runtimeManifests } from "../runtime-lock";
-import { BUNDLED_NODE, withNode } from "./node";
+import { NODE_FILES } from "./node";
 
 const SCRIPTS = ["setup.sh", "run_autograder"];
 const PROGRAMS = [
@@ -60,8 +60,8 @@ export function gradescopeBundle(kit: string, { args, salt, compilers = {}, repl
   for (const name of SCRIPTS) files.set(name, readUnixText(kit, "tester/build/gradescope", name));
   const runtime = runtimeManifests(kitVersion(), packagesFor("gradescope"), kitLock(kit));
   const texts: Record<string, string> = {
-    ...manifestFiles(withNode(runtime)),
-    "node-version": `${BUNDLED_NODE}\n`,
+    ...manifestFiles(runtime),
+    ...NODE_FILES,
     options: [...args, ...(replica === undefined ? [] : ["--replica", `source/${replica.path}`])]
       .map((word) => `${word}\n`)
       .join(""),

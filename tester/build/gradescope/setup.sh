@@ -17,7 +17,7 @@ install_package() {
   fi
 }
 
-command -v npm > /dev/null || install_package npm
+command -v curl > /dev/null || install_package curl
 
 if grep -qx strict options; then
   command -v bwrap > /dev/null || install_package bubblewrap
@@ -27,17 +27,29 @@ if grep -qx strict options; then
   fi
 fi
 
-# The lock file pins the Node version used for grading. The system's npm still runs on the system's Node, which may be as old
-# as 12, because Debian's npm can't find its own packages under any other Node.
-npm ci --ignore-scripts --no-audit --no-fund --loglevel=error
+version="v$(cat node-version)"
+archive="node-$version-linux-$(uname -m | sed 's/x86_64/x64/; s/aarch64/arm64/').tar.gz"
+if ! curl --fail --silent --show-error --location --retry 3 --output "$archive" "https://nodejs.org/dist/$version/$archive"; then
+  echo "Node $version couldn't be downloaded. Build the autograder again." >&2
+  exit 1
+fi
+if ! grep -F "  $archive" node-sums | sha256sum --check --status; then
+  echo "$archive doesn't have the hash that this bundle pins. Build the autograder again." >&2
+  exit 1
+fi
+mkdir -p node
+tar -xzf "$archive" -C node --strip-components=1 --no-same-owner
+rm "$archive"
 
-# An old npm installs the packages for every CPU architecture.
-node="$kit/node_modules/node-linux-$(uname -m | sed 's/x86_64/x64/; s/aarch64/arm64/')/bin/node"
-if [ "$("$node" --version)" != "v$(cat node-version)" ]; then
-  echo "Node $(cat node-version) wasn't installed, or can't run on this image. Choose Ubuntu 22.04 or later." >&2
+node="$kit/node/bin/node"
+if [ "$("$node" --version)" != "$version" ]; then
+  echo "Node $version can't run on this image. Choose Ubuntu 22.04 or later." >&2
   exit 1
 fi
 echo "$node" > node-path
+
+# The archive has its own npm.
+PATH="$kit/node/bin:$PATH" npm ci --ignore-scripts --no-audit --no-fund --loglevel=error
 
 # Compile Go's standard library now, so that no submission has to wait for it.
 if [ -d go ]; then

@@ -13,6 +13,7 @@ import {
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { unzipSync } from "fflate";
+import { serveNode } from "../../build/gradescope/node.fixture";
 import { raftlab } from "../command.fixture";
 import { toyRaft } from "../../run/toy.fixture";
 import { newSalt } from "../../grade/salt";
@@ -29,7 +30,7 @@ afterAll(() => rmSync(ROOT, { recursive: true, force: true }));
 function bash(script: string): Promise<{ code: number; said: string }> {
   // npm may need this machine's certificates to reach its registry.
   const env = {
-    PATH: process.env.PATH,
+    PATH: `${join(ROOT, "bin")}:${process.env.PATH}`,
     NODE_EXTRA_CA_CERTS: process.env.SSL_CERT_FILE,
     HOME: ROOT,
     AUTOGRADER_ROOT: ROOT,
@@ -74,6 +75,8 @@ test("the bundle installs and grades when unpacked elsewhere", async () => {
     writeFileSync(join(ROOT, "source", name), bytes);
   }
   cpSync(join(ROOT, "source", "run_autograder"), join(ROOT, "run_autograder"));
+  cpSync(process.execPath, join(ROOT, "node", "bin", "node"));
+  serveNode(ROOT, process.versions.node);
   expect(await bash(join(ROOT, "source", "setup.sh"))).toEqual({
     code: 0,
     said: expect.stringContaining("This machine can test and grade."),
