@@ -1,4 +1,5 @@
 /** Tests that `make update` follows the course, whatever the student and the instructor have done with git. */
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { HANDOUT_PACKAGE } from "../../base/kit-root";
 import handout11 from "../../released/files/0.11/handout.json";
@@ -9,6 +10,7 @@ import {
   downloadOf,
   expectUpdated,
   GIT,
+  INSTALLER,
   labsUpTo,
   MINE,
   NO_INSTALL,
@@ -22,11 +24,11 @@ const AMEND = `git reset -q --soft HEAD~ && ${GIT} commit -q --amend -m again`;
 
 /** Returns a course that has a file of its own, which no checksum covers. */
 function courseWithDeadline(): string {
-  return commit(folderWith({ "DEADLINE.md": "Monday\n" }, release("2a")));
+  return commit(folderWith({ "deadline.txt": "Monday\n" }, release("2a")));
 }
 
 function releaseWithDeadline(last: "2b" | "2c", course: string): void {
-  release(last, folderWith({ "DEADLINE.md": `after ${last}\n` }, course));
+  release(last, folderWith({ "deadline.txt": `after ${last}\n` }, course));
 }
 
 test.each([
@@ -99,6 +101,29 @@ test.each([
   expectUpdated(desk, course);
 });
 
+test("an amended release arrives even if its checksums are the same", () => {
+  const course = commit(
+    folderWith({ "deadline.txt": "Monday\n", "leak.txt": "oops\n" }, writeHandout({ ...INSTALLER, ...labsUpTo("2a") })),
+  );
+  const desks = [cloneOf(course), commit(downloadOf(course))].map((desk) => commit(folderWith(MINE, desk)));
+  type(course, `echo Friday > deadline.txt && rm leak.txt && ${GIT} commit -qa --amend -m again`);
+  for (const desk of desks) {
+    type(desk, `${UPDATE} "${course}"`);
+    expectUpdated(desk, course);
+  }
+  // In a copy, nothing shows that this file isn't hers.
+  expect(desks.map((desk) => existsSync(join(desk, "leak.txt")))).toEqual([false, true]);
+});
+
+test("her edit of the instructor's file stays, although she has squashed it into the release", () => {
+  const course = courseWithDeadline();
+  const desk = commit(folderWith({ ...MINE, "deadline.txt": "my extension\n" }, downloadOf(course)));
+  releaseWithDeadline("2b", course);
+  type(course, SQUASH);
+  expect(type(desk, `${UPDATE} "${course}"`)).toContain("deadline.txt.new");
+  expect(read(desk, "deadline.txt")).toBe("my extension\n");
+});
+
 test("a release that the course takes back with a forced push goes away", () => {
   const course = release("2b", release("2a"));
   const desk = commit(folderWith(MINE, cloneOf(course)));
@@ -118,7 +143,7 @@ test("a course without a default branch is found", () => {
 
 test("her own fork neither takes a release away, nor passes her work off as the course's", () => {
   const course = release("2a");
-  const own = { ...MINE, "starter/log.ts": "my log\n", "NOTES.md": "my notes\n" };
+  const own = { ...MINE, "starter/log.ts": "my log\n", "notes.txt": "my notes\n" };
   const desk = commit(folderWith(own, cloneOf(bareCloneOf(course))));
   release("2b", course);
   type(desk, `git push -q && ${GIT} pull -q --no-rebase --no-edit "${course}"`);

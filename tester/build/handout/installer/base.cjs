@@ -43,22 +43,26 @@ function findClosest(commits, files) {
   return commits[distances.indexOf(Math.min(...distances))];
 }
 
+/** @param {string} path @returns {boolean} */
+function isInOwnFolder(path) {
+  return OWN_FOLDERS.some((folder) => path.startsWith(`${folder}/`));
+}
+
 /**
- * Returns the versions of a commit that is probably her release, as far as they are safe to use.
+ * Returns the versions in a commit that the course doesn't have, as far as they are safe to use. The instructor's own
+ * files have no checksums, so they count only if the commit has none of the student's code.
  *
- * @param {Files} likely @param {Course} course @param {Checksums} checksums
+ * @param {string | undefined} commit @param {Course} course @param {Checksums} checksums
+ * @param {{ wasFetched: boolean }} options whether it came from the course, so that it has none of her other files
  * @returns {Base["versionOf"]}
  */
-function safeVersions(likely, course, { current, received, released }) {
-  return (path) => {
-    const version = likely.get(path);
-    const theirs = course.files.get(path);
-    if (version === theirs || received.has(path, version)) return version;
-    if (current.has(path, theirs)) return theirs;
-    const mayBeHers = path === MANIFEST || OWN_FOLDERS.some((folder) => path.startsWith(`${folder}/`));
-    const isInstructors = theirs !== undefined && !mayBeHers && !released.has(path, theirs);
-    return isInstructors ? version : undefined;
-  };
+function safeVersions(commit, course, { received, released }, { wasFetched }) {
+  const files = listFiles(commit);
+  const isVerified = (path) => files.get(path) === course.files.get(path) || received.has(path, files.get(path));
+  const isUntouched = [...files.keys()].filter(isInOwnFolder).every(isVerified);
+  const isInstructors = (path) =>
+    wasFetched || (course.files.has(path) && path !== MANIFEST && !released.has(path, course.files.get(path)));
+  return (path) => (isVerified(path) || (isUntouched && isInstructors(path)) ? files.get(path) : undefined);
 }
 
 /** @param {string | undefined} sums an id @returns {boolean} false if it is missing, or has the marks of a conflict */
@@ -84,30 +88,37 @@ function readChecksums(mine, arrivals, course) {
 function findBase(mine, course) {
   // After an interrupted update, the folder may have the new checksums without their files.
   const sums = objectId(`HEAD:${SUMS}`) ?? contentId(mine.get(SUMS));
-  const hasHerRelease = (commit) => commit !== undefined && objectId(`${commit}:${SUMS}`) === sums;
+  const hasHerRelease = (commit) => Boolean(commit && sums) && objectId(`${commit}:${SUMS}`) === sums;
   const arrivals = tryGit("rev-list", "HEAD", "--", SUMS)?.match(/\w+/g) ?? [];
   const checksums = readChecksums(mine, arrivals, course);
   const shared = tryGit("merge-base", course.commit, "HEAD");
-  const baseAt = (commit, isAhead = false) => {
+  const baseAt = (commit) => {
     const files = listFiles(commit);
-    return { checksums, versionOf: (path) => files.get(path), isShared: commit === shared, isAhead };
+    return { checksums, versionOf: (path) => files.get(path), isShared: commit === shared, isAhead: false };
   };
 
   const releases = listReleases(course.commit, sums);
   const recorded = tryGit("cat-file", "blob", `HEAD:${RECORD}`)?.match(/^[0-9a-f]+$/)?.[0];
   const known = releases.findLast((commit) => commit === shared || commit === recorded);
-  if (known !== undefined) return baseAt(known);
-
   const likely = [recorded, course.earlier, arrivals[0]].find(hasHerRelease);
-  if (releases.length > 0) return baseAt(findClosest(releases, likely === undefined ? mine : listFiles(likely)));
+  if (known !== undefined && (likely === undefined || releases.includes(likely))) return baseAt(known);
 
   const hasNoNewRelease = shared !== undefined && objectId(`${shared}:${SUMS}`) === contentId(course.files.get(SUMS));
-  if (hasNoNewRelease && isIntact(sums) && !hasHerRelease(course.earlier)) return baseAt(shared, true);
+  if (releases.length === 0 && hasNoNewRelease && isIntact(sums) && !hasHerRelease(course.earlier))
+    return { ...baseAt(shared), isAhead: true };
 
-  // The course no longer has her release.
-  const safe = safeVersions(listFiles(likely), course, checksums);
-  const older = baseAt(shared);
-  return { ...older, versionOf: (path) => safe(path) ?? older.versionOf(path), isShared: false };
+  // One of the two histories was rewritten or copied.
+  const safe = safeVersions(likely, course, checksums, { wasFetched: [recorded, course.earlier].includes(likely) });
+  const nearest = baseAt(known ?? findClosest(releases, likely === undefined ? mine : listFiles(likely)) ?? shared);
+  const ifUnchanged = (path) => {
+    const theirs = course.files.get(path);
+    return releases.length === 0 && checksums.current.has(path, theirs) ? theirs : undefined;
+  };
+  return {
+    ...nearest,
+    versionOf: (path) => safe(path) ?? ifUnchanged(path) ?? nearest.versionOf(path),
+    isShared: false,
+  };
 }
 
 module.exports = { findBase };

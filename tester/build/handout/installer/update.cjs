@@ -38,12 +38,12 @@ function suitsMerge({ isPulled }, branch) {
  * @param {{ isMerge: boolean }} options @returns {string} the commit with the update
  */
 function commitUpdate(committer, saved, changes, course, { isMerge }) {
-  if (!isMerge || isAncestor(course.commit, saved)) {
-    const recorded = new Map([...changes, [RECORD, storeVersion(`${course.commit}\n`)]]);
-    return committer.commit(changeTree(saved, recorded), MESSAGE, saved);
-  }
-  if (isAncestor(saved, course.commit)) return course.commit;
-  return committer.commit(changeTree(saved, changes), MESSAGE, saved, course.commit);
+  const merged = isMerge && !isAncestor(course.commit, saved) ? course.commit : undefined;
+  if (merged !== undefined && isAncestor(saved, merged)) return merged;
+  // A source that has a record is a student's repository, and its record names the course's commit.
+  const record = tryGit("cat-file", "blob", `${course.commit}:${RECORD}`) ?? course.commit;
+  const tree = changeTree(saved, new Map([...changes, [RECORD, storeVersion(`${record}\n`)]]));
+  return committer.commit(tree, MESSAGE, saved, merged);
 }
 
 /** @param {string} path @returns {Buffer | undefined} undefined if it isn't a file */
