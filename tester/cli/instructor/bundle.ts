@@ -22,6 +22,7 @@ import { isWeighted } from "../../grade/settings";
 import { deadlineInWords, lateRuleFrom, pinDeadline } from "../../grade/rules";
 import { machineZoneName, zoneNamed } from "../../grade/time/zone";
 import { noteOlderDefaults, reportList } from "../../grade/listener";
+import { NO_SALT } from "../../grade/salt";
 import { buildPlanFromOptions, loadSubstituteReplica, noteUnusedCredit } from "../../grade/class/plan-options";
 import { testsOf } from "../../grade/result";
 import { writeUserFile } from "../../grade/class/result-files";
@@ -217,6 +218,7 @@ function bundleForGradescope(zip: string, options: BundleFlags): number {
     );
   const bytes = buildGradescopeBundle(kitRoot(), { args, salt, compilers: options, replica });
   writeBundle(zip, bytes);
+  if (salt === undefined) printer.note(NO_SALT);
   const hidden = line`${salt === undefined ? "" : ", with hidden seeds"}${hasHiddenTests ? ", with hidden tests" : ""}`;
   const size = Math.round(bytes.length / 1_024);
   say(

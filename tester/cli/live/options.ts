@@ -2,7 +2,7 @@
  * Code shared by the `raftlab live` commands, which run a submission as real processes: their options, compiling the
  * program, and the cluster's data folder.
  */
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { BUILT } from "../../base/outputs";
 import { line } from "../../base/text/shown";
@@ -23,6 +23,7 @@ import { resolveProtocol } from "../choose-protocol";
 import { createTerminalReport } from "../output";
 import { say } from "../say";
 import { resolveSubmission } from "../submission";
+import { clearFolder } from "./clear-folder";
 
 export interface LiveCommandOptions {
   impl: string;
@@ -145,7 +146,7 @@ export async function prepareDataFolder(
   if (hasChanged && !fresh)
     say(line`The code or the options have changed since last time, so the servers start with empty disks.`);
   if (hasChanged || fresh || (chosenFolder === undefined && !mayCrash(facts.lab)))
-    rmSync(data, { recursive: true, force: true });
+    clearFolder(data, { keepsRecording: !fresh });
 }
 
 /** Whether a lab part's servers must survive a crash. If not, they needn't save anything. */

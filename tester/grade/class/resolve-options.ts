@@ -20,6 +20,7 @@ import { rosterFromDownload, loadRoster } from "../roster/roster-options";
 import { courseSettings } from "../settings";
 import { formatContextFromPlan } from "../formats/formats";
 import type { ExecutorOptions } from "./class-tests";
+import { NO_SALT } from "../salt";
 import { buildPlanFromOptions, noteUnusedCredit, loadSubstituteReplica } from "./plan-options";
 import type { RequestedOutputs } from "./publication";
 import { pickChoices } from "../options";
@@ -93,6 +94,7 @@ export function resolveOptions(typed: GradeOptions, assignment?: Assignment): No
 export function readTables(resolved: ResolvedOptions, people?: readonly ListedPerson[]): Noticed<Grading> {
   const { options, reading, hunt, labs, check, reused } = resolved;
   return collectNotices("class", (listener) => {
+    if (resolved.tests.salt === undefined) warning(listener).note(NO_SALT);
     const roster = loadRoster(options.roster, reading, listener) ?? hunt?.roster ?? rosterFromDownload(people, reading);
     const bookReading = { ...reading, isBesideRoster: roster !== undefined };
     const book =

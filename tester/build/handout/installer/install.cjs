@@ -1,7 +1,4 @@
-/**
- * Installs whatever is missing in a student's copy of the handout: its npm packages, npm's link to this folder, and the
- * unpacked tester. `make packages` runs it.
- */
+/** Installs what a handout lacks: its packages, the link to this folder, and the tester. `make packages` runs it. */
 const { existsSync, readFileSync } = require("node:fs");
 const { join } = require("node:path");
 // A handout has a copy of tester/build/packages.cjs in this folder.
@@ -10,7 +7,7 @@ const unpack = require("./unpack.cjs");
 
 const HANDOUT = join(__dirname, "..", "..");
 
-/** Unlike `npm ci`, this also repairs a package.json or a lock file that is left over from an earlier release. */
+/** Unlike `npm ci`, this also repairs a package.json or a lock file that was kept from an earlier release. */
 const REPAIR = "install ./tester/package";
 
 /** @param {string} folder @returns {{ version: string; dependencies: Record<string, string> }} */
@@ -38,8 +35,9 @@ function canRunTester() {
 function installPackages(isComplete) {
   if (isComplete()) return true;
   console.error("Installing the packages in package-lock.json ...");
-  const isNew = !existsSync(join(HANDOUT, "node_modules"));
-  return (isNew && npm(HANDOUT, "ci", { isQuiet: true }) && isComplete()) || npm(HANDOUT, REPAIR);
+  // Neither rewrites the lock file, which git would count as her change.
+  const command = existsSync(join(HANDOUT, "node_modules")) ? "install --no-save" : "ci";
+  return (npm(HANDOUT, command, { isQuiet: true }) && isComplete()) || npm(HANDOUT, REPAIR);
 }
 
 /** @returns {boolean} whether the tester can start. If not, the reason has been printed. */
