@@ -90,19 +90,14 @@ export function attributeGrades(
   const teams = new Teams(roster, handedIn);
   const owned = handedIn.map((each) => ({ ...each, ...teams.ownershipOf(each) }));
   const daysLateOf = (each: OwnedSubmission): number => resolveTiming(each, each.authors, late).lateness?.days ?? 0;
-  const submissionsByOwner = groupByOwner(owned);
+  const byOwner = groupByOwner(owned);
   const countedFor = new Map(
-    [...submissionsByOwner].map(([student, own]) => [
-      student,
-      selectCountingSubmissions(student, own, hashes, daysLateOf),
-    ]),
+    [...byOwner].map(([student, own]) => [student, selectCountingSubmissions(student, own, hashes, daysLateOf)]),
   );
   const attributed = owned.map((each) => {
     const students = each.owners.filter((owner) => countedFor.get(owner)!.includes(each));
     // The time of a teammate who could get any of several submissions must not make one of their authors late.
-    const timed = students.filter(
-      (student) => each.authors.includes(student) || submissionsByOwner.get(student)!.length === 1,
-    );
+    const timed = students.filter((student) => each.authors.includes(student) || byOwner.get(student)!.length === 1);
     return { ...each, students, timing: resolveTiming(each, timed, late) };
   });
   const byName = indexBy(attributed, "name");
@@ -111,7 +106,7 @@ export function attributeGrades(
   const studentOf = (enrolled: Enrolled): Student => listed(enrolled, submissionsOf(enrolled).length);
   const attemptsOf = (student: Enrolled): Attempt[] =>
     submissionsOf(student).map((each) => {
-      const others = submissionsByOwner.get(student)!.filter((other) => !countedFor.get(student)!.includes(other));
+      const others = byOwner.get(student)!.filter((other) => !countedFor.get(student)!.includes(other));
       return {
         name: each.name,
         hash: hashes.get(each.name) ?? "",
@@ -180,10 +175,9 @@ function withSubmissionFacts(
 }
 
 function groupByOwner(all: readonly OwnedSubmission[]): Map<Enrolled, OwnedSubmission[]> {
-  const submissionsByOwner = new Map<Enrolled, OwnedSubmission[]>();
-  for (const each of all)
-    for (const owner of each.owners) submissionsByOwner.set(owner, [...(submissionsByOwner.get(owner) ?? []), each]);
-  return submissionsByOwner;
+  const byOwner = new Map<Enrolled, OwnedSubmission[]>();
+  for (const each of all) for (const owner of each.owners) byOwner.set(owner, [...(byOwner.get(owner) ?? []), each]);
+  return byOwner;
 }
 
 /**
