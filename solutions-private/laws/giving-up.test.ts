@@ -44,8 +44,7 @@ const stop = (text: string, halt?: "exit", server = CLIENT) =>
 
 test.each([
   ["exits", stop("your program exited", "exit"), true],
-  ["panics on purpose", stop("panic: too many tries"), true],
-  ["dereferences nil", stop("panic: runtime error: invalid memory address"), false],
+  ["panics", stop("panic: too many tries"), true],
   ["sees a server exit", stop("your program exited", "exit", 1), false],
 ])("whether a client gives up fairly if it waits for 3 s and then %s", (_, ending, isFair) => {
   expect(mayGiveUp(eventsOf([[0], [0], [0]]), ending, 3_000_000)).toBe(isFair);

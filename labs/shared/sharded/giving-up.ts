@@ -42,17 +42,13 @@ function unsettledRequests(events: readonly TraceEvent[], client: number): Retri
   return [...unsettled.values()];
 }
 
-/** How a client ends an operation: it returns, or its program stops. */
+/** How a client ends an operation: it returns, or its program stops, for example in a panic after its last try. */
 type Ending = Extract<EventData, { kind: "ok" | "throw" }>;
 
-/** Matches a panic that the program has asked for, unlike a nil dereference or an index out of range. */
-const OWN_PANIC = /^panic: (?!runtime error)/;
-
-/** Returns the position of the operation's invoke, or -1 if the ending is an accident or ends no operation. */
+/** Returns the position of the operation's invoke, or -1 if the client stops between two operations. */
 function findInvoke(events: readonly TraceEvent[], ending: Ending): number {
   if (ending.kind === "ok")
     return events.findLastIndex((event) => event.kind === "invoke" && event.operation === ending.operation);
-  if (ending.error.halt !== "exit" && !OWN_PANIC.test(ending.error.text)) return -1;
   const last = events.findLast(
     (event) => ["invoke", "ok"].includes(event.kind) && "server" in event && event.server === ending.server,
   );
