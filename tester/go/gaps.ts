@@ -45,7 +45,7 @@ export function gapOfExtension(files: readonly SubmittedFile[], { classes }: GoS
   const folder = posix.dirname(EXTENDED_TESTER.tester);
   const isAffected = Object.values(classes).some((each) => "package" in each && each.package.startsWith(folder));
   if (!isAffected || !files.some(isExtended)) return undefined;
-  return `${EXTENDED_TESTER.tester} was changed to start a replicated store for the configuration. raftlab runs only the course's single-server store, so there is no grade. Use the version from before that extension.`;
+  return `${EXTENDED_TESTER.tester} was changed to start a replicated store for the configuration. raftlab runs only the course's single-server store, so there is no grade. Restore that file and the controller from before that extension.`;
 }
 
 /** A name that the compiler reports as undefined. A member is written `Type.Member`. */
