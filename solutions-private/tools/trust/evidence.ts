@@ -8,6 +8,7 @@ import { sumBy } from "../../../tester/base/sum";
 export const EVIDENCE_FILE = "solutions-private/evidence/trust.json";
 export const POINTS_FILE = "solutions-private/evidence/points.json";
 export const WALKS_FILE = "solutions-private/evidence/walks.json";
+const REPORTED_BUGS_FILE = "solutions-private/evidence/reported-bugs.json";
 
 /** The kinds of error that a campaign counts, named and ordered as on the trust page. */
 export const ERRORS = {
@@ -127,4 +128,13 @@ export function readPoints(): PointsEvidence {
 
 export function readWalks(): WalksEvidence {
   return walksSchema.parse(read(WALKS_FILE));
+}
+
+const reportedBugSchema = z.object({ kind: z.string(), caught: z.boolean() });
+
+/** A bug from a public report, and whether it lost points in its own lab part when it first ran. */
+export type ReportedBug = z.infer<typeof reportedBugSchema>;
+
+export function readReportedBugs(): ReportedBug[] {
+  return z.object({ cases: z.array(reportedBugSchema) }).parse(read(REPORTED_BUGS_FILE)).cases;
 }

@@ -5,6 +5,7 @@ import { labNames } from "../../../tester/course/registry";
 import { classText, walksText } from "./class";
 import { readEvidence, readPoints, readWalks, sumOf } from "./evidence";
 import { defectsIn, PAGE_FILE, rowsOf, trustPage } from "./page";
+import { describeUnseenWork } from "./unseen";
 
 /** The formatter pads the cells of a table. */
 const unpadded = (text: string): string => text.replace(/ +/g, " ").replace(/-{3,}/g, "---");
@@ -14,6 +15,13 @@ const WALKED = { programs: 5, labs: ["2a"], walks: 9_000, audits: 1_000, charges
 test("the page matches the evidence, regardless of the kit's current hash", () => {
   const page = readFileSync(join(kitRoot(), PAGE_FILE), "utf8");
   expect(unpadded(page)).toBe(unpadded(trustPage(readEvidence(), readPoints(), readWalks())));
+});
+
+test("the first figures are on work that the tests hadn't seen", () => {
+  const [first] = trustPage(readEvidence(), readPoints(), readWalks()).split("\n## ").slice(1);
+  expect(first).toMatch(/^On work that the tests hadn't seen/);
+  const bugs = [true, true, false].map((caught, i) => ({ kind: i === 0 ? "safety" : "size", caught }));
+  expect(describeUnseenWork(bugs)).toMatch(/Safety bugs.*1 of 1.*\n.*progress or size.*1 of 2/);
 });
 
 test("findings are summed, and a check that didn't run has no bound", () => {
@@ -32,11 +40,11 @@ test("the page names defects, and stays short when there are many", () => {
   expect(page.split("\n").length).toBeLessThanOrEqual(75);
 });
 
-test("the first paragraph names the lab parts that a campaign didn't reach", () => {
+test("the page names the lab parts that a campaign didn't reach", () => {
   const evidence = readEvidence();
   const labs = { ...evidence.labs, "6b": { grades: 0, extraRuns: 0 } };
   const page = trustPage({ ...evidence, labs }, readPoints(), readWalks());
-  expect(page.split("\n\n")[1]).toMatch(/every lab part except .*6B/);
+  expect(page).toMatch(/`make trust` measures every lab part except .*6B/);
 });
 
 test("a class's figures follow from the rates and the runs of one grade", () => {

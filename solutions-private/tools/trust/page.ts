@@ -6,6 +6,7 @@ import {
   ERROR_NAMES,
   ERRORS,
   EVIDENCE_FILE,
+  readReportedBugs,
   TOLERATED,
   type Evidence,
   type Origin,
@@ -14,6 +15,7 @@ import {
   WALKS_FILE,
 } from "./evidence";
 import { SALTS, STEADY_POINTS } from "./points";
+import { describeUnseenWork } from "./unseen";
 
 export const PAGE_FILE = "docs/instructors/trust.md";
 
@@ -77,13 +79,17 @@ export function trustPage(evidence: Evidence, points: PointsEvidence, walks: Wal
   const grades = Object.values(evidence.labs).map((each) => each.grades);
   return `# How far you can trust the tests
 
-A tester can pass a buggy program, or fail a correct one. \`make trust\` measures both in ${describeCoverage(evidence)}, and generates this page.
+A tester can pass a buggy program, or fail a correct one. Expect this one to miss many bugs that only slow or stall a cluster, or make its messages too large.
+
+${describeUnseenWork(readReportedBugs())}
+
+## On the bank
+
+The tests were improved until they caught [the bank's](../internals/bank.md) bugs, so the rest of this page says little about other bugs. \`make trust\` measures ${describeCoverage(evidence)}, and generates this page.
 It omits Go, the sandbox, and settings other than the defaults. These figures are from ${[...origins].join(" and ")}.
 
-It samples [a bank](../internals/bank.md) of ${thousands(bank.wrong)} buggy programs, ${bank.correct} correct ones, and ${bank.fakes} fakes, which only imitate a protocol. It skips ${bank.indistinguishable} bugs
+The bank has ${thousands(bank.wrong)} buggy programs, ${bank.correct} correct ones, and ${bank.fakes} fakes, which only imitate a protocol. The samples skip ${bank.indistinguishable} bugs
 that no test can detect. All programs are written by a language model, and none by a student.
-
-## Results
 
 ${table(["Error", "Observed", "Upper bound (95 %)"], rowsOf(evidence))}
 
@@ -105,10 +111,5 @@ ${classText(evidence, walks)}
 ${table(["Figure", "Observed", "Share"], pointsRowsOf(points))}
 
 Each program gets [points](how-grades-work.md) in its bug's lab part, and each program with two bugs gives two fixes. The tests were tuned on the bank, so other programs may score less steadily.
-
-## Bugs that are new to the tests
-
-The tests were improved until they caught the bank's bugs, so the first table says little about other bugs. Expect them to
-[miss some](../internals/bank.md#new-bugs), above all bugs that only stall a cluster or make its messages too large.
 `;
 }
