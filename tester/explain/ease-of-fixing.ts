@@ -21,7 +21,10 @@ export function clarityOf(failure: Failure | undefined): Clarity {
 export interface FailureTraits {
   hasNoPoints?: boolean;
   cannotReplay?: boolean;
-  /** Set if the failure came from a run that the tester added, with new faults, after the test's own run had passed. */
+  /**
+   * Set if the failure came from a run that the tester added, with new faults, after the test's own run had passed. A
+   * test's own run that breaks only laws that the course doesn't check may count as one too.
+   */
   isExtraRun: boolean;
   /**
    * Set if the run's seed isn't 1. A failure on seed 1 is preferred, because the student's terminal runs that seed

@@ -14,7 +14,7 @@ export const KIT_FILE_SUFFIX = "raftlab.go";
 /** A file that goes into the build. */
 export interface PlannedFile extends SubmittedFile {
   /**
-   * Where the file comes from. Only the submission's files are instrumented. Of a `createFallback` file, the build uses
+   * Where the file comes from. Only the submission's files are instrumented. Of a `fallback` file, the build uses
    * the declarations that the submission lacks. Of an `on-demand` file, it uses those that the submission lacks and
    * refers to.
    */
@@ -61,7 +61,7 @@ export class CourseFiles {
 }
 
 /**
- * Turns a file of the kit into a `createFallback` file of the package `into`. The build constraint on its first line
+ * Turns a file of the kit into a `fallback` file of the package `into`. The build constraint on its first line
  * lets it use generics, regardless of the version in the student's go.mod.
  */
 function createFallback(into: CoursePackage, file: string, source: string): PlannedFile {

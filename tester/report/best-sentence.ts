@@ -12,7 +12,7 @@ import type { CodeContext } from "./code-context";
 
 export interface BestSentences {
   /**
-   * The part of the failure that they come from. `fromRule` is the first broken or suspected rule, and `law` is the
+   * The part of the failure that they come from. `rule` is the first broken or suspected rule, and `law` is the
    * violation. `stalls` means the facts of a run in which the tester delayed threads and no rule is suspected.
    */
   source: "law" | "rule" | "stalls" | "facts";

@@ -167,7 +167,8 @@ export function collectFacts(
   const { stuck, observed, isLocked } = codeContext ?? {};
   const sentences = [...new Set([...(stuck ?? []), ...(observed ? [observed] : []), ...facts])];
   if (voters !== undefined) sentences.splice(1, 0, voters);
-  // The sentences about a stuck run name the absent servers already, unless they are about a lock.
+  // The sentences about a stuck run name the absent servers already, unless they are about a lock, or a reader of
+  // applyCh that has stopped.
   const areAbsentNamed = stuck !== undefined && !isLocked;
   // Put the absent servers near the top: they qualify the first fact, and a small screen drops the last facts first.
   return absent === undefined || areAbsentNamed

@@ -72,7 +72,7 @@ function hashShape(trace: Trace): string {
     if (own === undefined) inputs.set(event.server, [input]);
     else own.push(input);
   }
-  const servers = [...inputs].sort(([a], [b]) => a - b).map(([server, input]) => `${server}\n${input.join("\n")}`);
+  const servers = [...inputs].sort(([a], [b]) => a - b).map(([server, texts]) => `${server}\n${texts.join("\n")}`);
   return sha256([servers.join("\n")], "base64");
 }
 

@@ -127,8 +127,8 @@ interface LanguageRunning {
    */
   eventWeight: number;
   /**
-   * The number of seeds that a test gets by default, unless it runs until it has reached the situations that it aims
-   * for.
+   * The number of seeds that a test gets in the quick tier, unless it runs until it has reached the situations that it
+   * aims for.
    */
   quickSeeds: number;
   /** The time limit for shrinking a failure, as a fraction of the CPU time that the lab part's own runs took. */

@@ -1,6 +1,6 @@
 /**
- * `raftlab hunt`: sets up a debugging exercise, in which each student gets a different buggy program from the bank (the
- * kit's collection of buggy and correct Rafts). This file checks the options; a separate process writes the programs.
+ * `raftlab hunt`: sets up a debugging exercise, in which each student gets a buggy program from the bank (the kit's
+ * collection of buggy and correct Rafts). This file checks the options; a separate process writes the programs.
  */
 import { Roster } from "../../grade/roster/roster";
 import { loadRoster } from "../../grade/roster/roster-options";

@@ -1,6 +1,6 @@
 /**
- * Finds a "storm": a server that sends hundreds of RPCs a second although nobody submits commands. It only explains a
- * failure in the report, and affects no verdict.
+ * Finds a "storm": a server that sends hundreds of RPCs a second although nobody submits commands. It affects no
+ * verdict, but explains a failure in the report, and may make the suite skip its remaining tests.
  */
 import type { NodeId } from "../trace/event";
 import type { BusySecond } from "./budget";

@@ -50,8 +50,8 @@ interface ObservedPaxosServer {
 }
 
 /**
- * Follows a run and collects the rules that it breaks. An RPC has four events: `send` and `onDeliver` of the request,
- * then `onAnswer` when the reply is sent, and `onReturn` when it arrives. A `onState` event is a change in what
+ * Follows a run and collects the rules that it breaks. An RPC has four events: `send` and `deliver` of the request,
+ * then `answer` when the reply is sent, and `return` when it arrives. A `state` event is a change in what
  * getState reports, and its `term` is the ballot. An incarnation is a server's life from one boot to the next crash: a
  * server that contradicts an earlier incarnation has failed to save its state.
  */

@@ -194,7 +194,7 @@ function collectTextOverrides(
   // A law about a reply may notice it only at the server's next input, which has nothing to do with it.
   const isUnrelatedEvent = !("server" in end) || (request !== undefined && isTrigger(end));
   texts.set(end.n, isUnrelatedEvent ? violation.what : undefined);
-  // Go from the least important step to the most important one, whose text then wins.
+  // Work from the least important step to the most important one, whose text then wins.
   for (const { turn, text } of request?.steps.toReversed() ?? [])
     for (const { n } of [turn.trigger, ...turn.effects]) texts.set(n, text);
   if (request !== undefined && isLocked && code !== undefined) texts.set(code.n, stuck?.[0]);

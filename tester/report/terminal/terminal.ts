@@ -352,11 +352,11 @@ export class TerminalReport {
   /** Prints a failure's heading, and returns its rows. */
   private printHeading({ title, lab, shown: run }: ExplainedResult): Shown[] {
     const number = this.options.numbers?.[lab];
-    const partResults = line`Lab ${labName(lab)}${number === undefined ? "" : line`, your Lab ${shownLine(number)}`}`;
+    const partLabel = line`Lab ${labName(lab)}${number === undefined ? "" : line`, your Lab ${shownLine(number)}`}`;
     const { bad, doubt } = this.options.paint;
     const [label, painter] = isHarmless(run!) ? [line`WARNING`, doubt] : [line`FAILED`, bad];
     const headingRows = clipToRows(
-      [line`${label}  ${failureName(title, run!)} (${partResults}, seed ${run!.seed})`],
+      [line`${label}  ${failureName(title, run!)} (${partLabel}, seed ${run!.seed})`],
       3,
       this.width,
     );

@@ -10,7 +10,7 @@ const TESTS = ["initial-election", "re-election"];
 const WALK = "g3.5v7";
 const LIST = "y3.0.1_t2.0.5000.send.requestVote.-";
 
-/** Every kept run breaks the law `savedRuns`. */
+/** Every saved run breaks the law `kept`. */
 function outcomeOf({ scenario, seed, edits }: RunRequest, ordinary: Readonly<Record<string, string>>): RunOutcome {
   const law = edits !== "" || seed !== 1 ? "kept" : (ordinary[scenario] as string | undefined);
   const run = { token: `${scenario}/${seed}${edits}`, lab: "2a", scenario, seed, edits };

@@ -52,7 +52,7 @@ export interface FixFinding {
 
 export interface NoAnswer {
   answer?: undefined;
-  // `firstCostly stalls`: the run passed without the thread delays that its token lists. `not judged`: a run has no
+  // `other stalls`: the run passed without the thread delays that its token lists. `not judged`: a run has no
   // verdict.
   why: "passed before" | "no failure seen" | "other stalls" | "not judged" | "stopped" | Doubt;
   /** The run that passed with the old code, that was never seen to fail, that has no verdict, or that is in doubt. */

@@ -111,11 +111,11 @@ export class Evidence {
       const reported = effects.findLast((each): each is EventOf<"state"> => each.kind === "state");
       const after = reported ?? states.get(server);
       if (reported !== undefined) states.set(server, reported);
-      const knownIndices = effects.flatMap((each) =>
+      const appliedIndices = effects.flatMap((each) =>
         each.kind === "apply" || each.kind === "applySnapshot" ? each.index : [],
       );
       const highest = trigger.kind === "boot" ? 0 : (applied.get(server) ?? 0);
-      applied.set(server, Math.max(highest, ...knownIndices));
+      applied.set(server, Math.max(highest, ...appliedIndices));
       const { term, isLeader = false } = after ?? {};
       const context = { term, isLeader, hasTermRisen: (term ?? 0) > before, applied: [highest, applied.get(server)!] };
       for (const effect of effects) {
