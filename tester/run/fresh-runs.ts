@@ -22,7 +22,13 @@ export function createFreshRuns(
 ): FreshRuns {
   let calls = 0;
   return async (requests) => {
-    const options = { jobs: 1, signal, confinement, isFresh: true, spare: calls++ === 0 ? repeater : undefined };
+    const options = {
+      jobs: 1,
+      signal,
+      confinement,
+      needsFreshRealms: true,
+      spare: calls++ === 0 ? repeater : undefined,
+    };
     const replies = await withPool(program, options, (run) => Promise.all(requests.map((request) => run(request))));
     return replies.map(({ outcome }) => outcome);
   };

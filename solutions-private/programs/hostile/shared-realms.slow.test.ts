@@ -207,8 +207,8 @@ describe("a correct Raft", () => {
     trace: "never",
     followUpPlan: QUICK_FOLLOW_UPS,
   } as const;
-  const withoutTime = async ({ program }: LoadedProgram, isFresh = false) => {
-    const options = { jobs: 1, signal: new AbortController().signal, isFresh };
+  const withoutTime = async ({ program }: LoadedProgram, needsFreshRealms = false) => {
+    const options = { jobs: 1, signal: new AbortController().signal, needsFreshRealms };
     return { ...(await withPool(program, options, (run) => run(request))).outcome, cpuMs: 0 };
   };
   const expected = referenceWith().then((reference) => withoutTime(reference, true));

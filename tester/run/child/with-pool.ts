@@ -11,18 +11,18 @@ export interface PoolOptions {
   signal: AbortSignal;
   confinement?: Confinement;
   /** Gives each server a fresh JavaScript context, instead of a faster shared one. */
-  isFresh?: boolean;
+  needsFreshRealms?: boolean;
   /** Provides the children, and keeps them afterward. */
   spare?: SpareChildren | undefined;
 }
 
 export async function withPool<Result>(
   program: Program,
-  { jobs, signal, confinement, isFresh, spare }: PoolOptions,
+  { jobs, signal, confinement, needsFreshRealms, spare }: PoolOptions,
   use: (run: Runner["run"]) => Promise<Result>,
 ): Promise<Result> {
   const pool = new Pool(program, jobs, confinement, undefined, spare);
-  if (isFresh) pool.isShared = false;
+  if (needsFreshRealms) pool.isShared = false;
   const close = (): void => pool.close();
   signal.addEventListener("abort", close);
   try {
