@@ -126,7 +126,7 @@ function writeTrace({ scenarios }: SuiteResult, options: ReplayOptions): void {
   if (run === undefined) return;
   if (trace === undefined) {
     const isRequested = options.log || (options.trace ?? options.html) !== undefined;
-    if (isRequested && run.traceHash !== "") print(line`This run's trace is too large to print or write.`);
+    if (isRequested && run.traceHash !== "") print(line`This run's trace is too large to print or write.\n`);
     return;
   }
   if (options.log) print(line`\n${renderLog(traceOf(run, trace).events, [run.token], { width: widthOfOutput() })}`);
