@@ -4,6 +4,8 @@ import { buildSync } from "esbuild";
 import type { PausedPosition } from "./common-frames";
 
 const LOOKS = 20;
+/** If the sampling thread fails, nothing else ends the loop. */
+const HANG_MS = 50_000;
 
 const LOOKER = `
   import { parentPort, workerData } from "node:worker_threads";
@@ -11,7 +13,7 @@ const LOOKER = `
   const thread = new MainThread("spinning.js");
   void (async () => {
     const seen = [];
-    for (let i = 0; i < ${LOOKS}; i++) seen.push(await thread.look());
+    for (let i = 0; i < ${LOOKS}; i++) seen.push(await thread.sample());
     thread.disconnect();
     parentPort.postMessage(JSON.stringify(seen));
     Atomics.store(workerData, 0, 1);
@@ -35,7 +37,9 @@ function looksAt(spin: string): PausedPosition[][] {
     const spin = new Script(${JSON.stringify(spin)}, { filename: "spinning.js" }).runInThisContext();
     spin(() => Atomics.load(over, 0) > 0);
   `;
-  return JSON.parse(spawnSync(process.execPath, ["--eval", main], { encoding: "utf8" }).stdout) as PausedPosition[][];
+  return JSON.parse(
+    spawnSync(process.execPath, ["--eval", main], { encoding: "utf8", timeout: HANG_MS }).stdout,
+  ) as PausedPosition[][];
 }
 
 test.each([
