@@ -45,8 +45,8 @@ test("a misuse in a rejected promise is reported once, and unimplemented code is
 });
 
 test("a rejection in the kit's own code ends the process and is never blamed on the submission", async () => {
-  const code = `const { own, endEventNow, outsideMicrotasks } = require("./tester/base/platform/end-of-event.ts");
-    own(() => console.log("taken"));
+  const code = `const { setRejectionHandler, endEventNow, outsideMicrotasks } = require("./tester/base/platform/end-of-event.ts");
+    setRejectionHandler(() => console.log("taken"));
     const turn = () => {
       Promise.reject(new Error("own bug"));
       try { endEventNow(); } catch { console.log("caught"); }
