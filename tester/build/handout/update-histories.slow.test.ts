@@ -1,5 +1,4 @@
 /** Tests that `make update` follows the course, whatever the student and the instructor have done with git. */
-import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { HANDOUT_PACKAGE } from "../../base/kit-root";
 import handout11 from "../../released/files/0.11/handout.json";
@@ -102,17 +101,22 @@ test.each([
 });
 
 test("an amended release arrives even if its checksums are the same", () => {
-  const course = commit(
-    folderWith({ "deadline.txt": "Monday\n", "leak.txt": "oops\n" }, writeHandout({ ...INSTALLER, ...labsUpTo("2a") })),
-  );
+  const course = commit(folderWith({ "deadline.txt": "Monday\n" }, writeHandout({ ...INSTALLER, ...labsUpTo("2a") })));
   const desks = [cloneOf(course), commit(downloadOf(course))].map((desk) => commit(folderWith(MINE, desk)));
-  type(course, `echo Friday > deadline.txt && rm leak.txt && ${GIT} commit -qa --amend -m again`);
+  type(course, `echo Friday > deadline.txt && ${GIT} commit -qa --amend -m again`);
   for (const desk of desks) {
     type(desk, `${UPDATE} "${course}"`);
     expectUpdated(desk, course);
   }
-  // In a copy, nothing shows that this file isn't hers.
-  expect(desks.map((desk) => existsSync(join(desk, "leak.txt")))).toEqual([false, true]);
+});
+
+test("if an amend removes a file that has no checksum, that commit could be hers, so nothing of it is lost", () => {
+  const course = commit(folderWith({ "deadline.txt": "Monday\n", "extra.txt": "extra\n" }, release("2a")));
+  const desk = commit(folderWith(MINE, cloneOf(course)));
+  type(course, `echo Friday > deadline.txt && rm extra.txt && ${GIT} commit -qa --amend -m again`);
+  type(desk, UPDATE);
+  const texts = ["extra.txt", "deadline.txt", "deadline.txt.new"].map((path) => read(desk, path));
+  expect(texts).toEqual(["extra\n", "Monday\n", "Friday\n"]);
 });
 
 test("her edit of the instructor's file stays, although she has squashed it into the release", () => {

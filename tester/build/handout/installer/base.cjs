@@ -3,7 +3,7 @@
  *
  * git's merge base is wrong or missing after a rebase, a squash, a copy or a rewritten release. So her SHA256SUMS says
  * which release she has, and history only helps to find that release's files. A commit that the course doesn't have may
- * contain her work, so it is the base only for files in which a mistake can't replace that work.
+ * be her own, even if she fetched it. So it never shows that a file without a checksum may be deleted.
  */
 const { contentId, listFiles, MANIFEST, OWN_FOLDERS, readVersion, RECORD, SUMS, Sums } = require("./files.cjs");
 const { git, gitBytes, gitWith, objectId, tryGit } = require("./git.cjs");
@@ -23,15 +23,16 @@ const { git, gitBytes, gitWith, objectId, tryGit } = require("./git.cjs");
  * @property {(path: string) => string | undefined} versionOf
  * @property {Checksums} checksums
  * @property {boolean} isShared whether it is also git's merge base
+ * @property {boolean} isRelated whether the source has a commit or a release that she has had
  * @property {boolean} isAhead whether she has a later release than the source, which is then her own fork
  */
 
-/** @param {string} tip @param {string | undefined} sums an id @returns {string[]} commits with it, oldest first */
-function listReleases(tip, sums) {
-  const commits = git("rev-list", "--reverse", tip).split("\n");
+/** @param {...string} range @returns {Map<string, string>} the id of each commit's checksums, in git's order */
+function listSums(...range) {
+  const commits = tryGit("rev-list", ...range)?.match(/\w+/g) ?? [];
   const input = commits.map((commit) => `${commit}:${SUMS}\n`).join("");
   const ids = gitWith({ input }, "cat-file", "--batch-check=%(objectname)").split("\n");
-  return commits.filter((_, i) => ids[i] === sums);
+  return new Map(commits.map((commit, i) => [commit, ids[i]]));
 }
 
 /** @param {string[]} commits @param {Files} files @returns {string | undefined} the first that differs least */
@@ -43,26 +44,28 @@ function findClosest(commits, files) {
   return commits[distances.indexOf(Math.min(...distances))];
 }
 
-/** @param {string} path @returns {boolean} */
-function isInOwnFolder(path) {
-  return OWN_FOLDERS.some((folder) => path.startsWith(`${folder}/`));
+/**
+ * @param {string} path @param {string} commit one that differs from the course in that file @param {Course} course
+ * @param {Sums} released @returns {boolean} whether the instructor has written a version that is new to that commit
+ */
+function isInstructorsChange(path, commit, course, released) {
+  const theirs = course.files.get(path);
+  const isHers = path === MANIFEST || OWN_FOLDERS.some((folder) => path.startsWith(`${folder}/`));
+  if (theirs === undefined || isHers || released.has(path, theirs)) return false;
+  return !git("rev-list", "--objects", commit, "--", path).includes(contentId(theirs));
 }
 
 /**
  * Returns the versions in a commit that the course doesn't have, as far as they are safe to use. The instructor's own
- * files have no checksums, so they count only if the commit has none of the student's code.
+ * files have no checksums, so they count only if nothing else in the commit could be the student's work.
  *
- * @param {string | undefined} commit @param {Course} course @param {Checksums} checksums
- * @param {{ wasFetched: boolean }} options whether it came from the course, so that it has none of her other files
- * @returns {Base["versionOf"]}
+ * @param {string | undefined} commit @param {Course} course @param {Checksums} checksums @returns {Files}
  */
-function safeVersions(commit, course, { received, released }, { wasFetched }) {
-  const files = listFiles(commit);
-  const isVerified = (path) => files.get(path) === course.files.get(path) || received.has(path, files.get(path));
-  const isUntouched = [...files.keys()].filter(isInOwnFolder).every(isVerified);
-  const isInstructors = (path) =>
-    wasFetched || (course.files.has(path) && path !== MANIFEST && !released.has(path, course.files.get(path)));
-  return (path) => (isVerified(path) || (isUntouched && isInstructors(path)) ? files.get(path) : undefined);
+function safeVersions(commit, course, { received, released }) {
+  const files = [...listFiles(commit)];
+  const isVerified = ([path, version]) => version === course.files.get(path) || received.has(path, version);
+  const isUntouched = files.every((file) => isVerified(file) || isInstructorsChange(file[0], commit, course, released));
+  return new Map(isUntouched ? files : files.filter(isVerified));
 }
 
 /** @param {string | undefined} sums an id @returns {boolean} false if it is missing, or has the marks of a conflict */
@@ -84,31 +87,42 @@ function readChecksums(mine, arrivals, course) {
   };
 }
 
+/**
+ * @param {string | undefined} sums an id @param {Set<string>} published the source's checksums @param {Course} course
+ * @returns {boolean} whether she got that release elsewhere, and the source may be her own fork
+ */
+function isFromElsewhere(sums, published, { isNamed, earlier }) {
+  return !isNamed && !published.has(sums) && isIntact(sums) && !(earlier && objectId(`${earlier}:${SUMS}`) === sums);
+}
+
 /** @param {Files} mine @param {Course} course @returns {Base} */
 function findBase(mine, course) {
   // After an interrupted update, the folder may have the new checksums without their files.
   const sums = objectId(`HEAD:${SUMS}`) ?? contentId(mine.get(SUMS));
   const hasHerRelease = (commit) => Boolean(commit && sums) && objectId(`${commit}:${SUMS}`) === sums;
-  const arrivals = tryGit("rev-list", "HEAD", "--", SUMS)?.match(/\w+/g) ?? [];
-  const checksums = readChecksums(mine, arrivals, course);
+  const arrivals = listSums("HEAD", "--", SUMS);
+  const history = listSums("--reverse", course.commit);
+  const published = new Set(history.values());
+  const checksums = readChecksums(mine, [...arrivals.keys()], course);
   const shared = tryGit("merge-base", course.commit, "HEAD");
+  const isRelated = shared !== undefined || [sums, ...arrivals.values()].some((id) => published.has(id));
   const baseAt = (commit) => {
     const files = listFiles(commit);
-    return { checksums, versionOf: (path) => files.get(path), isShared: commit === shared, isAhead: false };
+    return { checksums, versionOf: (path) => files.get(path), isShared: commit === shared, isRelated, isAhead: false };
   };
 
-  const releases = listReleases(course.commit, sums);
-  const recorded = tryGit("cat-file", "blob", `HEAD:${RECORD}`)?.match(/^[0-9a-f]+$/)?.[0];
-  const known = releases.findLast((commit) => commit === shared || commit === recorded);
-  const likely = [recorded, course.earlier, arrivals[0]].find(hasHerRelease);
-  if (known !== undefined && (likely === undefined || releases.includes(likely))) return baseAt(known);
-
-  const hasNoNewRelease = shared !== undefined && objectId(`${shared}:${SUMS}`) === contentId(course.files.get(SUMS));
-  if (releases.length === 0 && hasNoNewRelease && isIntact(sums) && !hasHerRelease(course.earlier))
+  const hasNoNewRelease = history.get(shared) === history.get(course.commit);
+  if (hasNoNewRelease && [sums, contentId(mine.get(SUMS))].some((id) => isFromElsewhere(id, published, course)))
     return { ...baseAt(shared), isAhead: true };
 
+  const releases = [...history.keys()].filter((commit) => history.get(commit) === sums);
+  const recorded = tryGit("cat-file", "blob", `HEAD:${RECORD}`)?.match(/^[0-9a-f]+$/)?.[0];
+  const known = releases.findLast((commit) => commit === shared || commit === recorded);
+  const likely = [recorded, course.earlier, ...arrivals.keys()].find(hasHerRelease);
+  if (known !== undefined && (likely === undefined || releases.includes(likely))) return baseAt(known);
+
   // One of the two histories was rewritten or copied.
-  const safe = safeVersions(likely, course, checksums, { wasFetched: [recorded, course.earlier].includes(likely) });
+  const safe = safeVersions(likely, course, checksums);
   const nearest = baseAt(known ?? findClosest(releases, likely === undefined ? mine : listFiles(likely)) ?? shared);
   const ifUnchanged = (path) => {
     const theirs = course.files.get(path);
@@ -116,7 +130,7 @@ function findBase(mine, course) {
   };
   return {
     ...nearest,
-    versionOf: (path) => safe(path) ?? ifUnchanged(path) ?? nearest.versionOf(path),
+    versionOf: (path) => safe.get(path) ?? ifUnchanged(path) ?? nearest.versionOf(path),
     isShared: false,
   };
 }

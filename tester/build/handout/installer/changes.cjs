@@ -1,6 +1,5 @@
 /** Decides what an update does to each file, from three versions: the student's, the base and the course's. */
 const { contentId, isTester, LOCK, readVersion, storeVersion } = require("./files.cjs");
-const { git } = require("./git.cjs");
 const { mergeFile } = require("./merge-file.cjs");
 
 /** @typedef {import("./files.cjs").Version} Version */
@@ -20,7 +19,6 @@ class Comparison {
     this.mine = mine;
     this.base = base;
     this.theirs = course.files;
-    this.published = new Set(git("rev-list", "--objects", course.commit).match(/^\w+/gm));
   }
 
   /** @param {string} path @returns {Version | undefined | typeof CONFLICT} undefined if the file shouldn't exist */
@@ -30,18 +28,12 @@ class Comparison {
     if (mine === theirs || (isTester(path) && !this.base.isAhead)) return theirs;
     const base = this.base.versionOf(path);
     if (base === theirs) return this.needsRepair(path) ? theirs : mine;
-    if (mine === undefined || mine === base || this.isUnchanged(path)) return theirs;
+    if (mine === undefined || mine === base || this.base.checksums.received.has(path, mine)) return theirs;
     if (theirs === undefined || contentId(mine) === contentId(theirs)) return mine;
     // npm adds her own packages to the course's lock file afterward.
     if (path === LOCK) return theirs;
     const merged = mergeFile(path, [mine, base, theirs].map(readVersion));
     return merged === undefined ? CONFLICT : storeVersion(merged, mine);
-  }
-
-  /** @param {string} path @returns {boolean} whether her file is one that the course or the kit has published */
-  isUnchanged(path) {
-    const mine = this.mine.get(path);
-    return this.published.has(contentId(mine)) || this.base.checksums.received.has(path, mine);
   }
 
   /** @param {string} path @returns {boolean} whether a needed file is missing, or is from another release */

@@ -12,6 +12,7 @@ const NAME_THE_COURSE = "name the course's repository once:\n  make update FROM=
  * @property {string} url
  * @property {string} commit its latest
  * @property {import("./files.cjs").Files} files of that commit
+ * @property {boolean} isNamed whether she has said that it is the course. Any other source may be her own fork.
  * @property {boolean} isPulled whether `git pull` fetches the same branch
  * @property {string | undefined} earlier the latest of her commits that this branch once had, even if it was rewritten
  */
@@ -78,7 +79,8 @@ function fetchCourse(from, branch) {
   if (![SUMS, "tester/package/update.cjs"].every((path) => files.has(path)))
     throw new Stop(`There is no handout in ${url}.\nAsk for the right address, and ${NAME_THE_COURSE}`);
   const isPulled = Boolean(tracked && first);
-  return { url, commit, files, isPulled, earlier: findEarlier(url, isPulled) };
+  const isNamed = from !== "" || source === UPSTREAM;
+  return { url, commit, files, isNamed, isPulled, earlier: findEarlier(url, isPulled) };
 }
 
 /** @param {string} url */

@@ -17,7 +17,9 @@ const { git, gitEntries, HANDOUT, isAncestor, objectId, Stop, tryGit } = require
 const { npm } = require("./packages.cjs");
 const { checkRepository } = require("./repository.cjs");
 
+/** @typedef {import("./base.cjs").Base} Base */
 /** @typedef {import("./course.cjs").Course} Course */
+/** @typedef {import("./files.cjs").Files} Files */
 /** @typedef {Map<string, string | undefined>} Changes */
 
 const MESSAGE = "Update the course's files";
@@ -87,20 +89,35 @@ function lockOwnPackages(committer, course) {
     git("reset", "--quiet", committer.commit(all, "Add my packages to the lock file", "HEAD"), "--");
 }
 
+/** @param {Files} files @param {Files} others @returns {string[]} the lab parts that only `files` has */
+function listExtraLabs(files, others) {
+  const paths = [...files.keys()].filter((path) => !others.has(path));
+  return paths.flatMap((path) => /^labs\/([^/]+)\/README\.md$/.exec(path)?.[1] ?? []);
+}
+
+/** @param {Files} mine @param {Base} base @param {Course} course @throws {Stop} if it looks like another course */
+function checkSameCourse(mine, base, course) {
+  const folders = listExtraLabs(mine, course.files).map((lab) => `labs/${lab}`);
+  if (base.isRelated || folders.length === 0) return;
+  throw new Stop(
+    `This looks like another course:\n  ${course.url}\nIt has none of your releases, and lacks ${folders.join(", ")}.\nIf it is yours, move what it lacks out of labs/, and run the same command again.\nOtherwise, ${NAME_THE_COURSE}`,
+  );
+}
+
 /**
- * @param {ReturnType<typeof storeWork>} work @param {Course} course @param {string} branch
+ * @param {ReturnType<typeof storeWork>} work @param {Base} base @param {Course} course @param {string} branch
  * @returns {boolean} false if nothing is new
  */
-function bringRelease(work, course, branch) {
-  const mine = listFiles(work.all);
-  const base = findBase(mine, course);
-  const { changes, conflicts } = listChanges(mine, base, course);
+function bringRelease(work, base, course, branch) {
+  const { changes, conflicts } = listChanges(listFiles(work.all), base, course);
   if (changes.size === 0 && conflicts.length === 0 && objectId("MERGE_HEAD") === undefined) return false;
 
   const committer = new Committer();
   const head = objectId("HEAD");
   const saved = committer.saveWork(work);
-  const isMerge = base.isShared && suitsMerge(course, branch);
+  // A version without a checksum may be a partner's. If a merge commit left it out, her next push would revert it.
+  const isComplete = conflicts.every((path) => base.checksums.released.has(path, course.files.get(path)));
+  const isMerge = isComplete && base.isShared && suitsMerge(course, branch);
   const updated = commitUpdate(committer, saved, changes, course, { isMerge });
   git("reset", "--quiet", saved, "--");
   if (saved !== head) console.log("Committed your changes first.");
@@ -110,6 +127,8 @@ function bringRelease(work, course, branch) {
 
   removeCopies(changes);
   for (const path of conflicts) offerCourseVersion(path, course);
+  if (!isComplete && !course.isNamed)
+    console.log("If those are a partner's changes, merge them:\n  git pull --no-rebase");
   if (changes.get(LOCK) !== undefined) lockOwnPackages(committer, course);
   return true;
 }
@@ -118,16 +137,17 @@ function bringRelease(work, course, branch) {
 function update(from) {
   const branch = checkRepository();
   const course = fetchCourse(from, branch);
-  if (from) rememberCourse(course.url);
   const work = storeWork(course.files);
+  const mine = listFiles(work.all);
+  const base = findBase(mine, course);
+  checkSameCourse(mine, base, course);
+  if (from) rememberCourse(course.url);
   const before = listFiles(objectId("HEAD") ?? work.all);
-  const isUpdated = bringRelease(work, course, branch);
+  const isUpdated = bringRelease(work, base, course, branch);
   const after = isUpdated ? listFiles("HEAD") : before;
   console.log(isUpdated ? `Updated from ${course.url}.` : `Nothing is new in ${course.url}.`);
-  for (const path of after.keys()) {
-    const [, lab] = /^labs\/([^/]+)\/README\.md$/.exec(path) ?? [];
-    if (lab !== undefined && !before.has(path)) console.log(`New: Lab ${lab.toUpperCase()}, in ${path}`);
-  }
+  for (const lab of listExtraLabs(after, before))
+    console.log(`New: Lab ${lab.toUpperCase()}, in labs/${lab}/README.md`);
   if (!from && after.get(SUMS) === before.get(SUMS))
     console.log(`If that is your own fork or copy, ${NAME_THE_COURSE}`);
 }
