@@ -2,7 +2,6 @@ import type { EventData, TraceEvent } from "../../tester/engine/trace/event";
 import { mayGiveUp } from "../../labs/shared/sharded/giving-up";
 
 const CLIENT = 9;
-const OK = { kind: "ok", server: CLIENT, operation: 0 } as Extract<EventData, { kind: "ok" }>;
 
 /** A request for a shard, and the status of its reply if that arrives. Each try comes 1.5 s after the last. */
 type Try = [shard: number, status?: string];
@@ -36,23 +35,5 @@ test.each<[string, Try[], number, boolean]>([
   ],
   ["meets faults for only 2 s", [[0], [0], [0]], 2_000, false],
 ])("whether a client may give up if it %s", (_, tries, faultsEndMs, isFair) => {
-  expect(mayGiveUp(eventsOf(tries), OK, faultsEndMs * 1_000)).toBe(isFair);
-});
-
-const stop = (text: string, halt?: "exit", server = CLIENT) =>
-  ({ kind: "throw", server, error: { how: "throw", text, frames: [] as string[], halt } }) as const;
-
-test.each([
-  ["exits", stop("your program exited", "exit"), true],
-  ["panics", stop("panic: too many tries"), true],
-  ["sees a server exit", stop("your program exited", "exit", 1), false],
-])("whether a client gives up fairly if it waits for 3 s and then %s", (_, ending, isFair) => {
-  expect(mayGiveUp(eventsOf([[0], [0], [0]]), ending, 3_000_000)).toBe(isFair);
-});
-
-test("an exit is no excuse after a short wait, or after the operation has returned", () => {
-  const exit = stop("your program exited", "exit");
-  const waited = eventsOf([[0], [0], [0]]);
-  expect(mayGiveUp(eventsOf([[0], [0]]), exit, 3_000_000)).toBe(false);
-  expect(mayGiveUp([...waited, { ...OK, n: waited.length, atUs: 3_000_000 }], exit, 3_000_000)).toBe(false);
+  expect(mayGiveUp(eventsOf(tries), { server: CLIENT, operation: 0 }, faultsEndMs * 1_000)).toBe(isFair);
 });

@@ -9,7 +9,7 @@ import type { Demands } from "../engine/cluster/demands";
 import type { Groups } from "../engine/cluster/groups";
 import type { FaultKind } from "../engine/faults/fault-kind";
 import { reliable } from "../engine/net/profile";
-import type { EventData, NodeId, Role, TraceEvent } from "../engine/trace/event";
+import type { EventOf, NodeId, Role, TraceEvent } from "../engine/trace/event";
 import {
   checkFields,
   checkValue,
@@ -152,11 +152,7 @@ export interface Abilities {
    * costs nothing.
    */
   mayGiveUp?:
-    | ((
-        events: readonly TraceEvent[],
-        ending: Extract<EventData, { kind: "ok" | "throw" }>,
-        faultsEndUs: number,
-      ) => boolean)
+    | ((events: readonly TraceEvent[], ok: Pick<EventOf<"ok">, "server" | "operation">, faultsEndUs: number) => boolean)
     | undefined;
 }
 

@@ -378,9 +378,11 @@ export class Simulation {
    * Whether a client may give up here, because an extra run's outage lasted longer than the course allows. A test's own
    * runs never have such outages.
    */
-  private isFairToGiveUp(ending: EventData): boolean {
-    // A client ends an operation by returning (`ok`), or by stopping its program (`throw`).
-    if (ending.kind !== "ok" && ending.kind !== "throw") return false;
+  private isFairToGiveUp(data: EventData): boolean {
+    // A client ends its operation by returning (`ok`), or by stopping its program (`throw`).
+    const ending =
+      data.kind === "throw" ? findPendingInvoke(this.trace.events, data.server) : data.kind === "ok" && data;
+    if (!ending) return false;
     const { hasOwnMessages, answersRequiredSinceUs, nowUs } = this.cluster;
     const isExtra = this.auditedAtUs !== undefined || this.isWalkOrList;
     if (!isExtra || !hasOwnMessages) return false;
@@ -487,4 +489,10 @@ function whyNotAuditable({ changesVoters }: Scenario, audit: object | undefined)
 /** An audit can't continue past the end of a run or a `kill`. */
 function endsReplay({ kind }: TraceEvent): boolean {
   return kind === "end" || kind === "kill";
+}
+
+/** Returns the start of the operation that a client is working on. A server has none. */
+function findPendingInvoke(events: readonly TraceEvent[], client: number): EventOf<"invoke"> | undefined {
+  const last = events.findLast((event) => (event.kind === "invoke" || event.kind === "ok") && event.server === client);
+  return last?.kind === "invoke" ? last : undefined;
 }

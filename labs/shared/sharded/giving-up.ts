@@ -2,7 +2,7 @@
  * MIT's sharded store lets a client limit its retries, because its tests keep nobody waiting for long. An extra run
  * may, and what follows once a client has given up proves nothing.
  */
-import type { EventData, EventOf, TraceEvent } from "raftlab/kit";
+import type { EventOf, TraceEvent } from "raftlab/kit";
 import { fieldsOf } from "../versioned/history";
 
 /** The longest time for which MIT's tests of the sharded store keep a client waiting for a group. */
@@ -42,19 +42,6 @@ function unsettledRequests(events: readonly TraceEvent[], client: number): Retri
   return [...unsettled.values()];
 }
 
-/** How a client ends an operation: it returns, or its program stops, for example in a panic after its last try. */
-type Ending = Extract<EventData, { kind: "ok" | "throw" }>;
-
-/** Returns the position of the operation's invoke, or -1 if the client stops between two operations. */
-function findInvoke(events: readonly TraceEvent[], ending: Ending): number {
-  if (ending.kind === "ok")
-    return events.findLastIndex((event) => event.kind === "invoke" && event.operation === ending.operation);
-  const last = events.findLast(
-    (event) => ["invoke", "ok"].includes(event.kind) && "server" in event && event.server === ending.server,
-  );
-  return last?.kind === "invoke" ? last.n : -1;
-}
-
 /**
  * Whether an operation ends without a result, after its client has tried one request for longer than the course
  * demands, while messages were failing.
@@ -62,10 +49,13 @@ function findInvoke(events: readonly TraceEvent[], ending: Ending): number {
  * @param events the events before its end
  * @param faultsEndUs when the tester healed the cluster, if it has. Tries after that are no excuse.
  */
-export function mayGiveUp(events: readonly TraceEvent[], ending: Ending, faultsEndUs: number): boolean {
-  const start = findInvoke(events, ending);
-  if (start < 0) return false;
-  return unsettledRequests(events.slice(start), ending.server).some(
+export function mayGiveUp(
+  events: readonly TraceEvent[],
+  { server, operation }: Pick<EventOf<"ok">, "server" | "operation">,
+  faultsEndUs: number,
+): boolean {
+  const start = events.findLastIndex((event) => event.kind === "invoke" && event.operation === operation);
+  return unsettledRequests(events.slice(start), server).some(
     ({ first, lastUs }) =>
       Math.min(lastUs, faultsEndUs) - first.atUs > GO_LABS_OUTAGE_MS * 1_000 &&
       events.slice(first.n).some(({ kind }) => FAILURES.includes(kind)),

@@ -55,13 +55,15 @@ withGo("a controller may give up on a group after 6 s, because MIT's tests keep 
 });
 
 withGo.each([
-  [50, "pass"],
-  [5, "fail"],
-])("a clerk may give up in an audit, but only after a long wait: %i rounds %s", async (rounds, verdict) => {
-  const get = "{\n\t\tvalue, version, err := ck.ownerOf(key).Get(key)\n\t\tif isResult(err)";
+  [50, "return value, version, err", "pass"],
+  [5, "return value, version, err", "fail"],
+  [50, 'panic("too many tries")', "pass"],
+  [5, 'panic("too many tries")', "fail"],
+])("a clerk may give up in an audit, but only after a long wait: %i rounds, %s: %s", async (rounds, end, verdict) => {
+  const get = "{\n\t\tvalue, version, err := ck.ownerOf(key).Get(key)\n";
   const limited = [
     shardClerk("= 50 *", "= 100 *"),
-    shardClerk(`for ${get}`, `for round := 0; ; round++ ${get} || round == ${rounds}`),
+    shardClerk(`for ${get}`, `for round := 0; ; round++ ${get}if !isResult(err) && round == ${rounds} { ${end} }\n`),
   ];
   const token = "5b/crashes-in-a-row/1+q1198.1041.stalls.17034-490000";
   expect((await outcomeOf(2025, token, limited)).verdict).toBe(verdict);
