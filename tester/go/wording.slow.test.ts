@@ -27,7 +27,7 @@ const NEVER_FOR_GO = new RegExp(
     "^tester/grade/pages/sections/",
     "^tester/protocols/raft/dialects/",
     "^tester/run/(own-scenarios/|debugger/|control/|gate/typecheck)",
-    "^tester/submission/(compiler/|type-check/|import-advice|place|plain-javascript|take)",
+    "^tester/submission/(compiler/|type-check/|import-advice|source-folder|plain-javascript|take)",
   ].join("|"),
 );
 

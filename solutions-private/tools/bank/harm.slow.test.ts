@@ -121,7 +121,7 @@ test("a test's own run fails on a late leader", async () => {
 test("a kept run that is only worth a warning doesn't fail the tests", async () => {
   const program = await load([electsAfter(45_000)]);
   const runner = { run: (request: RunRequest) => handleRequest(program, request) } as Runner;
-  expect(await new SavedRuns([parseToken(ELECTIONS)!]).playRest(runner)).toEqual({ spent: [parseToken(ELECTIONS)] });
+  expect(await new SavedRuns([parseToken(ELECTIONS)!]).playRest(runner)).toEqual({ obsolete: [parseToken(ELECTIONS)] });
 });
 
 describe("a law that the first walks break", () => {

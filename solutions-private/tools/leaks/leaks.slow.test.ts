@@ -34,7 +34,7 @@ const ALLOWED: readonly { path: string; excerpt: string; because: string }[] = [
   },
   {
     path: "tester/live/remote/remote-process.ts",
-    excerpt: "private readonly hear",
+    excerpt: "private readonly onOutput",
     because: "a constructor with a callback has the same shape in any class",
   },
   {

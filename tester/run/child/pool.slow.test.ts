@@ -113,7 +113,7 @@ describe("shared realms", () => {
   ])("%s", async (_, fresh, isShared) => {
     await withPool(await programOf(""), async (pool) => {
       const attempt = async (request: RunRequest) => (request.isShared ? { kind: "memory", cpuMs: 0 } : fresh);
-      Object.assign(pool, { attempt, once: attempt });
+      Object.assign(pool, { attempt, runInNewChild: attempt });
       expect((await pool.run(REQUEST)).outcome.verdict).toBe("fail");
       expect(pool.isShared).toBe(isShared);
     });
@@ -124,8 +124,8 @@ const UNCHECKED_RUN: object = { verdict: "fail", breaksSafety: true, failedFamil
 
 test("a run that exceeds a limit once, and then breaks only unchecked laws, has no verdict", async () => {
   const { outcome } = await withPool(await programOf(""), (pool) => {
-    const once = async () => ({ kind: "reply", reply: { outcome: outcomeWith(UNCHECKED_RUN) } });
-    Object.assign(pool, { attempt: async () => ({ kind: "memory", cpuMs: 0 }), once });
+    const runInNewChild = async () => ({ kind: "reply", reply: { outcome: outcomeWith(UNCHECKED_RUN) } });
+    Object.assign(pool, { attempt: async () => ({ kind: "memory", cpuMs: 0 }), runInNewChild });
     return pool.run(REQUEST);
   });
   expect([outcome.verdict, outcome.breaksSafety, outcome.failedFamilies]).toEqual(["unknown", undefined, undefined]);
@@ -142,9 +142,9 @@ describe("an audit that is killed", () => {
     const { outcome } = await withPool(await programOf(""), (pool) => {
       Object.assign(pool, {
         attempt,
-        once: attempt,
-        works: async () => true,
-        alone: async () => ({ outcome: outcomeWith({ verdict: "fail", ...repeated }) }),
+        runInNewChild: attempt,
+        canRunControl: async () => true,
+        runMonitored: async () => ({ outcome: outcomeWith({ verdict: "fail", ...repeated }) }),
       });
       return pool.run({ ...REQUEST, followUpPlan: { audits: "all", walks: "quick" } });
     });
