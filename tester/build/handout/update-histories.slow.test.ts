@@ -119,6 +119,17 @@ test("if an amend removes a file that has no checksum, that commit could be hers
   expect(texts).toEqual(["extra\n", "Monday\n", "Friday\n"]);
 });
 
+test("a file that an amended release adds arrives, and one that she has deleted stays away", () => {
+  const course = courseWithDeadline();
+  const desk = commit(folderWith(MINE, cloneOf(course)));
+  release("2b", course);
+  type(desk, `${UPDATE} && git rm -q deadline.txt && ${GIT} commit -qm "no deadline"`);
+  type(folderWith({ "NEWS.md": "news\n" }, course), `git add . && ${GIT} commit -q --amend -m again`);
+  expect(type(desk, `${UPDATE} "${course}"`)).toContain("Updated from");
+  expect(type(desk, "git ls-files NEWS.md deadline.txt")).toBe("NEWS.md\n");
+  expect(type(desk, UPDATE)).not.toContain("your own fork");
+});
+
 test("her edit of the instructor's file stays, although she has squashed it into the release", () => {
   const course = courseWithDeadline();
   const desk = commit(folderWith({ ...MINE, "deadline.txt": "my extension\n" }, downloadOf(course)));

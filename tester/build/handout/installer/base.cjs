@@ -128,9 +128,11 @@ function findBase(mine, course) {
     const theirs = course.files.get(path);
     return releases.length === 0 && checksums.current.has(path, theirs) ? theirs : undefined;
   };
+  // She may never have had the nearest commit, and she can't have deleted a file that she never had.
+  const hasHad = (path) => mine.has(path) || Boolean(tryGit("rev-list", "-1", "HEAD", "--", path));
   return {
     ...nearest,
-    versionOf: (path) => safe.get(path) ?? ifUnchanged(path) ?? nearest.versionOf(path),
+    versionOf: (path) => (hasHad(path) ? (safe.get(path) ?? ifUnchanged(path) ?? nearest.versionOf(path)) : undefined),
     isShared: false,
   };
 }

@@ -148,7 +148,7 @@ function update(from) {
   console.log(isUpdated ? `Updated from ${course.url}.` : `Nothing is new in ${course.url}.`);
   for (const lab of listExtraLabs(after, before))
     console.log(`New: Lab ${lab.toUpperCase()}, in labs/${lab}/README.md`);
-  if (!from && after.get(SUMS) === before.get(SUMS))
+  if (!course.isNamed && after.get(SUMS) === before.get(SUMS))
     console.log(`If that is your own fork or copy, ${NAME_THE_COURSE}`);
 }
 
