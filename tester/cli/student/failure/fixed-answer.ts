@@ -66,7 +66,7 @@ export function whyNoAnswer({ run, now, why }: NoAnswer): Shown {
     return line`${token} has no verdict with the old code. ${reason}`;
   if (why === "passed before") return line`${token} also passes with the old code, so there is nothing to compare.`;
   if (why === "no failure seen")
-    return line`${token} passes, and so do all tests of Lab ${labName(run.lab)}. But the tester has no saved code that fails this run, so it can't say that your edit fixed anything.`;
+    return line`${token} passes, and so do all tests of Lab ${labName(run.lab)}. But the tester has no saved code that fails this run, so it can't say that your edit fixed anything. To compare, first replay the run with the old code in this folder.`;
   if (run.verdict === "not-started") return line`No result: ${token} reaches code that isn't written yet.`;
   return line`No result: ${token} has no verdict with the new code. ${reason}`;
 }
