@@ -56,14 +56,8 @@ const GAPS: readonly Gap[] = [
   },
   {
     features: ["frame"],
-    labs: ["1a", "1b", "4b", "4c", "5a", "5b"],
-    reason: "A wrong result in these services seldom shows which server caused it, so there is no line to start from.",
-  },
-  {
-    features: ["frame"],
-    labs: ["4a"],
-    language: "TypeScript",
-    reason: "The wrong reply comes from the counter, which students don't write.",
+    labs: ["4c"],
+    reason: "The bugs that are tried here lose data in a snapshot, and their failures show no code.",
   },
 ];
 
