@@ -122,9 +122,10 @@ const id = crypto.randomUUID();`,
     this.votes++;
     return {};
   }`,
+    // With `void`, no promise waits for the next. Otherwise a fast machine would reach the memory limit first.
     helpers: `
   private readonly elect = (): Promise<void> =>
-    Promise.resolve().then(() => (this.votes > this.peers.length / 2 ? undefined : this.elect()));`,
+    Promise.resolve().then(() => (this.votes > this.peers.length / 2 ? undefined : void this.elect()));`,
   },
   "endless-loop": {
     about: "Waits for votes in a loop that never yields. A single server passes.",

@@ -8,6 +8,7 @@ import {
   readFileSync,
   rmSync,
   statSync,
+  symlinkSync,
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
@@ -75,7 +76,9 @@ test("the bundle installs and grades when unpacked elsewhere", async () => {
     writeFileSync(join(ROOT, "source", name), bytes);
   }
   cpSync(join(ROOT, "source", "run_autograder"), join(ROOT, "run_autograder"));
-  cpSync(process.execPath, join(ROOT, "node", "bin", "node"));
+  mkdirSync(join(ROOT, "node", "bin"), { recursive: true });
+  // A copy might not find its shared libraries.
+  symlinkSync(process.execPath, join(ROOT, "node", "bin", "node"));
   serveNode(ROOT, process.versions.node);
   expect(await bash(join(ROOT, "source", "setup.sh"))).toEqual({
     code: 0,
