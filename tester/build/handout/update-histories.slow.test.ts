@@ -124,9 +124,9 @@ test("a file that an amended release adds arrives, and one that she has deleted 
   const desk = commit(folderWith(MINE, cloneOf(course)));
   release("2b", course);
   type(desk, `${UPDATE} && git rm -q deadline.txt && ${GIT} commit -qm "no deadline"`);
-  type(folderWith({ "NEWS.md": "news\n" }, course), `git add . && ${GIT} commit -q --amend -m again`);
+  type(folderWith({ "news.txt": "news\n" }, course), `git add . && ${GIT} commit -q --amend -m again`);
   expect(type(desk, `${UPDATE} "${course}"`)).toContain("Updated from");
-  expect(type(desk, "git ls-files NEWS.md deadline.txt")).toBe("NEWS.md\n");
+  expect(type(desk, "git ls-files news.txt deadline.txt")).toBe("news.txt\n");
   expect(type(desk, UPDATE)).not.toContain("your own fork");
 });
 
