@@ -379,14 +379,13 @@ export class Simulation {
    * runs never have such outages.
    */
   private isFairToGiveUp(data: EventData): boolean {
-    // A client ends its operation by returning (`ok`), or by stopping its program (`throw`).
-    const ending =
-      data.kind === "throw" ? findPendingInvoke(this.trace.events, data.server) : data.kind === "ok" && data;
-    if (!ending) return false;
+    const mayGiveUp = this.scenario.abilities?.mayGiveUp;
+    if (mayGiveUp === undefined) return false;
     const { hasOwnMessages, answersRequiredSinceUs, nowUs } = this.cluster;
     const isExtra = this.auditedAtUs !== undefined || this.isWalkOrList;
     if (!isExtra || !hasOwnMessages) return false;
-    return this.scenario.abilities?.mayGiveUp?.(this.trace.events, ending, answersRequiredSinceUs ?? nowUs) === true;
+    const operation = operationEndedBy(data, this.trace.events);
+    return operation !== undefined && mayGiveUp(this.trace.events, operation, answersRequiredSinceUs ?? nowUs);
   }
 
   /** Returns the violation that ends the run at this event, if any. */
@@ -491,8 +490,14 @@ function endsReplay({ kind }: TraceEvent): boolean {
   return kind === "end" || kind === "kill";
 }
 
-/** Returns the start of the operation that a client is working on. A server has none. */
-function findPendingInvoke(events: readonly TraceEvent[], client: number): EventOf<"invoke"> | undefined {
-  const last = events.findLast((event) => (event.kind === "invoke" || event.kind === "ok") && event.server === client);
+/** Returns the operation that a client ends by returning, exiting or panicking. A client that is stuck ends nothing. */
+function operationEndedBy(
+  data: EventData,
+  events: readonly TraceEvent[],
+): Pick<EventOf<"ok">, "server" | "operation"> | undefined {
+  if (data.kind === "ok") return data;
+  if (data.kind !== "throw" || isEndless(data.error) || data.error.halt === "deadlock") return undefined;
+  const { server } = data;
+  const last = events.findLast((event) => (event.kind === "invoke" || event.kind === "ok") && event.server === server);
   return last?.kind === "invoke" ? last : undefined;
 }

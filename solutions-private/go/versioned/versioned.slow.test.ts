@@ -59,6 +59,7 @@ withGo.each([
   [5, "return value, version, err", "fail"],
   [50, 'panic("too many tries")', "pass"],
   [5, 'panic("too many tries")', "fail"],
+  [50, "for i := 0; i >= 0; i++ {}", "fail"],
 ])("a clerk may give up in an audit, but only after a long wait: %i rounds, %s: %s", async (rounds, end, verdict) => {
   const get = "{\n\t\tvalue, version, err := ck.ownerOf(key).Get(key)\n";
   const limited = [
