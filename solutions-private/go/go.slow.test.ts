@@ -172,6 +172,16 @@ withGo.each([
   expect([violation?.what, ...(violation?.frames ?? [])].join("\n")).toMatch(message);
 });
 
+withGo("a deadlock's report begins with the goroutine that waits for a reply while it holds the lock", async () => {
+  const asks: GoChange = [
+    "raft/raft.go",
+    "\trf.advanceCommitIndex()\n",
+    'rf.advanceCommitIndex()\nfor rf.peers[(rf.me+1)%len(rf.peers)].Call("Raft.RequestVote", &RequestVoteArgs{}, &RequestVoteReply{}) || true {}\n',
+  ];
+  const { violation } = (await run(writeForm([asks], newFolder()), "2b/basic-agreement")).outcome;
+  expect(violation?.frames[0]).toMatch(/^a goroutine waits for a reply at Raft\.Start /);
+});
+
 withGo("a class may mix Go and TypeScript, and a compile error has its original line and column", async () => {
   const submissions = newFolder();
   const grades = join(newFolder(), "grades");

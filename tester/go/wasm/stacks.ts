@@ -76,7 +76,7 @@ export function describeCrash(printed: string, how: string, loops: Loops): Effec
 /** Descriptions of why a goroutine is blocked. Reasons that suggest it is the one holding the lock come first. */
 const WAITS: readonly (readonly [RegExp, string])[] = [
   [/^chan send/, "waits to send on a channel"],
-  [/labrpc\.\(\*ClientEnd\)\.Call\(/, "waits for a reply"],
+  [/labrpc\.\(\*ClientEnd\)\.call\(/, "waits for a reply"],
   [/^sync\.(RW)?Mutex/, "waits for a lock"],
   [/^sync\.WaitGroup/, "waits for a WaitGroup"],
   [/^chan receive/, "waits to receive from a channel"],
