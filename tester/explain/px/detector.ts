@@ -275,6 +275,8 @@ export class PaxosWatch {
     call: PaxosCall,
     { ballot, proposals }: PaxosRequest & { kind: "accept" },
   ): void {
+    // A reply that can't be read is neither an acceptance nor a refusal.
+    if (call.answers.length === 0) return;
     if (!call.answers.some(({ promised }) => promised <= ballot)) {
       this.refused.set(call.send.server, { ballot, higher: Math.max(...call.answers.map(({ promised }) => promised)) });
       return;

@@ -175,3 +175,18 @@ describe("correct code isn't flagged", () => {
     expect(rules(builder)).toEqual(["ballots-are-unique"]);
   });
 });
+
+test.each([
+  [{ promised: 5, decided: 0 }, ["pre-empted-leader-steps-down"]],
+  [null, []],
+])("a stuck leader was told of a higher ballot only if its reply names one: %j", (reply, expected) => {
+  const builder = new TraceBuilder();
+  prepares(builder, 0, 1, 3, { promised: 3, promise: promise() });
+  builder.state(0, 3, "leader");
+  const call = builder.call(0, 1, "Replica.accept", { ballot: 3, proposals: [], decided: 0 });
+  builder.answer(call, reply);
+  builder.return(call);
+  const { n, atUs } = builder.events.at(-1)!;
+  const violation = { law: "leader", n, atUs, servers: [0], what: "" } as Violation;
+  expect(diagnose(builder.events, violation).broken.map(({ rule }) => rule)).toEqual(expected);
+});
