@@ -1,5 +1,5 @@
 import { setImmediate } from "node:timers/promises";
-import { LogClient } from "./clients";
+import { Clerks, LogClient } from "./clients";
 import type { LiveCluster } from "./live-cluster";
 
 test("an append ends if a new leader accepts another command at its index", async () => {
@@ -11,4 +11,17 @@ test("an append ends if a new leader accepts another command at its index", asyn
   await setImmediate();
   client.handleEffect(1, ["apply", 1, '"new"']);
   expect(await Promise.race([Promise.all([first, second]), setImmediate("still waiting")])).toEqual([undefined, 1]);
+});
+
+test("a queued operation gets a new clerk if all the busy ones have exited", async () => {
+  let booted = 0;
+  const cluster = {
+    size: 0,
+    bootClerk: () => Promise.resolve(booted++),
+    operate: (clerk: number, _: unknown, answer: (value: string) => void) => clerk >= 100 && answer("v"),
+  };
+  const clerks = new Clerks(cluster as unknown as LiveCluster);
+  const queued = Array.from({ length: 101 }, () => clerks.operate({ op: "get", key: "k" })).at(-1);
+  for (let clerk = 0; clerk < 100; clerk++) clerks.forget(clerk);
+  expect(await Promise.race([queued, setImmediate("still waiting")])).toBe("v");
 });

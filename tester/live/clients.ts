@@ -14,7 +14,7 @@ const CLERKS_MAX = 100;
 export class Clerks {
   private readonly free: NodeId[] = [];
   /** Operations that are waiting for a free clerk. */
-  private readonly queue: ((clerk: NodeId) => void)[] = [];
+  private readonly queue: ((clerk: NodeId | Promise<NodeId>) => void)[] = [];
   private count = 0;
 
   constructor(private readonly cluster: LiveCluster) {}
@@ -35,6 +35,8 @@ export class Clerks {
     this.count--;
     const place = this.free.indexOf(node);
     if (place >= 0) this.free.splice(place, 1);
+    // The clerks that the queue waits for may all be gone.
+    this.queue.shift()?.(this.clerk());
   }
 
   /** Takes a free clerk, or boots a new one, or else waits until one is free. */
