@@ -5,7 +5,7 @@ import type { Bounds, DefaultsRelease, Grading, RaftRules, Scope, TestSettings }
  * The release of raftlab whose defaults this course uses. After an upgrade, a new default that can change points applies only
  * when you raise this number.
  */
-export const defaults: DefaultsRelease = "0.11";
+export const defaults: DefaultsRelease = "0.12";
 
 /** Limits for every submission. Regenerate the handout after a change, because it quotes these numbers. */
 export const bounds = {

@@ -40,7 +40,7 @@ export type RaftRules =
 export type Scope = "auto" | "all" | "go-labs";
 
 /** The releases that a course can name, oldest first. Course folders exist since 0.3. */
-export const RELEASES = ["0.3", "0.4", "0.5", "0.6", "0.7", "0.8", "0.9", "0.10", "0.11"] as const;
+export const RELEASES = ["0.3", "0.4", "0.5", "0.6", "0.7", "0.8", "0.9", "0.10", "0.11", "0.12"] as const;
 
 /** A release of raftlab whose defaults a course uses. */
 export type DefaultsRelease = (typeof RELEASES)[number];
