@@ -275,6 +275,8 @@ export class LiveCluster {
   private async launchClerks(): Promise<ServerProcess> {
     const started = await this.launch(CLERKS);
     void started.gone.then((how) => {
+      // Once the cluster has stopped, nobody may replace these clerks.
+      if (this.isOver) return;
       this.clerkProcess = undefined;
       for (const node of this.boots.up.filter((each) => each >= this.size)) {
         this.markDown(node);
