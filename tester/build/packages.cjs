@@ -3,9 +3,17 @@ const { spawnSync } = require("node:child_process");
 const { existsSync, readFileSync } = require("node:fs");
 const { join } = require("node:path");
 
-/** @param {string} lockFile @returns {Record<string, { version?: string; optional?: boolean }>} */
+/**
+ * @param {string} lockFile
+ * @returns {Record<string, { version?: string; optional?: boolean }> | undefined} undefined if the file isn't JSON,
+ *   such as after a conflict in git. npm can repair that.
+ */
 function packagesIn(lockFile) {
-  return existsSync(lockFile) ? JSON.parse(readFileSync(lockFile, "utf8")).packages : {};
+  try {
+    return existsSync(lockFile) ? JSON.parse(readFileSync(lockFile, "utf8")).packages : {};
+  } catch {
+    return undefined;
+  }
 }
 
 /**
@@ -15,7 +23,9 @@ function packagesIn(lockFile) {
  */
 function hasAllPackages(kit) {
   const installed = packagesIn(join(kit, "node_modules", ".package-lock.json"));
-  return Object.entries(packagesIn(join(kit, "package-lock.json"))).every(([path, { version, optional }]) => {
+  const locked = packagesIn(join(kit, "package-lock.json"));
+  if (installed === undefined || locked === undefined) return false;
+  return Object.entries(locked).every(([path, { version, optional }]) => {
     if (path === "") return true;
     return path in installed ? installed[path].version === version : optional === true;
   });

@@ -108,3 +108,18 @@ test("her clone is graded at the points that she sees at home", async () => {
   });
   expect(read(out, "grades.csv")).toMatch(/^ada,.*\b100\b/m);
 });
+
+test("an archive of her own isn't unpacked as the tester", () => {
+  type(desk, "tar czf raftlab-2c.tgz starter");
+  expect(type(desk, "make submit-check")).toContain("raft.ts");
+});
+
+test("an update repairs a lock file with the marks of a conflict", () => {
+  const marked = read(desk, "package-lock.json").replace(
+    /^.*"lockfileVersion".*\n/m,
+    "<<<<<<< a\n$&=======\n$&>>>>>>> b\n",
+  );
+  commit(folderWith({ "package-lock.json": marked }, desk));
+  type(desk, "make update");
+  expect(JSON.parse(read(desk, "package-lock.json"))).toHaveProperty(["packages", "tools/mine"]);
+});

@@ -92,7 +92,7 @@ test.each([
   folderWith(MINE, desk);
   releaseWithDeadline("2b", course);
   releaseWithDeadline("2c", course);
-  type(course, `git mv raftlab-1.tgz raftlab-2.tgz && ${GIT} commit -qm newer`);
+  type(course, `git mv raftlab-1.0.0.tgz raftlab-2.0.0.tgz && ${GIT} commit -qm newer`);
   type(desk, `${UPDATE} "${course}"`);
   const head = type(desk, "git rev-parse HEAD");
   expect(type(desk, UPDATE)).toMatch(/^Nothing is new/);
@@ -174,7 +174,7 @@ test("files that a merge left at an older release are repaired, although nothing
   const course = release("2a");
   const desk = commit(folderWith(MINE, cloneOf(course)));
   release("2b", course);
-  type(desk, `${GIT} pull -q --no-rebase --no-edit && git restore -s HEAD~ README.md raftlab-1.tgz`);
+  type(desk, `${GIT} pull -q --no-rebase --no-edit && git restore -s HEAD~ README.md raftlab-1.0.0.tgz`);
   type(commit(desk), UPDATE);
   expectUpdated(desk, course);
 });

@@ -25,7 +25,7 @@ export function labsUpTo(last: "2a" | "2b" | "2c"): Texts {
     ".gitattributes": "* text=auto eol=lf\n",
     "README.md": `${last}\n`,
     "package.json": manifest({ jest: "1" }),
-    "raftlab-1.tgz": `\0${last}`,
+    "raftlab-1.0.0.tgz": `\0${last}`,
     "starter/raft.ts": "todo\n",
     ...Object.fromEntries(labs.map((lab) => [`labs/${lab}/README.md`, `${lab}\n`])),
   };

@@ -43,8 +43,10 @@ test("changes to different lines and to different packages are merged, also afte
 
 test("a file that she has deleted comes back only if the labs need it", () => {
   const desk = cloneOf(course);
-  type(desk, `rm starter/raft.ts labs/2a/README.md raftlab-1.tgz && ${UPDATE}`);
-  const found = ["starter/raft.ts", "labs/2a/README.md", "raftlab-1.tgz"].map((path) => existsSync(join(desk, path)));
+  type(desk, `rm starter/raft.ts labs/2a/README.md raftlab-1.0.0.tgz && ${UPDATE}`);
+  const found = ["starter/raft.ts", "labs/2a/README.md", "raftlab-1.0.0.tgz"].map((path) =>
+    existsSync(join(desk, path)),
+  );
   expect(found).toEqual([false, true, true]);
 });
 
@@ -64,6 +66,28 @@ test("her staged and unstaged versions are both committed, and her other files a
   type(desk, UPDATE);
   const shown = type(desk, "git show HEAD~2:starter/raft.ts HEAD:starter/raft.ts && git status --short");
   expect(shown).toBe("staged\nmy work\n?? notes.txt\n");
+});
+
+test("an archive of her own isn't taken for the tester", () => {
+  const desk = commit(folderWith({ "raftlab-2a.tgz": "my submission" }, cloneOf(course)));
+  release("2b", course);
+  type(desk, UPDATE);
+  expect(read(desk, "raftlab-2a.tgz")).toBe("my submission");
+});
+
+test("the installer follows the course, even if her formatter has changed the same lines", () => {
+  const path = "tester/package/jest-preset.cjs";
+  const desk = commit(folderWith({ ...MINE, [path]: "formatted\n" }, cloneOf(course)));
+  release("2b", course, { [path]: "newer\n" });
+  type(desk, UPDATE);
+  expectUpdated(desk, course);
+});
+
+test.each([`${UPDATE} FROM=URL`, `FROM=URL ${UPDATE}`])("without make, she can name the course with %s", (command) => {
+  const desk = commit(folderWith(MINE, downloadOf(course)));
+  release("2b", course);
+  type(desk, command.replace("URL", `"${course}"`));
+  expectUpdated(desk, course);
 });
 
 test("a commit that isn't a release arrives, even if a release after it was taken back", () => {

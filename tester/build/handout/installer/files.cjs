@@ -38,9 +38,9 @@ function storeVersion(bytes, like = "100644") {
   return `${like.split(" ")[0]} ${gitWith({ input: bytes }, "hash-object", "-w", "--stdin")}`;
 }
 
-/** @param {string} path @returns {boolean} whether it is the tester or the checksums, which nobody edits */
+/** @param {string} path @returns {boolean} whether it is the tester, its installer or the checksums */
 function isTester(path) {
-  return path === SUMS || /^raftlab-[^/]+\.tgz$/.test(path);
+  return path === SUMS || path.startsWith("tester/package/") || /^raftlab-\d+\.\d+\.\d+[^/]*\.tgz$/.test(path);
 }
 
 /** The lines of one or more checksum files. */

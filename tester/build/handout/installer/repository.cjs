@@ -40,7 +40,7 @@ function checkNothingIsUnfinished() {
   const [, command] = Object.entries(UNFINISHED).find(([file]) => existsSync(gitFile(file))) ?? [];
   if (command !== undefined && !isOld)
     throw new Stop(
-      `You are in the middle of a git ${command}. git status shows how to finish it.\nOr undo it, and then run make update again:\n  git ${command} --abort`,
+      `You are in the middle of a git ${command}. git status shows how to finish it.\nOr undo it. That discards all edits since it began, so copy your files first:\n  git ${command} --abort\nThen run make update again.`,
     );
   const conflicts = gitEntries("diff", "--name-only", "--diff-filter=U").filter((path) => !isTester(path));
   if (conflicts.length > 0)

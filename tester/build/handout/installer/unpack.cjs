@@ -14,6 +14,9 @@ const RECORD = join(__dirname, "unpacked.json");
 /** git delivers this file, because it must run before anything is unpacked. */
 const LAUNCHER = "tester/build/raftlab.cjs";
 
+/** It has a version, unlike an archive of her own such as raftlab-2a.tgz. files.cjs has the same rule. */
+const TARBALL = /^raftlab-\d+\.\d+\.\d+.*\.tgz$/;
+
 /** A gzip file ends with the checksum and the size of its contents. */
 const TRAILER_BYTES = 8;
 
@@ -23,7 +26,7 @@ const TRAILER_BYTES = 8;
  * @param {string} folder @returns {string | undefined}
  */
 function findTarball(folder) {
-  const names = readdirSync(folder).filter((name) => /^raftlab-.+\.tgz$/.test(name));
+  const names = readdirSync(folder).filter((name) => TARBALL.test(name));
   const [latest] = names.map((name) => join(folder, name)).sort((a, b) => statSync(b).mtimeMs - statSync(a).mtimeMs);
   if (latest !== undefined) return latest;
   return dirname(folder) === folder || existsSync(join(folder, "labs")) ? undefined : findTarball(dirname(folder));

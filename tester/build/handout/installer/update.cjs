@@ -153,7 +153,8 @@ function update(from) {
 }
 
 try {
-  update(process.argv[2] ?? "");
+  // With npm in place of make, she may write the URL alone, as `FROM=URL`, or into the environment.
+  update((process.argv[2] ?? process.env.FROM ?? "").replace(/^FROM=/, ""));
   // The release may have a newer installer, so start another process.
   process.exitCode = spawnSync(process.execPath, [join(__dirname, "install.cjs")], { stdio: "inherit" }).status ?? 1;
 } catch (error) {
