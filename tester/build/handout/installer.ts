@@ -10,7 +10,18 @@ import { LAUNCHER } from "../lab-scripts";
 const FOLDER = "tester/build/handout/installer";
 
 /** The parts of `make update`. */
-const UPDATER = ["base", "changes", "commits", "course", "files", "git", "merge-file", "repository", "update"];
+const UPDATER = [
+  "base",
+  "changes",
+  "commits",
+  "course",
+  "files",
+  "git",
+  "merge-file",
+  "repository",
+  "two-releases",
+  "update",
+];
 
 /** The scripts that lie next to each other in the package. */
 const SCRIPTS = [
@@ -19,13 +30,23 @@ const SCRIPTS = [
 ];
 
 /** Makes git ignore the unpacked files. */
-const IGNORED = ["*", "!*/", "!/.gitignore", "!/package.json", "!/release.txt", "!/*.cjs", `!/${LAUNCHER}`, ""].join(
-  "\n",
-);
+const IGNORED = [
+  "*",
+  "!*/",
+  "!/.gitattributes",
+  "!/.gitignore",
+  "!/package.json",
+  "!/release.txt",
+  "!/*.cjs",
+  `!/${LAUNCHER}`,
+  "",
+].join("\n");
 
 /** Returns the package's files, with their paths in the handout. @param manifest the tester's package.json */
 export function collectInstallerFiles(root: string, manifest: string): [path: string, text: string][] {
   const files = [
+    // Partners may each record another commit of the course, which isn't a conflict.
+    [".gitattributes", "release.txt merge=union\n"],
     [".gitignore", IGNORED],
     ["package.json", manifest],
     [LAUNCHER, readText(root, `${FOLDER}/launcher.cjs`)],

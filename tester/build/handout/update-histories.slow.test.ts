@@ -186,6 +186,55 @@ test("after an update, git pull has nothing to do in a clone of the course", () 
   expect(type(desk, `${UPDATE} && git pull`)).toContain("Already up to date.");
 });
 
+describe("partners who update separately", () => {
+  const PULL = `${GIT} pull -q --no-rebase --no-edit`;
+  const templateOf = (course: string): string => bareCloneOf(commit(downloadOf(course)));
+
+  /** Ada updates to Lab 2B and pushes. Then the course moves on, and Bob updates without having pulled. */
+  function partners(course: string, shared: string, moveOn: () => unknown): { ada: string; bob: string } {
+    const [ada, bob] = [folderWith({ "starter/ada.ts": "ada" }, cloneOf(shared)), folderWith(MINE, cloneOf(shared))];
+    releaseWithDeadline("2b", course);
+    type(ada, `${UPDATE} "${course}" && git push -q`);
+    moveOn();
+    type(bob, `${UPDATE} "${course}"`);
+    return { ada, bob };
+  }
+
+  test.each([bareCloneOf, templateOf])("can pull, if only a note was added in between: %p", (own) => {
+    const course = courseWithDeadline();
+    const { bob } = partners(course, own(course), () => commit(folderWith({ "notes.txt": "a\n" }, course)));
+    type(bob, PULL);
+    releaseWithDeadline("2c", folderWith({ "notes.txt": "b\n" }, course));
+    type(bob, UPDATE);
+    expectUpdated(bob, course);
+  });
+
+  test.each([
+    ["a copy of a template", templateOf, "true"],
+    ["a fork, across an amended release", bareCloneOf, AMEND],
+  ])("get two releases merged by the next update, in %s", (_, own, rewrite) => {
+    const course = courseWithDeadline();
+    const { ada, bob } = partners(course, own(course), () => type(release("2c", course), rewrite));
+    expect(attempt(bob, PULL).text).toContain("CONFLICT");
+    folderWith({ "README.md": "typed during the conflict\n" }, bob);
+    expect(type(bob, UPDATE)).toContain("Finished your merge");
+    expect(type(bob, "git log -p README.md")).toContain("typed during the conflict");
+    type(bob, "git push -q");
+    type(ada, PULL);
+    for (const desk of [ada, bob]) expectUpdated(desk, course);
+    expect(read(bob, "starter/ada.ts")).toBe("ada");
+  });
+
+  test("resolve only the conflicts in their own work", () => {
+    const course = courseWithDeadline();
+    const { ada, bob } = partners(course, templateOf(course), () => release("2c", course));
+    type(commit(folderWith({ "starter/raft.ts": "her work\n" }, ada)), "git push -q");
+    expect(attempt(bob, `${PULL}; ${UPDATE}`).text).toContain("git has marked conflicts in starter/raft.ts.\n");
+    type(folderWith(MINE, bob), `git add starter && ${UPDATE} && git push -q`);
+    expectUpdated(bob, course);
+  });
+});
+
 test("if the updater of 0.11 stops in a merge, the next run ends it", () => {
   const files = Object.entries(handout11).filter(([path]) => path.startsWith(`${HANDOUT_PACKAGE}/`));
   const old = { ...Object.fromEntries(files), ...NO_INSTALL };

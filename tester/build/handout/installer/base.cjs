@@ -116,9 +116,9 @@ function findBase(mine, course) {
     return { ...baseAt(shared), isAhead: true };
 
   const releases = [...history.keys()].filter((commit) => history.get(commit) === sums);
-  const recorded = tryGit("cat-file", "blob", `HEAD:${RECORD}`)?.match(/^[0-9a-f]+$/)?.[0];
-  const known = releases.findLast((commit) => commit === shared || commit === recorded);
-  const likely = [recorded, course.earlier, ...arrivals.keys()].find(hasHerRelease);
+  const recorded = tryGit("cat-file", "blob", `HEAD:${RECORD}`)?.match(/^[0-9a-f]+$/gm) ?? [];
+  const known = releases.findLast((commit) => commit === shared || recorded.includes(commit));
+  const likely = [...recorded, course.earlier, ...arrivals.keys()].find(hasHerRelease);
   if (known !== undefined && (likely === undefined || releases.includes(likely))) return baseAt(known);
 
   // One of the two histories was rewritten or copied.

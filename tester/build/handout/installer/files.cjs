@@ -7,7 +7,10 @@ const SUMS = "SHA256SUMS";
 const MANIFEST = "package.json";
 const LOCK = "package-lock.json";
 
-/** Names the course's commit that an update brought. As a file, it survives a rebase, a squash and a copy. */
+/**
+ * Names the course's commit that an update brought. As a file, it survives a rebase, a squash and a copy. If git merges
+ * two updates, it keeps both lines.
+ */
 const RECORD = "tester/package/release.txt";
 
 /** The folders of the student's own work. */

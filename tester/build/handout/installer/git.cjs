@@ -54,6 +54,11 @@ function gitEntries(command, ...args) {
     .filter((entry) => entry !== "");
 }
 
+/** @returns {string[]} the paths that git hasn't merged */
+function listConflicts() {
+  return gitEntries("diff", "--name-only", "--diff-filter=U");
+}
+
 /** @param {string} name such as "HEAD" or "HEAD:README.md" @returns {string | undefined} */
 function objectId(name) {
   return tryGit("rev-parse", "--quiet", "--verify", name);
@@ -88,6 +93,7 @@ module.exports = {
   HANDOUT,
   inScratchFolder,
   isAncestor,
+  listConflicts,
   objectId,
   run,
   Stop,

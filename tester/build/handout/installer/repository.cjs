@@ -1,8 +1,8 @@
-/** Checks that the student's repository is ready for an update, and says what to do if it isn't. */
+/** Makes the student's repository ready for an update, or says what she must do first. */
 const { existsSync, readFileSync, realpathSync } = require("node:fs");
 const { join } = require("node:path");
-const { isTester } = require("./files.cjs");
-const { git, gitEntries, gitFile, HANDOUT, objectId, Stop, tryGit } = require("./git.cjs");
+const { git, gitFile, HANDOUT, objectId, Stop, tryGit } = require("./git.cjs");
+const { finishMergeOfReleases, listOwnConflicts } = require("./two-releases.cjs");
 
 /** The updater of 0.11 gives its merges this message. */
 const OLD_MERGE = "Merge the course's release";
@@ -36,17 +36,16 @@ function isInOldMerge() {
 
 /** @throws {Stop} */
 function checkNothingIsUnfinished() {
-  const isOld = isInOldMerge();
   const [, command] = Object.entries(UNFINISHED).find(([file]) => existsSync(gitFile(file))) ?? [];
-  if (command !== undefined && !isOld)
-    throw new Stop(
-      `You are in the middle of a git ${command}. git status shows how to finish it.\nOr undo it. That discards all edits since it began, so copy your files first:\n  git ${command} --abort\nThen run make update again.`,
-    );
-  const conflicts = gitEntries("diff", "--name-only", "--diff-filter=U").filter((path) => !isTester(path));
-  if (conflicts.length > 0)
-    throw new Stop(
-      `git has marked conflicts in ${conflicts.join(", ")}.\nResolve them, run git add on each file, and run make update again.`,
-    );
+  const conflicts = listOwnConflicts();
+  const isUnfinished = command !== undefined && !isInOldMerge();
+  if (!isUnfinished && conflicts.length === 0) return;
+  const finish =
+    conflicts.length > 0
+      ? `git has marked conflicts in ${conflicts.join(", ")}.\nResolve them, and run git add on each file.`
+      : `You are in the middle of a git ${command}. git status shows how to finish it.`;
+  const undo = `Or undo the ${command}. Copy your files first, because this discards new edits:\n  git ${command} --abort`;
+  throw new Stop([finish, ...(isUnfinished ? [undo] : []), "Then run make update again."].join("\n"));
 }
 
 /** @param {number} number @returns {string} */
@@ -56,8 +55,9 @@ function unusedBranch(number = 1) {
 }
 
 /** @returns {string} the current branch @throws {Stop} */
-function checkRepository() {
+function prepareRepository() {
   checkFolder();
+  if (!isInOldMerge()) finishMergeOfReleases();
   checkNothingIsUnfinished();
   const branch = tryGit("symbolic-ref", "HEAD")?.replace("refs/heads/", "");
   if (branch !== undefined) return branch;
@@ -66,4 +66,4 @@ function checkRepository() {
   );
 }
 
-module.exports = { checkRepository };
+module.exports = { prepareRepository };

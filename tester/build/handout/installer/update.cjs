@@ -15,7 +15,7 @@ const { fetchCourse, NAME_THE_COURSE, rememberCourse } = require("./course.cjs")
 const { listFiles, LOCK, MANIFEST, readVersion, RECORD, storeVersion, SUMS } = require("./files.cjs");
 const { git, gitEntries, HANDOUT, isAncestor, objectId, Stop, tryGit } = require("./git.cjs");
 const { npm } = require("./packages.cjs");
-const { checkRepository } = require("./repository.cjs");
+const { prepareRepository } = require("./repository.cjs");
 
 /** @typedef {import("./base.cjs").Base} Base */
 /** @typedef {import("./course.cjs").Course} Course */
@@ -128,14 +128,14 @@ function bringRelease(work, base, course, branch) {
   removeCopies(changes);
   for (const path of conflicts) offerCourseVersion(path, course);
   if (!isComplete && !course.isNamed)
-    console.log("If those are a partner's changes, merge them:\n  git pull --no-rebase");
+    console.log("If you share this repository, those may be a partner's changes. Then run:\n  git pull --no-rebase");
   if (changes.get(LOCK) !== undefined) lockOwnPackages(committer, course);
   return true;
 }
 
 /** @param {string} from a URL, or "" @throws {Stop} */
 function update(from) {
-  const branch = checkRepository();
+  const branch = prepareRepository();
   const course = fetchCourse(from, branch);
   const work = storeWork(course.files);
   const mine = listFiles(work.all);
