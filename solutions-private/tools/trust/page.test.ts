@@ -24,6 +24,14 @@ test("the first figures are on work that the tests hadn't seen", () => {
   expect(describeUnseenWork(bugs)).toMatch(/Safety bugs.*1 of 1.*\n.*progress or size.*1 of 2/);
 });
 
+test("the figure for public solutions is the sum of their evidence", () => {
+  const evidence = readFileSync(join(kitRoot(), "solutions-private/evidence/public-solutions.md"), "utf8");
+  const rows = evidence.split("\n").map((row) => row.split("|").map((cell) => cell.trim()));
+  const failed = rows.flatMap(([, , , count, , verdict]) => Array(Number(count) || 0).fill(verdict));
+  const trueCount = failed.filter((verdict) => verdict === "true").length;
+  expect(describeUnseenWork([])).toContain(`**${trueCount} of ${failed.length}**`);
+});
+
 test("findings are summed, and a check that didn't run has no bound", () => {
   const findings = sumOf([{ missed: { trials: 1, cases: ["sly"] } }, { missed: { trials: 9, cases: [] } }]);
   expect(rowsOf({ findings }).slice(0, 2)).toEqual([
