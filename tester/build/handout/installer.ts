@@ -42,11 +42,13 @@ const IGNORED = [
   "",
 ].join("\n");
 
+/** The updater can't start with a conflict's marks in its files. Partners may each record another commit of the course. */
+const ATTRIBUTES = "* merge=binary\nrelease.txt merge=union\n";
+
 /** Returns the package's files, with their paths in the handout. @param manifest the tester's package.json */
 export function collectInstallerFiles(root: string, manifest: string): [path: string, text: string][] {
   const files = [
-    // Partners may each record another commit of the course, which isn't a conflict.
-    [".gitattributes", "release.txt merge=union\n"],
+    [".gitattributes", ATTRIBUTES],
     [".gitignore", IGNORED],
     ["package.json", manifest],
     [LAUNCHER, readText(root, `${FOLDER}/launcher.cjs`)],

@@ -225,6 +225,43 @@ describe("partners who update separately", () => {
     expect(read(bob, "starter/ada.ts")).toBe("ada");
   });
 
+  test("lose no edit that git has set aside, and change nothing while the course can't be reached", () => {
+    const course = courseWithDeadline();
+    const { bob } = partners(course, templateOf(course), () => release("2c", course));
+    attempt(folderWith({ "starter/raft.ts": "not committed\n" }, bob), `${PULL} --autostash`);
+    const before = type(bob, "git rev-parse HEAD");
+    expect([attempt(bob, `${UPDATE} nowhere`).status, type(bob, "git rev-parse HEAD")]).toEqual([1, before]);
+    type(bob, UPDATE);
+    expect(read(bob, "starter/raft.ts")).toBe("not committed\n");
+  });
+
+  test("get out of a rebase with the commands that the update names", () => {
+    const course = courseWithDeadline();
+    const { bob } = partners(course, templateOf(course), () => release("2c", course));
+    const commands = attempt(bob, `${GIT} pull -q --rebase 2>&-; ${UPDATE}`).text.match(/(?<=^ {2}git) .+$/gm);
+    for (const command of commands!) attempt(bob, `${GIT}${command}`);
+    type(bob, `${UPDATE} && git push -q`);
+    expectUpdated(bob, course);
+  });
+
+  test("can update, although their installers conflict", () => {
+    const course = courseWithDeadline();
+    const shared = templateOf(course);
+    const [ada, bob] = [cloneOf(shared), folderWith(MINE, cloneOf(shared))];
+    const version = (text: string) => ({ [`${HANDOUT_PACKAGE}/package.json`]: `{ "version": "${text}" }` });
+    type(ada, `${UPDATE} "${release("2b", course, version("1.0.1"))}" && git push -q`);
+    type(bob, `${UPDATE} "${release("2c", course, version("1.0.2"))}" && ! ${PULL} && ${UPDATE}`);
+    expectUpdated(bob, course);
+  });
+
+  test("must decide about a new file in a folder that the other has renamed", () => {
+    const shared = bareCloneOf(commit(folderWith({ "starter/lib/log.ts": "log\n" }, release("2a"))));
+    const [ada, bob] = [cloneOf(shared), cloneOf(shared)];
+    type(ada, `git mv starter/lib starter/util && ${GIT} commit -qm move && git push -q`);
+    commit(folderWith({ "starter/lib/timer.ts": "timer\n" }, bob));
+    expect(attempt(bob, `${PULL}; ${UPDATE}`).text).toContain("git has marked conflicts in starter/util/timer.ts.");
+  });
+
   test("resolve only the conflicts in their own work", () => {
     const course = courseWithDeadline();
     const { ada, bob } = partners(course, templateOf(course), () => release("2c", course));

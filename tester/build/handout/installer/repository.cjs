@@ -1,8 +1,8 @@
-/** Makes the student's repository ready for an update, or says what she must do first. */
+/** Checks that the student's repository is ready for an update, and says what to do if it isn't. */
 const { existsSync, readFileSync, realpathSync } = require("node:fs");
 const { join } = require("node:path");
 const { git, gitFile, HANDOUT, objectId, Stop, tryGit } = require("./git.cjs");
-const { finishMergeOfReleases, listOwnConflicts } = require("./two-releases.cjs");
+const { isMergeOfReleases, listOwnConflicts } = require("./two-releases.cjs");
 
 /** The updater of 0.11 gives its merges this message. */
 const OLD_MERGE = "Merge the course's release";
@@ -34,18 +34,29 @@ function isInOldMerge() {
   );
 }
 
+/** @returns {boolean} whether git is in a merge that the update will finish */
+function canFinishMerge() {
+  return !isInOldMerge() && isMergeOfReleases();
+}
+
+/** @param {string} command @returns {string[]} lines */
+function describeUndo(command) {
+  const undo = `Or undo the ${command}. Copy your files first, because this discards new edits:\n  git ${command} --abort`;
+  return command === "rebase" ? [undo, "If git pull began the rebase, merge instead:\n  git pull --no-rebase"] : [undo];
+}
+
 /** @throws {Stop} */
 function checkNothingIsUnfinished() {
-  const [, command] = Object.entries(UNFINISHED).find(([file]) => existsSync(gitFile(file))) ?? [];
-  const conflicts = listOwnConflicts();
-  const isUnfinished = command !== undefined && !isInOldMerge();
-  if (!isUnfinished && conflicts.length === 0) return;
+  if (canFinishMerge()) return;
+  const [, command] = Object.entries(UNFINISHED).find(([file]) => !isInOldMerge() && existsSync(gitFile(file))) ?? [];
+  // Only a merge can be finished without resolving the course's files, so git status must list the other conflicts.
+  const conflicts = command === undefined || command === "merge" ? listOwnConflicts() : [];
+  if (command === undefined && conflicts.length === 0) return;
   const finish =
     conflicts.length > 0
       ? `git has marked conflicts in ${conflicts.join(", ")}.\nResolve them, and run git add on each file.`
       : `You are in the middle of a git ${command}. git status shows how to finish it.`;
-  const undo = `Or undo the ${command}. Copy your files first, because this discards new edits:\n  git ${command} --abort`;
-  throw new Stop([finish, ...(isUnfinished ? [undo] : []), "Then run make update again."].join("\n"));
+  throw new Stop([finish, ...(command ? describeUndo(command) : []), "Then run make update again."].join("\n"));
 }
 
 /** @param {number} number @returns {string} */
@@ -55,9 +66,8 @@ function unusedBranch(number = 1) {
 }
 
 /** @returns {string} the current branch @throws {Stop} */
-function prepareRepository() {
+function checkRepository() {
   checkFolder();
-  if (!isInOldMerge()) finishMergeOfReleases();
   checkNothingIsUnfinished();
   const branch = tryGit("symbolic-ref", "HEAD")?.replace("refs/heads/", "");
   if (branch !== undefined) return branch;
@@ -66,4 +76,4 @@ function prepareRepository() {
   );
 }
 
-module.exports = { prepareRepository };
+module.exports = { canFinishMerge, checkRepository };

@@ -15,7 +15,8 @@ const { fetchCourse, NAME_THE_COURSE, rememberCourse } = require("./course.cjs")
 const { listFiles, LOCK, MANIFEST, readVersion, RECORD, storeVersion, SUMS } = require("./files.cjs");
 const { git, gitEntries, HANDOUT, isAncestor, objectId, Stop, tryGit } = require("./git.cjs");
 const { npm } = require("./packages.cjs");
-const { prepareRepository } = require("./repository.cjs");
+const { canFinishMerge, checkRepository } = require("./repository.cjs");
+const { finishMergeOfReleases } = require("./two-releases.cjs");
 
 /** @typedef {import("./base.cjs").Base} Base */
 /** @typedef {import("./course.cjs").Course} Course */
@@ -135,8 +136,9 @@ function bringRelease(work, base, course, branch) {
 
 /** @param {string} from a URL, or "" @throws {Stop} */
 function update(from) {
-  const branch = prepareRepository();
+  const branch = checkRepository();
   const course = fetchCourse(from, branch);
+  if (canFinishMerge()) finishMergeOfReleases();
   const work = storeWork(course.files);
   const mine = listFiles(work.all);
   const base = findBase(mine, course);
