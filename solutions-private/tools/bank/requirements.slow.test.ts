@@ -155,6 +155,14 @@ test.each([
   expect([outcome.verdict, outcome.violation]).toEqual(["pass", undefined]);
 });
 
+test("an audit that begins in the instant of a walk's kill demands nothing of a killed server", async () => {
+  const source = bankOf("vr").variants.find(({ name }) => name === "batches")!;
+  const program = new LoadedProgram(await buildProgram(source, "raft"));
+  const test = findScenario("vr-2", "random-faults-with-snapshots")!;
+  const { outcome } = await runOnce(program, test, 7844107027094763, "g3.301966v9,i2814.0-1");
+  expect([outcome.verdict, outcome.violation]).toEqual(["pass", undefined]);
+});
+
 test("a killed server's replies reach nobody", async () => {
   const source = changed({
     find: "  appendEntries(args: AppendEntriesArgs): AppendEntriesReply {",

@@ -277,8 +277,8 @@ export class ClusterEngine implements Cluster {
   }
 
   /**
-   * Suspends the scenario forever, so that another one can take over. Drops its held messages and planned server
-   * crashes.
+   * Suspends the scenario forever, so that another one can take over. Drops its held messages, and the crashes and
+   * kills that haven't happened yet.
    */
   abandonScenario(): void {
     this.waiting.abandon();
@@ -877,9 +877,10 @@ export class ClusterEngine implements Cluster {
   }
 
   kill(...servers: readonly NodeId[]): void {
+    const { generation } = this.waiting;
     for (const id of servers) {
       this.sim.after(0, () => {
-        if (!this.server(id).isRunning) return;
+        if (generation !== this.waiting.generation || !this.server(id).isRunning) return;
         this.host.servers[id].killed = true;
         return this.host.call(id, ["kill"]);
       });

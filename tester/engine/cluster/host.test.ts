@@ -347,6 +347,17 @@ test("kill is called on running servers as an event", async () => {
   expect(lone.heard.filter(({ kind }) => kind === "kill").map(({ server }) => server)).toEqual([0, 2]);
 });
 
+test("a scenario that is abandoned in the instant of its kill kills nobody", async () => {
+  const lone = new LoneCluster(silent);
+  await lone.play(async (cluster) => {
+    cluster.kill(0);
+    cluster.abandonScenario();
+    cluster.kill(1);
+    await cluster.sleep(1);
+  });
+  expect(lone.events("kill").map(({ server }) => server)).toEqual([1]);
+});
+
 describe("a turn that only sets a timer", () => {
   const polling = followPlans({ 0: [[200, ["arm", 2, 10_000]]] });
   const kindsAfterFire = (lone: LoneCluster): string[] =>
