@@ -10,7 +10,7 @@ The exit code is 1 for a defect in the kit. Warnings don't count, nor do bugs
 that are caught only in later parts.
 
 A series resumes until its programs or its code change. For walks, that is only
-the code that executes a run, and a change brings new seeds.`,
+the code that executes a run. A change to it gives walks and correct new seeds.`,
 
   compare: `
 Runs the bank here and in the other checkout, and lists every program whose

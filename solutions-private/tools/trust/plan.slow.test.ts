@@ -64,7 +64,7 @@ test("a correct program's charges and warnings are counted separately", () => {
 test("a failing program that is labeled correct is a false alarm", async () => {
   const changes = [{ find: "this.currentTerm++;", replace: 'throw new Error("no");' }];
   const part = { ...REFERENCE, changes, lab: "2a", tests: scenariosOf("2a").slice(0, 1) };
-  const { falseAlarm } = (await sampleCorrect(part, 7, context))!.findings!;
+  const { falseAlarm } = (await sampleCorrect(part, "7", context))!.findings!;
   expect(falseAlarm).toEqual({ trials: 1, cases: [expect.stringMatching(/^reference: 2a\//)] });
 });
 

@@ -92,8 +92,8 @@ export function planFor(kit: string, { warm, spare: children }: IdleChildren = {
   const owed = shuffled(mutants.filter(isOwed), nameOf);
   const pairs = shuffled(pairsOf(owed), nameOf).slice(0, PAIRS);
   const salted = owed.slice(0, SALTED_PROGRAMS);
-  // The seeds follow from this hash, so that mending a false verdict leads to walks that nobody has seen.
-  const walked = hashWith(runCode(), variants);
+  // The seeds follow from this hash, so that mending a false verdict leads to runs that nobody has seen.
+  const unseen = hashWith(runCode(), variants);
   return [
     {
       name: "wrong",
@@ -107,7 +107,9 @@ export function planFor(kit: string, { warm, spare: children }: IdleChildren = {
       inputs: hashWith(checkers, variants),
       share: 8,
       length: Infinity,
-      take: through(correctParts(), (part, i, signal) => sampleCorrect(part, i, { kit, signal, children })),
+      take: through(correctParts(), (part, i, signal) =>
+        sampleCorrect(part, `${unseen} ${i}`, { kit, signal, children }),
+      ),
     },
     {
       name: "fakes",
@@ -130,11 +132,11 @@ export function planFor(kit: string, { warm, spare: children }: IdleChildren = {
     },
     {
       name: "walks",
-      inputs: walked,
+      inputs: unseen,
       length: Infinity,
       isEnough: (samples) => walkFiguresOf(samples).walks >= WALKS,
       take: through(walkedParts(), (part, i) =>
-        withChild(async (child) => ({ walked: await sampleWalks(part, `${walked} ${i}`, child) })),
+        withChild(async (child) => ({ walked: await sampleWalks(part, `${unseen} ${i}`, child) })),
       ),
     },
   ];

@@ -41,7 +41,7 @@ export interface PointsSample {
 export async function gradedTests(
   changed: Changed,
   tests: readonly Scenario[],
-  salt: number,
+  salt: number | string,
   { kit, signal, children }: CampaignContext,
 ): Promise<ScenarioResult[] | undefined> {
   const key = createHash("sha256").update(`trust ${salt}`).digest();

@@ -118,7 +118,7 @@ export function talliesOfCorrect(changed: Changed, runs: readonly RunOutcome[]):
 /** Grades a lab part, with all its walks and audits. For Raft, the diagnosis and the oracle also check one run. */
 export async function sampleCorrect(
   part: CorrectPart,
-  salt: number,
+  salt: string,
   context: CampaignContext,
 ): Promise<Measured | undefined> {
   const runs = (await gradedTests(part, part.tests, salt, context))?.flatMap((test) => test.runs);
