@@ -44,6 +44,7 @@ const VERSIONS = [
   { version: "0.9", totals: [1.8, 2], shardTotals: [2, 0], walk: 9 },
   { version: "0.10", totals: [1.8, 2], shardTotals: [2, 0], walk: 9 },
   { version: "0.11", totals: [1.8, 2], shardTotals: [2, 0], walk: 9 },
+  { version: "0.12", totals: [1.8, 2], shardTotals: [2, 0], walk: 9 },
 ];
 
 function totalsOf({ grades }: GradesFile): number[] {

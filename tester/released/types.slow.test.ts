@@ -20,6 +20,8 @@ import course10 from "./files/0.10/course.json";
 import exported10 from "./files/0.10/my-tests.json";
 import course11 from "./files/0.11/course.json";
 import exported11 from "./files/0.11/my-tests.json";
+import course12 from "./files/0.12/course.json";
+import exported12 from "./files/0.12/my-tests.json";
 import { testIf } from "../dev/skip.fixture";
 
 const COURSES = {
@@ -32,6 +34,7 @@ const COURSES = {
   "0.9": { ...course9, ...exported9 },
   "0.10": { ...course10, ...exported10 },
   "0.11": { ...course11, ...exported11 },
+  "0.12": { ...course12, ...exported12 },
 };
 const ENTRIES = {
   raftlab: "tester/api.ts",
