@@ -42,7 +42,7 @@ const IGNORED = [
   "",
 ].join("\n");
 
-/** The updater can't start with a conflict's marks in its files. Partners may each record another commit of the course. */
+/** The updater can't start with conflict markers in its files. Partners may record different commits of the course. */
 const ATTRIBUTES = "* merge=binary\nrelease.txt merge=union\n";
 
 /** Returns the package's files, with their paths in the handout. @param manifest the tester's package.json */

@@ -192,7 +192,8 @@ describe("partners who update separately", () => {
 
   /** Ada updates to Lab 2B and pushes. Then the course moves on, and Bob updates without having pulled. */
   function partners(course: string, shared: string, moveOn: () => unknown): { ada: string; bob: string } {
-    const [ada, bob] = [folderWith({ "starter/ada.ts": "ada" }, cloneOf(shared)), folderWith(MINE, cloneOf(shared))];
+    const ada = folderWith({ "starter/ada.ts": "ada" }, cloneOf(shared));
+    const bob = folderWith(MINE, cloneOf(shared));
     releaseWithDeadline("2b", course);
     type(ada, `${UPDATE} "${course}" && git push -q`);
     moveOn();
@@ -247,7 +248,8 @@ describe("partners who update separately", () => {
   test("can update, although their installers conflict", () => {
     const course = courseWithDeadline();
     const shared = templateOf(course);
-    const [ada, bob] = [cloneOf(shared), folderWith(MINE, cloneOf(shared))];
+    const ada = cloneOf(shared);
+    const bob = folderWith(MINE, cloneOf(shared));
     const version = (text: string) => ({ [`${HANDOUT_PACKAGE}/package.json`]: `{ "version": "${text}" }` });
     type(ada, `${UPDATE} "${release("2b", course, version("1.0.1"))}" && git push -q`);
     type(bob, `${UPDATE} "${release("2c", course, version("1.0.2"))}" && ! ${PULL} && ${UPDATE}`);
@@ -256,7 +258,8 @@ describe("partners who update separately", () => {
 
   test("must decide about a new file in a folder that the other has renamed", () => {
     const shared = bareCloneOf(commit(folderWith({ "starter/lib/log.ts": "log\n" }, release("2a"))));
-    const [ada, bob] = [cloneOf(shared), cloneOf(shared)];
+    const ada = cloneOf(shared);
+    const bob = cloneOf(shared);
     type(ada, `git mv starter/lib starter/util && ${GIT} commit -qm move && git push -q`);
     commit(folderWith({ "starter/lib/timer.ts": "timer\n" }, bob));
     expect(attempt(bob, `${PULL}; ${UPDATE}`).text).toContain("git has marked conflicts in starter/util/timer.ts.");
