@@ -37,7 +37,7 @@ export async function timeRuns(program: LoadedProgram, test: Scenario, count: nu
 
 /** Environment variables that the timed command must not inherit from the make process that started the benchmark. */
 const NOT_INHERITED =
-  /^(MAKE.*|MFLAGS|SEEDS?|TEST|BEYOND|IMPL|PROTOCOL|FIRST|ALL|SHRINK|VERBOSE|JOBS|BASE|RAFTLAB_SALT|npm_(?!config_).*)$/;
+  /^(MAKE.*|MFLAGS|SEEDS?|TEST|BEYOND|IMPL|PROTOCOL|FIRST|ALL|SHRINK|VERBOSE|JOBS|BASE|ARGS|RAFTLAB_SALT|npm_(?!config_).*)$/;
 
 /**
  * Returns the whole machine's CPU time in seconds. Measuring only the command would miss the child processes that it

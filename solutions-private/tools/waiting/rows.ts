@@ -59,13 +59,15 @@ async function throughNpm({ kits, rounds }: Bench, impl: string, makeS: number):
 }
 
 /** Times the second of two runs of `make test`. The first one fills the caches of jest and the type checker. */
-export async function* kitTests({ kits }: Bench): AsyncGenerator<Figure> {
+export async function* kitTests({ kits }: Bench): AsyncGenerator<Figure | Skipped> {
+  const what = "make test";
   const [before, now] = await inBoth(kits, async (kit) => {
     await finished(["make", "test"], kit);
     return timeCommand(["make", "test"], kit);
   });
-  const note = `exit codes: ${before.exitCode} and ${now.exitCode}`;
-  yield { what: "make test", unit: "s", values: [before.s, now.s], note };
+  if (before.exitCode !== 0 || now.exitCode !== 0)
+    return yield { what, because: `it failed, with exit codes ${before.exitCode} and ${now.exitCode}` };
+  yield { what, unit: "s", values: [before.s, now.s] };
 }
 
 /** Tests a mutant twice, with an edit in between that doesn't fix it, and times the second command. */
