@@ -4,6 +4,7 @@
  * millisecond:
  *
  * - `cluster servers=5 lab=2d` starts the trace. The default is three servers in Lab 2B.
+ * - `cluster changing` lets the voters change, and `propose S0 voters=0,1` passes a change to `start`.
  * - `follow S0 term=1` and `lead S0 term=1` set the result of `getState`.
  * - `save S0 term=2 votedFor=1 log=1,2:x base=3/1` saves. `log` has terms and commands; `3/1` is index 3, term 1.
  * - `vote`, `install` and `append` are requests that arrive at once: `append S1->S0 term=2 prev=3/1 entries=2`.
@@ -104,7 +105,12 @@ class ScriptPlayer {
   }
 
   private readonly verbs: Partial<Record<string, (s: Statement, id: NodeId, to: NodeId) => unknown>> = {
-    cluster: (s) => (this.trace = new TraceBuilder(s.number("servers", "3"), s.text("lab", "2b"))),
+    cluster: (s) =>
+      (this.trace = new TraceBuilder(s.number("servers", "3"), s.text("lab", "2b"), s.words.includes("changing"))),
+    propose: (s, server) => {
+      const command = JSON.stringify({ id: 1, voters: s.text("voters").split(",").map(Number) });
+      this.trace.record({ kind: "start", server, command });
+    },
     use: (s) => {
       const lines = this.definitions.get(s.words[0]);
       if (lines === undefined) throw new Error(`"${s.line}" names no definition`);

@@ -25,8 +25,8 @@ export class TraceBuilder {
   private calls = 0;
   private readonly ends = new Map<number, { from: NodeId; to: NodeId }>();
 
-  constructor(servers = 3, lab = "2b") {
-    this.record(runEvent({ lab, scenario: "staged", servers }));
+  constructor(servers = 3, lab = "2b", changesVoters = false) {
+    this.record(runEvent({ lab, scenario: "staged", servers, facts: changesVoters ? { changesVoters } : {} }));
     for (let id = 0; id < servers; id++) this.record({ kind: "boot", server: id, incarnation: 1 });
   }
 

@@ -31,6 +31,8 @@ export class TimerResets extends Detector {
     // is the server's state before the request.
     if (turn.isCut || received === undefined || call!.mayBePreVote) return;
     if (before.isLeader || !resetsTimer(turn, call!.send.call)) return;
+    // The rule ensures that elections start, which isn't the duty of a server that may not be a voter.
+    if (world.voters.ever.votersAmong([node.id]).length === 0) return;
     const { term, kind } = received;
     const from = this.name(call!.send.server);
     if (kind !== "vote" && term < before.term) {
