@@ -125,6 +125,16 @@ test("neither the diagnosis nor the picture counts removed servers", async () =>
   expect(notes.filter((note) => note === "not a voter")).toHaveLength(2);
 });
 
+test.each([
+  ["6a", 6487103148187461],
+  ["6b", 7292923555186230],
+])("a removed server may reset its election timer for an older leader (%s)", async (part, seed) => {
+  const program = membersBank.variants.find(({ name }) => name === "members-catches-up")!;
+  const loaded = new LoadedProgram(await buildProgram(program, "raft"));
+  const { outcome, trace } = await runOnce(loaded, findScenario(part, "random-changes")!, seed, "");
+  expect([outcome.verdict, brokenRules(trace.events)]).toEqual(["pass", []]);
+});
+
 test("a leader with outdated voters is traced back to the vote for its outdated log", async () => {
   const changes = [{ find: "!free || !upToDate", replace: "!free" }];
   const loaded = new LoadedProgram(
