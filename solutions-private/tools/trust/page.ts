@@ -97,7 +97,7 @@ ${defectsText(evidence)}
 - **Samples.** Programs are graded in a fixed pseudo-random order until the time runs out, with salts that weren't used to tune the tests. ${correctPrograms} correct programs ran, and each lab part got ${Math.min(...grades)} to ${Math.max(...grades)} of their grades. Programs that are slow by design skip the tests of speed.
 - **Undeserved points** are those for tests that a fake doesn't really satisfy.
 - **Bounds** are one-sided Clopper-Pearson bounds. They assume independent trials, and programs like the bank's.
-- **The diagnosis** never changes a grade. **The oracle** is [an independent check](../internals/bank.md#the-tools) of Raft's safety. It skips Labs 1, 5 and 6.
+- **The diagnosis** never changes a grade. A fix to it keeps these salts, so its figure can be too low. **The oracle** is [an independent check](../internals/bank.md#the-tools) of Raft's safety. It skips Labs 1, 5 and 6.
 
 ## False verdicts in a class
 
