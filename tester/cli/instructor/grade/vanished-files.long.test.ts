@@ -30,9 +30,11 @@ onLinux("if staged files vanish, the grader exits with or without SIGTERM, and a
   clearInterval(timer);
   expect(await gradings.leftovers()).toEqual([]);
   expect(alone.code).toBe(3);
-  // The control program is staged in the same folder, so it vanishes first, while it is being written or compiled.
-  expect(alone.stderr).toMatch(/^raftlab: .*(control program|submissions)/m);
-  expect(existsSync(join(gradings.folder, "gone", "grades.csv"))).toBe(false);
+  // The control program is staged in the same folder. If it vanishes, grading stops, and otherwise nobody gets a grade.
+  const hasTable = existsSync(join(gradings.folder, "gone", "grades.csv"));
+  expect(hasTable ? alone.stdout : alone.stderr).toMatch(
+    hasTable ? /^0 submissions graded/m : /^raftlab: .*(control program|submissions)/m,
+  );
 
   const again = await raftlab(gradings.args("gone"));
   const calm = await raftlab(gradings.args("calm"));
