@@ -5,11 +5,12 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pagesOf } from "./docs/links.fixture";
 import { kitRoot } from "../base/kit-root";
+import { scriptsOf } from "../build/handout/manifest";
+import { kitManifest } from "../build/runtime-lock";
 
 const root = kitRoot();
-const scripts = Object.keys(
-  (JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as { scripts: object }).scripts,
-);
+/** The students' pages also describe a handout, which has its own scripts and targets. */
+const scripts = Object.keys({ ...kitManifest(root).scripts, ...scriptsOf(kitManifest(root)) });
 const makefiles = ["Makefile", "tester/kit.mk", "tester/build/handout/handout.mk"]
   .map((file) => readFileSync(join(root, file), "utf8"))
   .join("\n");

@@ -34,7 +34,7 @@ const JEST_CONFIG = {
 
 const TYPES = "tsc --noEmit -p starter";
 
-function scriptsOf(kit: KitManifest): HandoutScripts {
+export function scriptsOf(kit: KitManifest): HandoutScripts {
   const commands = ["replay", "shrink", "fixed", "hint", "live", "submit-check"];
   return {
     check: `${RAFTLAB} submit-check && ${TYPES}`,
