@@ -13,10 +13,10 @@ import { runOnce } from "../../../tester/run/run-once";
 import { buildProgram, writeProgram } from "../build";
 import { membersBank, membersFakes } from "./bank";
 
-async function play(name: string, test: string, seed = 1, edits = "") {
+async function play(name: string, test: string, seed = 1, edits = "", part = "6a") {
   const program = [...membersBank.mutants, ...membersBank.variants].find((each) => each.name === name)!;
   const loaded = new LoadedProgram(await buildProgram(program, "raft"));
-  const { outcome, trace } = await runOnce(loaded, findScenario("6a", test)!, seed, edits);
+  const { outcome, trace } = await runOnce(loaded, findScenario(part, test)!, seed, edits);
   return { ...outcome, events: trace.events };
 }
 
@@ -129,10 +129,8 @@ test.each([
   ["6a", 6487103148187461],
   ["6b", 7292923555186230],
 ])("a removed server may reset its election timer for an older leader (%s)", async (part, seed) => {
-  const program = membersBank.variants.find(({ name }) => name === "members-catches-up")!;
-  const loaded = new LoadedProgram(await buildProgram(program, "raft"));
-  const { outcome, trace } = await runOnce(loaded, findScenario(part, "random-changes")!, seed, "");
-  expect([outcome.verdict, brokenRules(trace.events)]).toEqual(["pass", []]);
+  const { verdict, events } = await play("members-catches-up", "random-changes", seed, "", part);
+  expect([verdict, brokenRules(events)]).toEqual(["pass", []]);
 });
 
 test("a leader with outdated voters is traced back to the vote for its outdated log", async () => {
