@@ -11,6 +11,7 @@ import { violationSchema } from "../laws/violation";
 import { GOAL_CHARS_MAX, GOALS_MAX } from "../laws/goals/goal";
 import { MARK_CHARS_MAX, MARKS_MAX } from "../engine/cluster/marks";
 import { count, list, text, texts } from "../engine/trace/bounded";
+import { FAILOVERS_MAX, type FailoverSample } from "../engine/trace/failover-sample";
 import { LOCKS_MAX } from "../engine/trace/stalls";
 import { FAMILIES } from "../score/families";
 import { WARNINGS_MAX } from "./limits";
@@ -37,6 +38,14 @@ const goalsSchema = list(
   z.object({ name: text(GOAL_CHARS_MAX), isReached: z.boolean(), error: text(GOAL_CHARS_MAX).optional() }),
   GOALS_MAX,
 ).optional();
+
+const failoversSchema: z.ZodType<FailoverSample> = z.object({
+  links: z.enum(["ordinary", "slow"]),
+  limitMs: count,
+  timesMs: list(count, FAILOVERS_MAX),
+  splitVotes: count,
+  timers: z.object({ shortestMs: count, longestMs: count, heartbeatMs: count.optional() }).optional(),
+});
 
 export const outcomeSchema = z.object({
   /** The replay token, `<lab>/<scenario>/<seed>`, followed by `+<edits>` if the schedule was edited. */
@@ -68,6 +77,8 @@ export const outcomeSchema = z.object({
   /** If a server exited: the last line that it printed, because it leaves no error and no stack. */
   lastPrint: text().optional(),
   stats: statsSchema,
+  /** For a test that plays many failovers: how long each took, and the timers that the program showed. */
+  failovers: failoversSchema.optional(),
   /** Which of the test's goals the seed's own run reached. Only a passing run without edits has them. */
   goals: goalsSchema,
   /** Which goals the seed's audits reached. */

@@ -1,0 +1,34 @@
+/**
+ * What a run of many failovers has measured, as plain data. A failover is the time from the loss of a leader until
+ * another server leads. All times are in whole milliseconds of virtual time.
+ */
+
+/** The most failovers that one run plays. */
+export const FAILOVERS_MAX = 1_000;
+
+export interface FailoverSample {
+  /** The kind of links on which they were played. */
+  links: "ordinary" | "slow";
+  /** The time limit of one failover. */
+  limitMs: number;
+  /** Each failover's time without a leader, in the order played. One that missed the limit has `limitMs`. */
+  timesMs: number[];
+  /** How many of them had split votes: a term in which several servers ran, and nobody won. */
+  splitVotes: number;
+  /** Absent if the run showed too little of them. */
+  timers?: SeenTimers | undefined;
+}
+
+/** A program's timers, as its messages and changes of term show them. */
+export interface SeenTimers {
+  /** The shortest and the longest election timeout. */
+  shortestMs: number;
+  longestMs: number;
+  /** The usual time between two heartbeats to one follower. Absent if no leader lasted that long. */
+  heartbeatMs?: number | undefined;
+}
+
+/** Returns the number of failovers that missed the limit. */
+export function countMisses({ timesMs, limitMs }: FailoverSample): number {
+  return timesMs.filter((ms) => ms >= limitMs).length;
+}
