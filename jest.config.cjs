@@ -25,6 +25,9 @@ const HOT_GLOBALS = [
   "Uint32Array",
 ];
 
+/** A pattern for the packages that are ESM only, which the transformer turns into CommonJS. */
+const ESM_PACKAGES = "quickjs-wasi|@exodus/bytes";
+
 /**
  * @param {string} displayName
  * @param {string} names a glob for the suites' file names
@@ -44,8 +47,8 @@ function project(displayName, names, testPathIgnorePatterns = []) {
     globalSetup: "<rootDir>/tester/dev/before-suites.ts",
     setupFiles: ["<rootDir>/tester/load-course.ts", "<rootDir>/tester/cli/library/load-library.ts"],
     setupFilesAfterEnv: ["<rootDir>/tester/dev/before-each-suite.ts"],
-    transform: { "\\.ts$|quickjs-wasi.+\\.js$": "<rootDir>/.raftlab/transformer.js" },
-    transformIgnorePatterns: ["/node_modules/(?!quickjs-wasi/)"],
+    transform: { [`\\.ts$|(${ESM_PACKAGES}).+\\.js$`]: "<rootDir>/.raftlab/transformer.js" },
+    transformIgnorePatterns: [`/node_modules/(?!(${ESM_PACKAGES})/)`],
     coveragePathIgnorePatterns: ["/node_modules/", "/\\.raftlab/", "\\.fixture\\.ts$"],
     sandboxInjectedGlobals: HOT_GLOBALS,
   };
