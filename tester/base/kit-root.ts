@@ -41,3 +41,8 @@ export function projectRoot(): string {
   if (kitRoot() === join(dirname(above), HANDOUT_PACKAGE)) return dirname(above);
   return basename(above) === "node_modules" ? dirname(above) : kitRoot();
 }
+
+/** Returns the folder of the course that runs the kit, or undefined if the kit runs by itself, as a clone does. */
+export function courseFolder(): string | undefined {
+  return projectRoot() === kitRoot() ? undefined : projectRoot();
+}

@@ -1,0 +1,69 @@
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, readFileSync, renameSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { kitRoot } from "./kit-root";
+import { findPrivateFiles, keepOutOfGit, makePrivateFolder, PRIVATE_NAMES } from "./private-files";
+import { writeWholeFile } from "./whole-file";
+
+let mockCourse: string | undefined;
+jest.mock("./kit-root", () => ({ ...jest.requireActual<object>("./kit-root"), courseFolder: () => mockCourse }));
+
+let root: string;
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), "private-"));
+  mockCourse = undefined;
+});
+afterEach(() => rmSync(root, { recursive: true }));
+
+function write(texts: Record<string, string>): void {
+  for (const [path, text] of Object.entries(texts)) writeWholeFile(join(root, path), text);
+}
+
+const git = (...args: string[]): string => execFileSync("git", args, { cwd: root, encoding: "utf8" });
+const takenByGit = (): string[] => git("ls-files", "-z", "--others", "--exclude-standard").split("\0").slice(0, -1);
+const ignoreFile = (): string => readFileSync(join(root, ".gitignore"), "utf8");
+
+test("the kit's own .gitignore has the private names", () => {
+  expect(readFileSync(join(kitRoot(), ".gitignore"), "utf8")).toContain(PRIVATE_NAMES.join("\n"));
+});
+
+test("a private folder stays out of git after it is moved into a new repository", () => {
+  makePrivateFolder(join(root, "out"));
+  write({ "out/students/ada.html": "", "notes.md": "" });
+  renameSync(join(root, "out"), join(root, "moved"));
+  git("init", "-q");
+  expect(takenByGit()).toEqual(["notes.md"]);
+});
+
+test("outside a course, exactly the named paths are ignored, and no file of the repository changes", () => {
+  write({ "a/list [1].txt": "", "a/list 1.txt": "", "handed in/ada/raft.ts": "" });
+  git("init", "-q");
+  for (const path of ["a/list [1].txt", "handed in"]) keepOutOfGit(join(root, path));
+  expect(takenByGit()).toEqual(["a/list 1.txt"]);
+});
+
+test("a course that isn't a repository yet gets the missing lines once", () => {
+  mockCourse = root;
+  write({ ".gitignore": "grades/", "lab2/ada/raft.ts": "", "class/ada/raft.ts": "", "unused.csv": "" });
+  for (const path of ["lab2", "lab2", "class", "."]) keepOutOfGit(join(root, path));
+  expect(ignoreFile()).toBe([...PRIVATE_NAMES, "/lab2\n"].join("\n"));
+  git("init", "-q");
+  expect(takenByGit()).toEqual([".gitignore"]);
+});
+
+test("what the user tracks, or names with !, stays in git", () => {
+  mockCourse = root;
+  write({ ".gitignore": "!/*.csv\n", "roster.csv": "", "lab2/ada/raft.ts": "", "lab2/bob/raft.ts": "" });
+  git("init", "-q");
+  git("add", "lab2/ada");
+  for (const path of ["lab2", "roster.csv"]) keepOutOfGit(join(root, path));
+  expect(takenByGit()).toEqual([".gitignore", "lab2/bob/raft.ts", "roster.csv"]);
+});
+
+test("private files are found by their names, and private folders by their contents", () => {
+  const harmless = { "starter/raft.ts": "", "labs/2a/times.csv": "", "node_modules/x/grades.json": "", classes: "" };
+  write({ ...harmless, "class/ada/raft.ts": "", "a/b/grades.json": "", "roster.xlsx": "" });
+  makePrivateFolder(join(root, "jplag"));
+  expect(findPrivateFiles(root)).toEqual(["a/b", "class", "jplag", "roster.xlsx"]);
+});

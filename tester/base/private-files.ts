@@ -1,0 +1,144 @@
+/**
+ * Keeps the students' data and the course's secrets out of git, whatever they are called and wherever they are. A
+ * command calls one of these functions for each private path that it reads or writes, before it writes there.
+ *
+ * Nothing here overrides a choice: a path that git tracks stays tracked, and so does one that a `!` line names.
+ */
+import { spawnSync } from "node:child_process";
+import { appendFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { basename, dirname, join, relative, resolve, sep } from "node:path";
+import { isFile, listFolder } from "./disk";
+import { courseFolder } from "./kit-root";
+import { ignoreMachineErrors, withFile } from "./machine-error";
+import { makeFolder } from "./make-folder";
+import { isWithin, realPath } from "./real-path";
+
+const IGNORE_FILE = ".gitignore";
+
+/**
+ * The .gitignore lines of a course, a clone and a handout. They cover the usual names of private files, even before a
+ * command has seen them.
+ */
+export const PRIVATE_NAMES: readonly string[] = [
+  "grades/",
+  "/grades-*/",
+  "/class/",
+  "/class-*/",
+  "/*.csv",
+  "/*.tsv",
+  "/*.xlsx",
+  "/*.ods",
+  "/*.zip",
+  "/salt.txt",
+  "/.env",
+];
+
+const IGNORE_ALL = "# raftlab keeps this folder out of git, because it is private.\n*\n";
+
+/** The files that identify a graded folder and a download, also without a .gitignore. */
+const PRIVATE_MARKERS = ["grading.json", "grades.json", "raftlab-download.json"];
+
+/**
+ * Creates a folder for private output, if it doesn't exist. The folder gets its own .gitignore, so it stays out of git
+ * even if it is moved, or if a repository is created around it later.
+ */
+export function makePrivateFolder(folder: string): void {
+  makeFolder(folder);
+  if (![IGNORE_FILE, ".git"].some((name) => existsSync(join(folder, name)))) {
+    const file = join(folder, IGNORE_FILE);
+    withFile(file, () => writeFileSync(file, IGNORE_ALL));
+  }
+  ignoreInCourse(folder, []);
+}
+
+/**
+ * Keeps a file, or a folder of the user's, out of git. A course lists it in its .gitignore. Any other repository lists
+ * it in .git/info/exclude, because the .gitignore of a clone or a handout goes to students.
+ */
+export function keepOutOfGit(path: string): void {
+  const real = realPath(path);
+  const course = courseFolder();
+  if (course !== undefined && isWithin(real, course)) return;
+  const line = course === undefined ? undefined : patternFor(realPath(course), real);
+  ignoreInCourse(real, line === undefined || isCoveredInCourse(line, real) ? [] : [line]);
+  const repository = findRepository(dirname(real));
+  if (repository === undefined || !isExposed(repository, real)) return;
+  const excludeFile = git(repository, "rev-parse", "--git-path", "info/exclude").output;
+  addLines(resolve(repository, excludeFile), [patternFor(repository, real)]);
+}
+
+/** Returns the private files and folders in a folder that is about to be published, as relative paths. */
+export function findPrivateFiles(folder: string): string[] {
+  return [...new Set([...listFolder(folder).filter(hasPrivateName), ...findPrivateFolders(folder, "")])].sort();
+}
+
+function findPrivateFolders(root: string, path: string): string[] {
+  const folder = join(root, path);
+  if (!existsSync(folder) || [".git", "node_modules"].includes(basename(path))) return [];
+  const isMarked = PRIVATE_MARKERS.some((name) => isFile(join(folder, name)));
+  if (isMarked || readIfFile(join(folder, IGNORE_FILE)) === IGNORE_ALL) return [path || "."];
+  return readdirSync(folder, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .flatMap(({ name }) => findPrivateFolders(root, path === "" ? name : `${path}/${name}`));
+}
+
+function hasPrivateName(name: string): boolean {
+  return PRIVATE_NAMES.some((line) => {
+    const pattern = line.replaceAll("/", "").replaceAll(".", "\\.").replace("*", ".*");
+    return new RegExp(`^${pattern}$`).test(name);
+  });
+}
+
+/** Whether the course's .gitignore needs no line for this path. */
+function isCoveredInCourse(line: string, path: string): boolean {
+  if (hasPrivateName(line.split("/")[1]) || readIfFile(join(path, IGNORE_FILE)) === IGNORE_ALL) return true;
+  const repository = findRepository(dirname(path));
+  return repository !== undefined && !isExposed(repository, path);
+}
+
+/** If the path is in the running course, completes the course's .gitignore. */
+function ignoreInCourse(path: string, lines: readonly string[]): void {
+  const course = courseFolder();
+  if (course !== undefined && isWithin(course, path)) addLines(join(course, IGNORE_FILE), [...PRIVATE_NAMES, ...lines]);
+}
+
+/** Returns the .gitignore line that matches exactly this path. */
+function patternFor(root: string, path: string): string {
+  const names = relative(root, path).split(sep);
+  return names.map((name) => `/${name.replace(/[\\*?[]| $/g, "\\$&").replace(/[\r\n]/g, "?")}`).join("");
+}
+
+/** Appends the lines that the file lacks. A read-only course or repository can't be committed to, and is left alone. */
+function addLines(file: string, lines: readonly string[]): void {
+  ignoreMachineErrors(() => {
+    const text = readIfFile(file);
+    const present = text.split(/\r?\n/).map((line) => line.replace(/^!/, ""));
+    const missing = lines.filter((line) => !present.includes(line));
+    if (missing.length === 0) return;
+    makeFolder(dirname(file));
+    appendFileSync(file, `${/[^\n]$/.test(text) ? "\n" : ""}${missing.join("\n")}\n`);
+  });
+}
+
+function readIfFile(file: string): string {
+  return isFile(file) ? readFileSync(file, "utf8") : "";
+}
+
+function findRepository(folder: string): string | undefined {
+  if (existsSync(join(folder, ".git"))) return folder;
+  return dirname(folder) === folder ? undefined : findRepository(dirname(folder));
+}
+
+/** Whether git neither ignores the path nor tracks anything in it. */
+function isExposed(repository: string, path: string): boolean {
+  if (readIfFile(join(path, IGNORE_FILE)) === IGNORE_ALL) return false;
+  const inside = relative(repository, path);
+  // With --verbose, the exit code is 1 only if no line matches, not even one with `!`.
+  if (git(repository, "check-ignore", "--verbose", "--no-index", "--", `./${inside}`).code !== 1) return false;
+  return git(repository, "--literal-pathspecs", "ls-files", "--", inside).output === "";
+}
+
+function git(cwd: string, ...args: string[]): { code: number | null; output: string } {
+  const { status, stdout } = spawnSync("git", args, { cwd, encoding: "utf8" });
+  return { code: status, output: status === null ? "" : stdout.trim() };
+}
