@@ -1,30 +1,20 @@
-import { lstatSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { lstatSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
+import { sync as writeAtomically } from "write-file-atomic";
 import { withFile } from "./machine-error";
 import { makeFolder } from "./make-folder";
 
 /**
- * Writes a file atomically, so that a kill or a full disk never leaves a partial file. An existing path that isn't a
- * regular file, such as a device or a pipe, is written to directly.
+ * Writes a file atomically, so that a kill or a full disk never leaves a partial file. A kill may leave the draft,
+ * `FILE.NUMBER`. An existing path that isn't a regular file, such as a device or a pipe, is written to directly.
  */
-export function writeWholeFile(file: string, text: string | Uint8Array): void {
+export function writeWholeFile(file: string, text: string | Uint8Array, mode?: number): void {
   makeFolder(dirname(file));
   const existing = lstatSync(file, { throwIfNoEntry: false });
-  if (existing !== undefined && !existing.isFile()) return withFile(file, () => writeFileSync(file, text));
-  const draft = `${file}.new`;
-  try {
-    withFile(file, () => writeFileSync(draft, text));
-    renameSync(draft, file);
-  } catch (error) {
-    discard(draft);
-    throw error;
-  }
-}
-
-function discard(draft: string): void {
-  try {
-    rmSync(draft, { force: true });
-  } catch {
-    // Ignore this error: the problem that prevented the write may also prevent deleting the temporary file.
-  }
+  const write = (path: string): void => writeFileSync(path, text);
+  withFile(file, () => {
+    if (existing !== undefined && !existing.isFile()) return write(file);
+    // We fill the draft, because the library takes a write that a full disk cut short for a whole one.
+    writeAtomically(file, "", { tmpfileCreated: write, fsync: false, mode });
+  });
 }

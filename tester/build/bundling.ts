@@ -1,8 +1,9 @@
 /** Builds the outputs listed in base/outputs.ts with esbuild. All their esbuild options are in this file. */
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { build, type BuildOptions, type OutputFile, type Plugin } from "esbuild";
 import { BUILT, builtPath, EXTERNALS, OUTPUTS, outputsOf, type OutputName, type OutputRuntime } from "../base/outputs";
+import { writeWholeFile } from "../base/whole-file";
 import { NODE_BUNDLE } from "../engine/runtime/node-modules/names";
 import { findLabs, type LabFiles } from "./course-sources/lab-files";
 import { withLabs } from "./course-sources/lab-list";
@@ -41,10 +42,7 @@ const BUNDLING = {
 /** Replaces a built file atomically, because a running test may read or execute it at any time. */
 function replaceFile({ path, contents }: OutputFile): void {
   const isProgram = Buffer.from(contents.subarray(0, 2)).toString() === "#!";
-  const draft = `${path}.${process.pid}`;
-  mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(draft, contents, { mode: isProgram ? 0o755 : 0o644 });
-  renameSync(draft, path);
+  writeWholeFile(path, contents, isProgram ? 0o755 : 0o644);
 }
 
 /**

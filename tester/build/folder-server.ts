@@ -1,8 +1,11 @@
 /** A web server that serves one folder on the loopback interface. */
-import { join } from "node:path";
-import { serveFiles, type FileServer } from "../base/serve-files";
+import send from "send";
+import { serveOnLoopback, type LoopbackServer } from "../base/loopback-server";
 
 /** Serves the files of a folder. Port 0 selects any free port. */
-export function serveFolder(folder: string, port: number): Promise<FileServer> {
-  return serveFiles((path) => join(folder, path.endsWith("/") ? `${path}index.html` : path), port);
+export function serveFolder(root: string, port: number): Promise<LoopbackServer> {
+  return serveOnLoopback(
+    (request, response) => send(request, request.url!.split("?")[0], { root }).pipe(response),
+    port,
+  );
 }

@@ -70,7 +70,7 @@ test("plans with the same seeds but other runs have other hashes", () => {
 
 test("the class report lists a goal only if no run reached it", () => {
   expect(goalsSection([gradeEndings({}, [MISS, HIT]).grade])).toBe("");
-  expect(goalsSection([gradeEndings({}, [MISS, MISS, MISS, MISS]).grade])).toMatch(/2a\/duel.*a duel.*&#60;ada&#62;/);
+  expect(goalsSection([gradeEndings({}, [MISS, MISS, MISS, MISS]).grade])).toMatch(/2a\/duel.*a duel.*&lt;ada&gt;/);
 });
 
 test("students don't learn what hidden runs missed or warned of", () => {

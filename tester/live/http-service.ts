@@ -1,6 +1,6 @@
 /** The HTTP interface of a live cluster: its service, and control routes that require the secret. */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
-import { isForLocalhost } from "../base/serve-files";
+import { isForLocalhost } from "../base/loopback-server";
 import type { ClerkRequest } from "../engine/trace/operations";
 import type { Clerks, LogClient } from "./clients";
 import { listen } from "./sockets";

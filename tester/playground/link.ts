@@ -4,7 +4,7 @@
  */
 import { deflateSync, inflateSync, strFromU8, strToU8 } from "fflate";
 import { whyInvalidName } from "../submission/take";
-import { encodeBase64, decodeBase64 } from "../base/text/base64";
+import { fromBase64url, toBase64url } from "../base/text/base64";
 
 export interface LinkedRun {
   token: string;
@@ -13,9 +13,8 @@ export interface LinkedRun {
 
 /** Returns `#run=2a/initial-election/7&code=…`. The code is JSON, deflated and encoded as URL-safe Base64. */
 export function encodeFragment({ token, files }: LinkedRun): string {
-  const code = encodeBase64(deflateSync(strToU8(JSON.stringify(files)), { level: 9 }));
-  const urlSafe = code.replaceAll("+", "-").replaceAll("/", "_").replace(/=+$/, "");
-  return `#run=${encodeURIComponent(token).replaceAll("%2F", "/")}&code=${urlSafe}`;
+  const code = toBase64url(deflateSync(strToU8(JSON.stringify(files)), { level: 9 }));
+  return `#run=${encodeURIComponent(token).replaceAll("%2F", "/")}&code=${code}`;
 }
 
 /** Parses the output of {@link encodeFragment}. Returns undefined for any other text, including a truncated link. */
@@ -23,8 +22,7 @@ export function parseFragment(fragment: string): LinkedRun | undefined {
   const [, token, code] = /^#run=([^&]+)&code=([\w-]+)$/.exec(fragment) ?? [];
   if (token === undefined || code === undefined) return undefined;
   try {
-    const packed = decodeBase64(code.replaceAll("-", "+").replaceAll("_", "/"));
-    const files = JSON.parse(strFromU8(inflateSync(packed))) as unknown;
+    const files = JSON.parse(strFromU8(inflateSync(fromBase64url(code)))) as unknown;
     return isFiles(files) ? { token: decodeURIComponent(token), files } : undefined;
   } catch {
     return undefined;

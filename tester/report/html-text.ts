@@ -1,4 +1,5 @@
 /** Turns untrusted text into HTML. The pages' scripts use it too, so it needs nothing from Node. */
+import { escape as encodeEntities } from "html-escaper";
 import { shown, shownLines } from "../base/text/shown";
 
 export function escape(text: string): string {
@@ -7,8 +8,4 @@ export function escape(text: string): string {
 
 export function escapeLines(text: string): string {
   return encodeEntities(shownLines(text));
-}
-
-function encodeEntities(text: string): string {
-  return text.replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
 }

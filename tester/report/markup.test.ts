@@ -1,12 +1,8 @@
 import fc from "fast-check";
+import { unescape } from "html-escaper";
 import { anyText } from "../base/text/any-text.fixture";
 import { shown } from "../base/text/shown";
 import { renderDocument, escape } from "./markup";
-
-/** Decodes the character references that {@link escape} writes, as a browser would. */
-function decodeReferences(markup: string): string {
-  return markup.replace(/&#(\d+);/g, (_, code: string) => String.fromCharCode(Number(code)));
-}
 
 /** Hostile strings, mixed with random ones. */
 const texts = fc.oneof(
@@ -20,7 +16,7 @@ test("escaped text has no markup delimiters and decodes to its display form", ()
   fc.assert(
     fc.property(texts, (text) => {
       expect(escape(text)).not.toMatch(/[<>"']/);
-      expect(decodeReferences(escape(text))).toBe(shown(text));
+      expect(unescape(escape(text))).toBe(shown(text));
     }),
   );
 });

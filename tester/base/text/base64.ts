@@ -1,12 +1,3 @@
-/** Encodes bytes as Base64. It uses only functions that exist in both browsers and Node. */
-export function encodeBase64(bytes: Uint8Array): string {
-  // Convert in chunks, because the number of arguments in a call is limited.
-  let text = "";
-  for (let at = 0; at < bytes.length; at += 8_192) text += String.fromCharCode(...bytes.subarray(at, at + 8_192));
-  return btoa(text);
-}
-
-/** @throws DOMException if the input isn't Base64 */
-export function decodeBase64(base64: string): Uint8Array<ArrayBuffer> {
-  return Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
-}
+/** Base64 for code that also runs in a browser. The decoders throw on any text that the encoders wouldn't write. */
+// @ts-expect-error -- the package is an ES module, which esbuild turns into CommonJS with this file
+export { fromBase64, fromBase64url, toBase64, toBase64url } from "@exodus/bytes/base64.js";

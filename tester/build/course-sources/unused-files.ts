@@ -5,7 +5,7 @@
  * outside labs/ only get a note: a course may keep them on purpose, and a student's file must not stop a grading.
  * Loading such files by a guess could publish a hidden test or change the points.
  */
-import { editDistance } from "../../base/usage-error";
+import { distance } from "fastest-levenshtein";
 import type { LabSource } from "./lab-source";
 
 export interface Unused {
@@ -81,7 +81,7 @@ function findUnusedDefinitions(source: LabSource, loaded: readonly LabSource[]):
 /** Whether a folder name, such as `hiden`, `_hidden` or `hidden-tests`, was probably meant to be `hidden`. */
 export function isLikeHidden(name: string): boolean {
   const word = name.toLowerCase().replace(/^[._]+|[-_ ]?(tests?|scenarios?)$/g, "");
-  return word.startsWith("h") && editDistance(word, "hidden") <= 2;
+  return word.startsWith("h") && distance(word, "hidden") <= 2;
 }
 
 /**

@@ -2,10 +2,11 @@
  * Caches on disk the most recent WebAssembly modules built from the user's own Go code, so that a replay or the next
  * lab part needs no rebuild.
  */
-import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { BUILT } from "../../base/outputs";
 import { projectRoot } from "../../base/kit-root";
+import { writeWholeFile } from "../../base/whole-file";
 import type { Problem } from "../../submission/compiler/problem";
 
 export interface BuiltModule {
@@ -42,10 +43,7 @@ export function readCachedModule(key: string): BuiltModule | undefined {
 export function cacheModule(key: string, { bytes, lint }: BuiltModule): void {
   if (lint === undefined) return;
   try {
-    mkdirSync(folder(), { recursive: true });
-    const draft = join(folder(), `${key}.${process.pid}`);
-    writeFileSync(draft, Buffer.concat([Buffer.from(`${JSON.stringify(lint)}\n`), bytes]));
-    renameSync(draft, fileOf(key));
+    writeWholeFile(fileOf(key), Buffer.concat([Buffer.from(`${JSON.stringify(lint)}\n`), bytes]));
     const files = readdirSync(folder()).map((name) => join(folder(), name));
     for (const old of files.sort((a, b) => statSync(b).mtimeMs - statSync(a).mtimeMs).slice(MODULES_MAX)) rmSync(old);
   } catch {

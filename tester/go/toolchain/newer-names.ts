@@ -8,7 +8,7 @@
  */
 import { existsSync, readdirSync } from "node:fs";
 import { join, posix } from "node:path";
-import { editDistance } from "../../base/usage-error";
+import { distance } from "fastest-levenshtein";
 import { isFolder } from "../../base/disk";
 import { KitGap, MachineFault, type KitFault } from "../../base/fault";
 import type { Problem } from "../../submission/compiler/problem";
@@ -79,7 +79,7 @@ function isTypo(name: string, known: string): boolean {
   const meant = known.toLowerCase();
   if (Math.abs(typed.length - meant.length) > 1) return false;
   const swappedAt = (i: number): string => meant.slice(0, i) + meant.charAt(i + 1) + meant[i] + meant.slice(i + 2);
-  return editDistance(typed, meant) <= 1 || [...meant].some((_, i) => swappedAt(i) === typed);
+  return distance(typed, meant) <= 1 || [...meant].some((_, i) => swappedAt(i) === typed);
 }
 
 /**

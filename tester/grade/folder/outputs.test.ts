@@ -30,7 +30,7 @@ const KEPT = { "earlier/1/grades.json": "59", "earlier/1/grades.csv": "59", "ear
 
 test("old grades are moved to earlier/, and rewriting identical outputs makes no backup", () => {
   const folder = makeGradedFolder();
-  put(folder, { "students/bob/index.html.new": "5" });
+  put(folder, { "students/bob/index.html.raftlab-draft": "5" });
   replace(folder, NEW);
   replace(folder, NEW);
   expect(filesIn(folder)).toEqual({ ...NEW, ...KEPT, ...LIST });
@@ -56,10 +56,10 @@ test("a file that the command reads stays", () => {
 
 test("a command that can't write one output changes none", () => {
   const folder = makeGradedFolder();
-  mkdirSync(join(folder, "grades.csv.new"));
+  mkdirSync(join(folder, "grades.csv.raftlab-draft"));
   expect(() => replace(folder, NEW)).toThrow();
   expect(filesIn(folder)).toEqual({ ...OLD, ...LIST });
-  rmSync(join(folder, "grades.csv.new"), { recursive: true });
+  rmSync(join(folder, "grades.csv.raftlab-draft"), { recursive: true });
   replace(folder, NEW);
   expect(filesIn(folder)).toEqual({ ...NEW, ...KEPT, ...LIST });
 });

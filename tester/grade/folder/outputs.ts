@@ -74,6 +74,8 @@ export type WrittenHashes = ReadonlyMap<string, string | null>;
 
 const LIST_FILE = "outputs.json";
 const FORMAT = "raftlab/outputs/1";
+/** Ends the name of a draft. No file of the instructor's has it. */
+const DRAFT = ".raftlab-draft";
 
 export const GRADES_FILE = "grades.json";
 export const GRADEBOOK_FILE = "gradebook.csv";
@@ -149,14 +151,14 @@ export class Outputs {
   private writeDraft(path: string, text: string | Uint8Array): void {
     const file = join(this.folder, path);
     makeFolder(dirname(file));
-    withFile(file, () => writeFileSync(`${file}.new`, text));
+    withFile(file, () => writeFileSync(file + DRAFT, text));
   }
 
   /** Renames the draft to the output's name. If that is a link or a device, it stays and is written to instead. */
   private commitDraft(path: string, text: string | Uint8Array): void {
     const file = join(this.folder, path);
-    if (lstatSync(file, { throwIfNoEntry: false })?.isFile() ?? true) return renameSync(`${file}.new`, file);
-    this.remove(`${path}.new`);
+    if (lstatSync(file, { throwIfNoEntry: false })?.isFile() ?? true) return renameSync(file + DRAFT, file);
+    this.remove(path + DRAFT);
     withFile(file, () => writeFileSync(file, text));
   }
 
@@ -179,7 +181,7 @@ export class Outputs {
 
   /** Removes a file's leftover temporary copy, and any of its parent folders that are now empty. */
   private cleanUp(path: string): void {
-    if (isFile(join(this.folder, `${path}.new`))) this.remove(`${path}.new`);
+    if (isFile(join(this.folder, path + DRAFT))) this.remove(path + DRAFT);
     for (let above = dirname(path); above !== "."; above = dirname(above)) removeIfEmpty(join(this.folder, above));
   }
 }

@@ -1,4 +1,5 @@
 /** JUnit XML for CI servers, with one `testsuite` element for each lab part of each submission. */
+import { escape } from "html-escaper";
 import { escapeDeep } from "../../base/text/displayed";
 import { applyStyle, joinShown, line, shown, shownLines, type Shown } from "../../base/text/shown";
 import type { Grade } from "../result";
@@ -72,8 +73,6 @@ function openingTag(name: string, attributes: Readonly<Record<string, string | n
   return line`<${shown(name)}${joinShown(texts, "")}`;
 }
 
-const ENTITIES: Readonly<Record<string, string>> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;" };
-
 function escapeXml(text: Shown): Shown {
-  return applyStyle(shownLines(text), (each) => each.replace(/[&<>"]/g, (character) => ENTITIES[character]));
+  return applyStyle(shownLines(text), escape);
 }

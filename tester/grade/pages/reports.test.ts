@@ -30,7 +30,7 @@ test("the class page lists students with no submission, and the anonymous page c
   const absent = [{ name: "Dov <b>Tal", id: "4", login: "", section: "" }];
   const pageOf = (isAnonymous: boolean): string =>
     renderReportFiles([FULL_GRADE], folder, { showHidden: false, isAnonymous, absent }).get("report.html")!;
-  expect(pageOf(false)).toContain("<td><bdi>Dov &#60;b&#62;Tal</bdi></td><td><bdi>4</bdi></td></tr>");
+  expect(pageOf(false)).toContain("<td><bdi>Dov &lt;b&gt;Tal</bdi></td><td><bdi>4</bdi></td></tr>");
   expect(pageOf(true)).toContain("1 student submitted nothing.");
   expect(pageOf(true)).not.toContain("Dov");
 });
@@ -43,7 +43,7 @@ test.each(["html", "code"])("a page shows the code from a run's .%s file, but no
   for (const [run, code] of Object.entries(codes))
     writeFileSync(join(timelines, `${run}.${ending}`), `${excerptLine(code)}<!-- the key -->\n`);
   const pages = renderReportFiles([gradeWith([labWith([FAILED_TEST, THREW_TEST])])], out, { showHidden: false });
-  expect(pages.get("students/ada/index.html")).toContain("raft.ts:12 --&#62; &#60;b&#62;");
+  expect(pages.get("students/ada/index.html")).toContain("raft.ts:12 --&gt; &lt;b&gt;");
   expect(pages.get("students/ada/index.html")).not.toContain("raft.ts:34");
   expect(pages.get("instructor/ada/index.html")).toContain("raft.ts:34");
 });

@@ -75,7 +75,7 @@ test("a timeline is linked where there is one", () => {
   const { scenario } = failedTests(GRADE).find((each) => !failedOnHiddenSeed(each))!;
   const timelineOf = (test: TestGrade) => (test.scenario === scenario ? "timelines/a&b.html" : undefined);
   const page = renderStudentPage(GRADE, { ...OPTIONS, timelineOf });
-  expect(page).toContain(`<a class="button" href="timelines/a&#38;b.html">See how it happened</a>`);
+  expect(page).toContain(`<a class="button" href="timelines/a&amp;b.html">See how it happened</a>`);
   expect(renderStudentPage(GRADE, OPTIONS)).not.toContain("See how it happened");
 });
 

@@ -107,7 +107,7 @@ describe("cleaning up timeline files", () => {
     const [first, hidden] = wanted;
     put(first.file, whole(first));
     put(hidden.file, whole(hidden).slice(0, -5));
-    put(`${hidden.file}.new`, "half");
+    put(`${hidden.file}.4711`, "half");
     put("students/bob/timelines/2a-re-election-7.html", whole(first));
     const own = ["2a-re-election-9.html", "notes.txt"];
     for (const name of own) put(`students/ada/timelines/${name}`, "mine");

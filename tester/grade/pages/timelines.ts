@@ -161,8 +161,8 @@ function readKey(path: string): string | undefined {
   return /^<!-- raftlab timeline ([0-9a-f]{64}) -->\n$/.exec(end)?.[1];
 }
 
-/** Matches the file names from {@link timelineFile} and {@link codeFileFor}, and their temporary `.new` files. */
-const TIMELINE_NAME = /^[a-z0-9-]+-\d+\.(html|code)(\.new)?$/;
+/** Matches the file names from {@link timelineFile} and {@link codeFileFor}, and the drafts that a kill leaves. */
+const TIMELINE_NAME = /^[a-z0-9-]+-\d+\.(html|code)(\.\d+)?$/;
 
 /** Returns the paths of the timelines that are outdated, incomplete or no longer wanted. */
 export function findStaleTimelines(all: readonly PlannedTimeline[], folder: string): string[] {
@@ -176,7 +176,7 @@ export function findStaleTimelines(all: readonly PlannedTimeline[], folder: stri
     const key = readKey(file);
     // A file counts as raftlab's if it ends with a key, has a planned name, or is a temporary file. Any other file
     // stays.
-    const isOurs = key !== undefined || known.has(file) || file.endsWith(".new");
+    const isOurs = key !== undefined || known.has(file) || /\.\d+$/.test(file);
     return isOurs && !current.has(`${file} ${key}`);
   });
 }

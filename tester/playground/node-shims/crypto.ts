@@ -1,7 +1,7 @@
 /** A synchronous SHA-256 that replaces `node:crypto`. The browser's built-in one is asynchronous. */
 import { sha256 } from "@noble/hashes/sha2";
 import { bytesToHex } from "@noble/hashes/utils";
-import { encodeBase64 } from "../../base/text/base64";
+import { toBase64 } from "../../base/text/base64";
 
 export function createHash() {
   const hash = sha256.create();
@@ -12,7 +12,7 @@ export function createHash() {
     },
     digest(as: "hex" | "base64"): string {
       const bytes = hash.digest();
-      return as === "hex" ? bytesToHex(bytes) : encodeBase64(bytes);
+      return as === "hex" ? bytesToHex(bytes) : toBase64(bytes);
     },
   };
 }

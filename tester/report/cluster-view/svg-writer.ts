@@ -2,6 +2,7 @@
  * Turns a sequence of the cluster view's pictures into SVG elements and the CSS keyframes that play them without a
  * script. Each picture is a list of sprites (keyed groups of shapes).
  */
+import { escape } from "html-escaper";
 import { shownLine } from "../../base/text/shown";
 import { roundToTenth, type Shape, type Sprite } from "./sprite";
 
@@ -21,7 +22,7 @@ export const PICTURE_MS = 50;
 const TOLERANCES: Pose = [0.5, 0.5, 0.01];
 
 export function escapeXml(text: string): string {
-  return shownLine(text).replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
+  return escape(shownLine(text));
 }
 
 /** Returns a shape as SVG, without the tooltips and click targets that only a page needs. */

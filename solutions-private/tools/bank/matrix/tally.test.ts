@@ -154,7 +154,7 @@ describe("the page", () => {
   });
 
   test("escapes text from the bank", () => {
-    expect(page).toContain("Does &#60;alive&#62;.");
+    expect(page).toContain("Does &lt;alive&gt;.");
     expect(page).not.toContain("<alive>");
   });
 });

@@ -126,7 +126,7 @@ test("a lab part's first failed test links to a timeline, and missing or partial
   const drawn = readFileSync(file, "utf8");
   const clones = join(out, "students", "clone", "timelines", name);
   writeFileSync(file, drawn.slice(0, -10));
-  appendFileSync(`${file}.new`, drawn.slice(0, 1_000));
+  appendFileSync(`${file}.4711`, drawn.slice(0, 1_000));
   rmSync(clones);
   const { stdout, stderr } = await grade();
   expect(stdout).toContain("3 of 3 timelines drawn, ");

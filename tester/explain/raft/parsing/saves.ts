@@ -8,7 +8,7 @@
  */
 import { parseJson } from "../../../engine/trace/json-text";
 import type { EventOf, NodeId } from "../../../engine/trace/event";
-import { decodeBase64 } from "../../../base/text/base64";
+import { fromBase64 } from "../../../base/text/base64";
 import type { SavedState } from "../saved-state";
 import { parseEntry, inferEntryShape, isSupported, type EntryShape } from "./entries";
 import { MIN_SHARE, type Evidence } from "./evidence";
@@ -73,14 +73,14 @@ interface LogShape {
 
 const UNKNOWN_PATH = "?";
 
-const BASE64 = /^(?:[A-Za-z0-9+/]{4})+(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
+const BASE64 = /^(?:[A-Za-z0-9+/]{4})+(?:[A-Za-z0-9+/][AQgw]==|[A-Za-z0-9+/]{2}[AEIMQUYcgkosw048]=)?$/;
 
 /**
  * Parses a saved state, which may be JSON or lines of text, optionally in base64. Its fields may themselves be JSON
  * strings.
  */
 function parseState(state: string): unknown {
-  const text = BASE64.test(state) ? new TextDecoder().decode(decodeBase64(state)) : state;
+  const text = BASE64.test(state) ? new TextDecoder().decode(fromBase64(state)) : state;
   const root = parseJson(text) ?? parseLines(text);
   if (!isObject(root)) return root;
   const packed = Object.entries(root).filter(([, part]) => typeof part === "string" && /^[[{]/.test(part));

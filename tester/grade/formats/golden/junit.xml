@@ -21,7 +21,7 @@
   What the servers printed:
     1.203 s  S2: won with 2 votes
 
-  Often: votedFor isn't kept for the whole term.
+  Often: votedFor isn&#39;t kept for the whole term.
 
   Replay:    npx raftlab replay 2a/initial-election/7</failure>
     </testcase>
@@ -42,8 +42,8 @@ Total: 20 of 260 points</system-out>
   <testsuite name="ada: Lab 3A" tests="1" failures="0" errors="1" skipped="0">
     <testcase classname="ada.3a" name="Lab 3A">
       <error type="rejected" message="The code has errors, so no test was run.">The code has errors, so no test was run.
-server.ts(3,7): error TS2322: Type 'string' is not assignable to type 'number'.
-There is no client.ts in the submission's folder.</error>
+server.ts(3,7): error TS2322: Type &#39;string&#39; is not assignable to type &#39;number&#39;.
+There is no client.ts in the submission&#39;s folder.</error>
     </testcase>
   </testsuite>
   <testsuite name="alan: Lab 2A" tests="2" failures="0" errors="1" skipped="0">
@@ -58,7 +58,7 @@ Total: no grade yet</system-out>
   <testsuite name="alan: Lab 2C" tests="1" failures="0" errors="1" skipped="0">
     <testcase classname="alan.2c" name="Lab 2C">
       <error type="unjudged" message="Not graded: its process ended twice without an answer (SIGKILL)">Not graded: its process ended twice without an answer (SIGKILL)
-The submission isn't at fault: it must be graded again.</error>
+The submission isn&#39;t at fault: it must be graded again.</error>
     </testcase>
   </testsuite>
 </testsuites>

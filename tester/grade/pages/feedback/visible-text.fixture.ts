@@ -1,3 +1,5 @@
+import { unescape } from "html-escaper";
+
 /** For tests: returns the lines that a reader sees on a page. The cells of a table's row are separated by " | ". */
 export function visibleLines(page: string): string[] {
   return page
@@ -5,8 +7,7 @@ export function visibleLines(page: string): string[] {
     .replace(/<\/t[hd]>(?!<\/tr>)/g, " | ")
     .replace(/<\/(h\d|p|li|tr|header|summary|dd)>/g, "\n")
     .replace(/<[^>]*>/g, "")
-    .replace(/&#(\d+);/g, (_, code: string) => String.fromCharCode(Number(code)))
     .split("\n")
-    .map((line) => line.replace(/ +/g, " ").trim())
+    .map((line) => unescape(line).replace(/ +/g, " ").trim())
     .filter((line) => line !== "");
 }

@@ -9,7 +9,7 @@
  *
  * The script has its own bundle and tsconfig, because the DOM's types would clash with Node's `setTimeout`.
  */
-import { decodeBase64 } from "../../../base/text/base64";
+import { fromBase64 } from "../../../base/text/base64";
 import { shownLine } from "../../../base/text/shown";
 import { ALL } from "../../../engine/trace/turns";
 import { element, find, onClick } from "../../element";
@@ -35,7 +35,7 @@ import { Tabs } from "./tabs";
 import { GUTTER_PX, View, type Filter } from "./view";
 
 async function readEmbeddedRun(): Promise<PageRun> {
-  const bytes = decodeBase64(find("data").textContent!.trim());
+  const bytes = fromBase64(find("data").textContent!.trim());
   const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw"));
   const run = new PageRun(unpackTimeline(await new Response(stream).text()));
   find("data").remove();
