@@ -1,11 +1,5 @@
 /** The settings of your course. docs/instructors/settings.md explains them. */
-import type { Bounds, DefaultsRelease, Grading, RaftRules, Scope, TestSettings } from "./tester/settings";
-
-/**
- * The release of raftlab whose defaults this course uses. After an upgrade, a new default that can change points applies only
- * when you raise this number.
- */
-export const defaults: DefaultsRelease = "0.12";
+import type { Bounds, Grading, RaftRules, Scope, TestSettings } from "./tester/settings";
 
 /** Limits for every submission. Regenerate the handout after a change, because it quotes these numbers. */
 export const bounds = {

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 /** The `raftlab` command. It loads each subcommand's code on demand, so that `--version` stays fast. */
-import "./load-course";
+import { defaultsLine } from "./load-course";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { Command, Option } from "commander";
@@ -21,8 +21,7 @@ import type { SearchOptions } from "./cli/student/search";
 import type { TestOptions } from "./cli/student/test";
 import { exitWhenFlushed, reportError, isHelpOrVersion, watchOutput } from "./cli/ending";
 import { collect, exitsWith, jobsFlag, MEMORY, SANDBOX, type Flag } from "./cli/shared-options";
-import { buildJestCall, runJest } from "./cli/jest/hand-over";
-import { addRenamedOption } from "./cli/renamed-option";
+import { checkDefaultsLine } from "./cli/defaults-line";
 import { printToStderr } from "./cli/say";
 import { optionsFromEnvironment, VARIABLES } from "./cli/make-variables";
 import { LANGUAGES } from "./submission/language-list";
@@ -198,7 +197,7 @@ interface TestModes {
 }
 
 function addTestCommand(raftlab: Command): void {
-  const command = raftlab
+  raftlab
     .command("test")
     .description("run tests on many seeds")
     .argument("[what...]", 'lab parts (2a), tests (2a/initial-election), or "mine" for your own tests; all by default')
@@ -238,8 +237,6 @@ function addTestCommand(raftlab: Command): void {
       const test = partByPart ? load.partByPart().testPartByPart : load.test().test;
       process.exitCode = await test(what, options);
     });
-  // Up to version 0.5, `npm run test-2a` passed its arguments to jest.
-  addRenamedOption(command, "-t, --testNamePattern <text>", "--name");
 }
 
 function addRehearseCommand(raftlab: Command): void {
@@ -638,6 +635,7 @@ export function program(): Command {
     .exitOverride();
 
   raftlab.hook("preAction", (_, command) => checkPaths(command));
+  raftlab.hook("preAction", (_, command) => checkDefaultsLine(defaultsLine, command));
   // A submission's language may select the scope, which must be set before any test is looked up.
   raftlab.hook("preAction", (_, command) => {
     const typedOptions = command.opts<Partial<SubmissionOptions>>();
@@ -674,14 +672,6 @@ function withVariables(argv: readonly string[]): string[] {
   return words.flatMap((word) => (word === VARIABLES ? optionsFromEnvironment(process.env) : [word]));
 }
 
-async function parseAndRun(raftlab: Command): Promise<void> {
-  const [name, ...words] = process.argv.slice(2);
-  const test = raftlab.commands.find((each) => each.name() === "test")!;
-  const call = name === "test" ? buildJestCall(test, words) : undefined;
-  if (call === undefined) await raftlab.parseAsync(expandTildes(withVariables(process.argv)));
-  else process.exitCode = runJest(call);
-}
-
 export function main(): void {
   // Other commands run students' code, and pass the environment on to some of their children.
   if (!["download", "upload"].includes(process.argv[2])) delete process.env[ACCESS_TOKEN];
@@ -694,7 +684,8 @@ export function main(): void {
   // Report uncaught errors like any other. Node would print their text unescaped.
   process.on("uncaughtException", (error) => process.exit(reportError(error)));
 
-  parseAndRun(program())
+  program()
+    .parseAsync(expandTildes(withVariables(process.argv)))
     .catch((error: unknown) => (process.exitCode = reportError(error)))
     .finally(exitWhenFlushed);
 }

@@ -86,12 +86,8 @@ docs: build #### regenerate the generated pages of the manual
 messages: build
 	@MESSAGES=.raftlab/messages.md $(JEST) tester/dev/docs/messages
 
-# ONLY also accepts the campaign names of versions 0.1 and 0.2, and maps each to the closest series.
-OLD_WRONG := grade% quick matrix classic% gain search vr% px%
-SERIES = $(patsubst right%,correct,$(if $(filter $(OLD_WRONG),$(ONLY)),wrong,$(ONLY)))
-
 trust: packages #### measure the tests for the trust page: MINUTES=100
-	@$(if $(filter oracle engines,$(ONLY)),$(TOOLS) $(ONLY),$(TOOLS) trust $(call option,--minutes,$(MINUTES)) $(call option,--only,$(SERIES)))
+	@$(TOOLS) trust $(call option,--minutes,$(MINUTES)) $(call option,--only,$(ONLY))
 
 mutate: packages #### score the diagnosis on generated mutants: IMPL=DIR
 	@$(TOOLS) mutate "$(or $(IMPL),solutions-private/reference)" $(call option,--labs,$(LAB)) $(call option,--minutes,$(MINUTES)) $(ARGS)
@@ -101,5 +97,3 @@ bench: packages
 
 tools: packages #### list the other measurements and generators
 	@$(TOOLS) $(ARGS)
-
-include tester/old-targets.mk

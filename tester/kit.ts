@@ -99,10 +99,3 @@ export {
   serviceStateLimit,
   type IdleLimit,
 } from "./engine/cluster/idle-limits";
-
-// Deprecated names.
-export { worth } from "./course/lab-part";
-export { betweenSaveAndWord, betweenWordAndSave } from "./engine/faults/crash-plans";
-export { isUnasked, untilItAsks } from "./engine/faults/steering";
-export type { ScenarioDice } from "./engine/cluster/verbs";
-export type { Happening } from "./engine/trace/event";

@@ -8,7 +8,9 @@ useCourse(() => {
   const parts = require("../labs/labs") as typeof import("../labs/labs");
   // oxlint-disable-next-line typescript/no-require-imports -- as above
   const kit = (): object => require("./kit") as object;
-  // A settings file from an earlier version may have no release, scope or continuations.
-  const { continuations, defaults, grading, playground, raft, scope, tests } = { ...settings };
-  return { parts, defaults, raft, scope, continuations, tests, grading, playground, kit };
+  const { continuations, grading, playground, raft, scope, tests } = settings;
+  return { parts, raft, scope, continuations, tests, grading, playground, kit };
 });
+
+/** The value of the setting `defaults`, if the course still has that line. */
+export const defaultsLine: unknown = Reflect.get(settings, "defaults");

@@ -35,15 +35,9 @@ export type RaftRules =
 /**
  * Limits what the tests require: `all` means everything that the kit can check, and `go-labs` means only what MIT's
  * labs require. `auto` is like `all`, except that a submission that isn't in TypeScript gets the scope of that
- * language's usual course. With defaults before 0.6, that exception doesn't apply to grades and handouts.
+ * language's usual course.
  */
 export type Scope = "auto" | "all" | "go-labs";
-
-/** The releases that a course can name, oldest first. Course folders exist since 0.3. */
-export const RELEASES = ["0.3", "0.4", "0.5", "0.6", "0.7", "0.8", "0.9", "0.10", "0.11", "0.12"] as const;
-
-/** A release of raftlab whose defaults a course uses. */
-export type DefaultsRelease = (typeof RELEASES)[number];
 
 /** Overrides for the values in a test's own file. */
 export interface TestSettings {
@@ -68,7 +62,7 @@ export interface Grading {
    * What it costs if a run violates a safety law, or an audit or a walk fails. With `"scale"`, each costs a percentage
    * of the lab part's points, and a test earns the share of its seeds that pass. A number is the lab part's maximum
    * score, out of 100. With `"none"`, a test earns no points if one of its audits or walks fails. The default is
-   * `"scale"`. It is 80 with the defaults of 0.4 and 0.5, and `"none"` with those of 0.3.
+   * `"scale"`.
    */
   safetyCap?: number | "scale" | "none";
   pages: {
@@ -92,8 +86,8 @@ export interface Grading {
 
 /** The exports of raftlab.config.ts in a course folder. A setting that is left out has the kit's default. */
 export interface CourseSettings {
-  /** An upgrade applies no new default that can change points until you raise this number. */
-  defaults?: DefaultsRelease;
+  /** It has no effect. Delete this line, or pin the package that it names. */
+  defaults?: string;
   bounds: Partial<Bounds>;
   raft: RaftRules;
   scope?: Scope;

@@ -37,8 +37,8 @@ export default lab({
     clerksReportTheReply("Store"),
     oneOkPerVersion("Store"),
     operationsEnd,
+    maybeMeansRejectedRetry("Store"),
   ],
-  additions: [{ since: "service-laws", laws: [maybeMeansRejectedRetry("Store")] }],
   gaps: ["starter/versioned/store.ts", "starter/versioned/clerk.ts"],
   steps: [
     { title: "write the store, and a clerk that sends each request once", tests: ["one-clerk", "any-key", "race"] },

@@ -1,5 +1,5 @@
 /** The definition of Lab 2A: its settings and tests. */
-import { lab, withPoints } from "raftlab/kit";
+import { lab } from "raftlab/kit";
 import { BEYOND, GO_LABS_SERVERS } from "../shared/go-labs";
 import initialElection from "./scenarios/initial-election";
 import reElection from "./scenarios/re-election";
@@ -11,7 +11,7 @@ import heartbeats from "./scenarios/heartbeats";
 import splitVoteStorm from "./scenarios/split-vote-storm";
 import voteKeptWhileAlone from "./scenarios/vote-kept-while-alone";
 import serversInStep from "./scenarios/servers-in-step";
-import duellingCandidates, { duelWithFirstServer } from "./scenarios/duelling-candidates";
+import duellingCandidates from "./scenarios/duelling-candidates";
 import loserYields from "./scenarios/loser-yields";
 import staleVotes from "./scenarios/stale-votes";
 import oldVotesAlone from "./scenarios/old-votes-alone";
@@ -117,19 +117,8 @@ export default lab({
     "lossy-network": lossyNetwork,
     "repeated-and-late-messages": repeatedAndLateMessages,
     "random-faults": randomFaults,
+    "absent-followers": absentFollowers,
   },
-  additions: [
-    {
-      since: "stable-leader",
-      // The points come from tests that are also beyond "go-labs", so the weights in that scope stay the same.
-      scenarios: {
-        "two-servers": withPoints(2, twoServers),
-        "four-servers": withPoints(3, fourServers),
-        "absent-followers": absentFollowers,
-      },
-    },
-    { since: "first-server", scenarios: { "duelling-candidates": duelWithFirstServer } },
-  ],
   scopes: {
     "go-labs": {
       numbers: { 2024: "3A", 2025: "3A" },

@@ -7,7 +7,7 @@ import followerFailure from "./scenarios/follower-failure";
 import leaderFailure from "./scenarios/leader-failure";
 import disconnectedFollower from "./scenarios/disconnected-follower";
 import noMajority from "./scenarios/no-majority";
-import concurrentStarts, { leadersAcceptCommands, withoutRefusals } from "./scenarios/concurrent-starts";
+import concurrentStarts, { leadersAcceptCommands } from "./scenarios/concurrent-starts";
 import rejoinOfPartitionedLeader from "./scenarios/rejoin-of-partitioned-leader";
 import deposedInMidSentence from "./scenarios/deposed-in-mid-sentence";
 import backup from "./scenarios/backup";
@@ -42,6 +42,7 @@ export default lab({
   isAudited: true,
   walks: { "random-faults": 12_000 },
   requires: ["calm", "heartbeats", "kill"],
+  laws: [leadersAcceptCommands],
   gaps: ["starter/raft.ts"],
   targetCpuMs: 40,
   teaches: {
@@ -154,9 +155,6 @@ export default lab({
     "random-faults": randomFaults,
     kill,
   },
-  additions: [
-    { since: "raft-limits", laws: [leadersAcceptCommands], scenarios: { "concurrent-starts": withoutRefusals } },
-  ],
   scopes: {
     "go-labs": {
       numbers: { 2024: "3B", 2025: "3B" },

@@ -1,5 +1,5 @@
 /** The definition of Lab 2C: its settings and tests. */
-import { lab, withPoints } from "raftlab/kit";
+import { lab } from "raftlab/kit";
 import { BEYOND, GO_LABS_SERVERS } from "../shared/go-labs";
 import serversRestart from "./scenarios/servers-restart";
 import majoritiesTakeTurns from "./scenarios/majorities-take-turns";
@@ -34,6 +34,7 @@ export default lab({
   isAudited: true,
   walks: { "random-faults": 8_000 },
   requires: ["calm", "heartbeats", "kill"],
+  laws: [repairsAreFast],
   gaps: ["starter/raft.ts"],
   targetCpuMs: 60,
   teaches: {
@@ -100,18 +101,8 @@ export default lab({
     "reliable-churn": reliableChurn,
     "unreliable-churn": unreliableChurn,
     "random-faults": randomFaults,
+    "long-wrong-log": longWrongLog,
   },
-  additions: [
-    {
-      since: "raft-limits",
-      laws: [repairsAreFast],
-      scenarios: {
-        "vote-outlives-crash": withPoints(7, voteOutlivesCrash),
-        "random-faults": withPoints(8, randomFaults),
-        "long-wrong-log": longWrongLog,
-      },
-    },
-  ],
   scopes: {
     "go-labs": {
       numbers: { 2024: "3C", 2025: "3C" },

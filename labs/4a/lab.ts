@@ -1,15 +1,15 @@
 /** The definition of Lab 4A: its service, laws and tests. */
-import { lab, service, withPoints } from "raftlab/kit";
+import { lab, service } from "raftlab/kit";
 import { COUNTER, COUNTER_WALK } from "../shared/counter/classes";
-import { allGetResults, allReturn, noSubmitIsRefused, oneOrder, ownResults, SUBMIT } from "../shared/counter/laws";
+import { allReturn, noSubmitIsRefused, oneOrder, ownResults, SUBMIT } from "../shared/counter/laws";
 import { COUNTER_IN_GO } from "../shared/go/counter";
 import { BEYOND, GO_LABS_SERVERS } from "../shared/go-labs";
 import { nonLeadersReplyPromptly, operationsEnd } from "../shared/versioned/progress";
 import basic from "./scenarios/basic";
-import concurrent, { underTheLaw } from "./scenarios/concurrent";
+import concurrent from "./scenarios/concurrent";
 import identicalRequests from "./scenarios/identical-requests";
 import loneServer from "./scenarios/lone-server";
-import followersRefuse, { withWinningCandidates } from "./scenarios/followers-refuse";
+import followersRefuse from "./scenarios/followers-refuse";
 import leaderFailure from "./scenarios/leader-failure";
 import leaderPartition from "./scenarios/leader-partition";
 import replacedEntry from "./scenarios/replaced-entry";
@@ -36,7 +36,7 @@ export default lab({
   isAudited: true,
   walks: { "random-faults": 5_000 },
   requires: ["kill", "no-snapshot"],
-  laws: [ownResults, allGetResults, allReturn, nonLeadersReplyPromptly(SUBMIT), operationsEnd],
+  laws: [ownResults, noSubmitIsRefused, allReturn, nonLeadersReplyPromptly(SUBMIT), operationsEnd],
   dependsOn: ["2c"],
   gaps: ["starter/versioned/rsm.ts"],
   steps: [
@@ -64,21 +64,8 @@ export default lab({
     shutdown,
     unreliable,
     "random-faults": randomFaults,
+    "identical-requests": identicalRequests,
   },
-  additions: [
-    {
-      since: "service-laws",
-      laws: [noSubmitIsRefused],
-      scenarios: {
-        concurrent: underTheLaw,
-        "followers-refuse": withWinningCandidates,
-        "leader-partition": withPoints(10, leaderPartition),
-        "replaced-entry": withPoints(10, replacedEntry),
-        "restart-replay": withPoints(6, restartReplay),
-        "identical-requests": identicalRequests,
-      },
-    },
-  ],
   scopes: {
     "go-labs": {
       servers: GO_LABS_SERVERS,

@@ -1,14 +1,13 @@
 /** The definition of Lab 4C: its service, settings and tests. */
-import { lab, withPoints } from "raftlab/kit";
+import { lab } from "raftlab/kit";
 import { noSubmitIsRefused, oneOrder, ownResults, SUBMIT } from "../shared/counter/laws";
 import { GO_LABS_SERVICE } from "../shared/go-labs";
-import { REPLICATED, STORE_METHODS, WITH_COUNTER, WITH_PUT_LAWS } from "../shared/replicated/service";
-import { nonLeadersReplyPromptly } from "../shared/versioned/progress";
+import { PUT_LAWS, REPLICATED, storeLaws } from "../shared/replicated/service";
 import counter from "./scenarios/counter";
 import counterUnderFaults from "./scenarios/counter-under-faults";
 import restart from "./scenarios/restart";
 import snapshotRpc from "./scenarios/snapshot-rpc";
-import snapshotSize, { withMorePuts } from "./scenarios/snapshot-size";
+import snapshotSize from "./scenarios/snapshot-size";
 import manyClerks from "./scenarios/many-clerks";
 import speed from "./scenarios/speed";
 import anyKey from "./scenarios/any-key";
@@ -24,7 +23,7 @@ import crashesAroundSaves from "./scenarios/crashes-around-saves";
 export default lab({
   ...REPLICATED,
   title: "the replicated store with snapshots",
-  walks: { "crashes-around-saves": 8_000 },
+  walks: { "crashes-around-saves": 7_200, counter: 1_000 },
   requires: ["kill", "short-log"],
   dependsOn: ["4b", "2d"],
   gaps: ["starter/versioned/rsm.ts", "starter/versioned/replicated-store.ts"],
@@ -48,26 +47,10 @@ export default lab({
     "unreliable-recover-partition": unreliableRecoverPartition,
     "unreliable-recover-partition-linearizable": unreliableRecoverPartitionLinearizable,
     "crashes-around-saves": crashesAroundSaves,
+    counter,
+    "counter-under-faults": counterUnderFaults,
   },
-  laws: [...REPLICATED.laws, oneOrder, ownResults],
-  additions: [
-    {
-      ...WITH_COUNTER,
-      walks: { "crashes-around-saves": 7_200, counter: 1_000 },
-      scenarios: { restart: withPoints(4, restart), counter },
-    },
-    WITH_PUT_LAWS,
-    {
-      since: "service-laws",
-      laws: [noSubmitIsRefused, nonLeadersReplyPromptly(...STORE_METHODS, SUBMIT)],
-      scenarios: {
-        "snapshot-rpc": withPoints(8, snapshotRpc),
-        "unreliable-recover-partition-linearizable": withPoints(7, unreliableRecoverPartitionLinearizable),
-        "counter-under-faults": counterUnderFaults,
-      },
-    },
-    { since: "service-limits", scenarios: { "snapshot-size": withMorePuts } },
-  ],
+  laws: [...storeLaws(SUBMIT), oneOrder, ownResults, ...PUT_LAWS, noSubmitIsRefused],
   scopes: {
     "go-labs": {
       ...GO_LABS_SERVICE,

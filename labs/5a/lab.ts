@@ -6,13 +6,13 @@ import firstConfig from "./scenarios/first-config";
 import oneGroup from "./scenarios/one-group";
 import join from "./scenarios/join";
 import anyKey from "./scenarios/any-key";
-import deletes, { withBothSnapshots } from "./scenarios/delete";
+import deletes from "./scenarios/delete";
 import joinLeave from "./scenarios/join-leave";
 import manyJoinsAndLeaves from "./scenarios/many-joins-and-leaves";
 import manyJoinsAndLeavesUnreliable from "./scenarios/many-joins-and-leaves-unreliable";
 import shutdown from "./scenarios/shutdown";
-import progressWithGroupsDown, { fastWithGroupsDown } from "./scenarios/progress-with-groups-down";
-import progressDuringAChange, { fastDuringAChange } from "./scenarios/progress-during-a-change";
+import progressWithGroupsDown from "./scenarios/progress-with-groups-down";
+import progressDuringAChange from "./scenarios/progress-during-a-change";
 import oneClerk from "./scenarios/one-clerk";
 import manyClerks from "./scenarios/many-clerks";
 import oneClerkUnreliable from "./scenarios/one-clerk-unreliable";
@@ -21,7 +21,7 @@ import frozenShard from "./scenarios/frozen-shard";
 import writeBehindTheFreeze from "./scenarios/write-behind-the-freeze";
 import lostReplyThenMove from "./scenarios/lost-reply-then-move";
 import deposedWithAWrite from "./scenarios/deposed-with-a-write";
-import awayAndBack, { withAbsentStore } from "./scenarios/away-and-back";
+import awayAndBack from "./scenarios/away-and-back";
 import lateFreeze from "./scenarios/late-freeze";
 import lateInstall from "./scenarios/late-install";
 import lateDelete from "./scenarios/late-delete";
@@ -89,18 +89,6 @@ export default lab({
     "random-faults": randomFaults,
     kill,
   },
-  additions: [
-    ...SHARDED.additions,
-    { since: "absent-store", scenarios: { "away-and-back": withAbsentStore } },
-    {
-      since: "service-limits",
-      scenarios: {
-        delete: withBothSnapshots,
-        "progress-with-groups-down": fastWithGroupsDown,
-        "progress-during-a-change": fastDuringAChange,
-      },
-    },
-  ],
   scopes: {
     "go-labs": {
       ...GO_LABS_SERVICE,

@@ -8,7 +8,7 @@ import recover from "./scenarios/recover";
 import recoverWithClerks from "./scenarios/recover-with-clerks";
 import crashAfterEachMessage from "./scenarios/crash-after-each-message";
 import crashesInARow from "./scenarios/crashes-in-a-row";
-import lostRepliesOfTheStore, { withAbsentStore } from "./scenarios/lost-replies-of-the-store";
+import lostRepliesOfTheStore from "./scenarios/lost-replies-of-the-store";
 
 export default lab({
   ...SHARDED,
@@ -33,9 +33,5 @@ export default lab({
     "crashes-in-a-row": crashesInARow,
     "lost-replies-of-the-store": lostRepliesOfTheStore,
   },
-  additions: [
-    ...SHARDED.additions,
-    { since: "absent-store", scenarios: { "lost-replies-of-the-store": withAbsentStore } },
-  ],
   scopes: { "go-labs": GO_LABS_SERVICE },
 });

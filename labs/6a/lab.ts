@@ -1,7 +1,6 @@
 /** The definition of Lab 6A: its settings and tests. */
-import { lab, withPoints } from "raftlab/kit";
+import { lab } from "raftlab/kit";
 import { MEMBERSHIP_LAWS } from "../shared/members/laws";
-import { withWalks } from "../shared/members/random-changes";
 import removeFollowers from "./scenarios/remove-followers";
 import onlyVotersCount from "./scenarios/only-voters-count";
 import addServers from "./scenarios/add-servers";
@@ -26,19 +25,8 @@ export default lab({
   isElective: true,
   changesVoters: true,
   search: { mayStart: true, mayCrash: true },
-  additions: [
-    withWalks(randomChanges),
-    {
-      since: "voter-changes",
-      requires: ["change"],
-      scenarios: {
-        "remove-followers": withPoints(6, removeFollowers),
-        "add-servers": withPoints(6, addServers),
-        "new-majority-decides": withPoints(6, newMajorityDecides),
-        "overwritten-first-change": firstChange,
-      },
-    },
-  ],
+  walks: { "random-changes": 8_000 },
+  requires: ["change"],
   laws: MEMBERSHIP_LAWS,
   steps: [
     {
@@ -87,5 +75,6 @@ export default lab({
     "removed-server-runs-on": removedServerRunsOn,
     "late-replies": lateReplies,
     "random-changes": randomChanges,
+    "overwritten-first-change": firstChange,
   },
 });

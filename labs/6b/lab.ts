@@ -1,7 +1,6 @@
 /** The definition of Lab 6B: its settings and tests. */
-import { lab, withPoints } from "raftlab/kit";
+import { lab } from "raftlab/kit";
 import { MEMBERSHIP_LAWS } from "../shared/members/laws";
-import { withWalks } from "../shared/members/random-changes";
 import restartFromASnapshot from "./scenarios/restart-from-a-snapshot";
 import votersFromASnapshot from "./scenarios/voters-from-a-snapshot";
 import addedAfterASnapshot from "./scenarios/added-after-a-snapshot";
@@ -17,18 +16,8 @@ export default lab({
   isElective: true,
   changesVoters: true,
   search: { mayStart: true, mayCrash: true },
-  additions: [
-    withWalks(randomChanges),
-    {
-      since: "voter-changes",
-      requires: ["change"],
-      scenarios: {
-        "restart-from-a-snapshot": withPoints(12, restartFromASnapshot),
-        "voters-from-a-snapshot": withPoints(12, votersFromASnapshot),
-        "snapshot-replaces-the-first-change": firstChange,
-      },
-    },
-  ],
+  walks: { "random-changes": 8_000 },
+  requires: ["change"],
   laws: MEMBERSHIP_LAWS,
   steps: [
     {
@@ -56,5 +45,6 @@ export default lab({
     "snapshot-sent-during-a-change": snapshotSentDuringAChange,
     "snapshot-of-a-stored-change": snapshotOfAStoredChange,
     "random-changes": randomChanges,
+    "snapshot-replaces-the-first-change": firstChange,
   },
 });

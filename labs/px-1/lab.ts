@@ -4,7 +4,7 @@ import initialElection from "../2a/scenarios/initial-election";
 import reElection from "../2a/scenarios/re-election";
 import manyElections from "../2a/scenarios/many-elections";
 import loneServer from "../2a/scenarios/lone-server";
-import duellingCandidates from "../2a/scenarios/duelling-candidates";
+import { duelInAnyOrder } from "../2a/scenarios/duelling-candidates";
 import heartbeats from "../2a/scenarios/heartbeats";
 import staleLeaders from "../2a/scenarios/stale-leaders";
 import basicAgreement from "../2b/scenarios/basic-agreement";
@@ -13,7 +13,7 @@ import followerFailure from "../2b/scenarios/follower-failure";
 import leaderFailure from "../2b/scenarios/leader-failure";
 import disconnectedFollower from "../2b/scenarios/disconnected-follower";
 import noMajority from "../2b/scenarios/no-majority";
-import concurrentStarts from "../2b/scenarios/concurrent-starts";
+import { concurrentStartsWithRefusals } from "../2b/scenarios/concurrent-starts";
 import rejoinOfPartitionedLeader from "../2b/scenarios/rejoin-of-partitioned-leader";
 import longLogToCatchUp from "../2b/scenarios/backup";
 import rpcCount from "../2b/scenarios/rpc-count";
@@ -89,7 +89,7 @@ export default lab({
     "re-election": withPoints(4, reElection),
     "many-elections": withPoints(3, manyElections),
     "lone-server": withPoints(1, loneServer),
-    "duelling-candidates": withPoints(3, duellingCandidates),
+    "duelling-candidates": withPoints(3, duelInAnyOrder),
     heartbeats: withPoints(1, heartbeats),
     "stale-leaders": withPoints(3, staleLeaders),
     "basic-agreement": withPoints(1, basicAgreement),
@@ -98,7 +98,7 @@ export default lab({
     "leader-failure": withPoints(4, leaderFailure),
     "disconnected-follower": withPoints(3, disconnectedFollower),
     "no-majority": withPoints(2, noMajority),
-    "concurrent-starts": withPoints(3, concurrentStarts),
+    "concurrent-starts": withPoints(3, concurrentStartsWithRefusals),
     "rejoin-of-partitioned-leader": withPoints(3, rejoinOfPartitionedLeader),
     "long-log-to-catch-up": withPoints(3, longLogToCatchUp),
     "rpc-count": withPoints(3, rpcCount),

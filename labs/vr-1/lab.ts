@@ -9,7 +9,7 @@ import followerFailure from "../2b/scenarios/follower-failure";
 import leaderFailure from "../2b/scenarios/leader-failure";
 import disconnectedFollower from "../2b/scenarios/disconnected-follower";
 import noMajority from "../2b/scenarios/no-majority";
-import concurrentStarts from "../2b/scenarios/concurrent-starts";
+import { concurrentStartsWithRefusals } from "../2b/scenarios/concurrent-starts";
 import rejoinOfPartitionedLeader from "../2b/scenarios/rejoin-of-partitioned-leader";
 import deposedInMidSentence from "../2b/scenarios/deposed-in-mid-sentence";
 import backup from "../2b/scenarios/backup";
@@ -86,7 +86,7 @@ export default lab({
     "leader-failure": withPoints(4, leaderFailure),
     "disconnected-follower": withPoints(3, disconnectedFollower),
     "no-majority": withPoints(4, noMajority),
-    "concurrent-starts": withPoints(3, concurrentStarts),
+    "concurrent-starts": withPoints(3, concurrentStartsWithRefusals),
     "rejoin-of-partitioned-leader": withPoints(4, rejoinOfPartitionedLeader),
     "deposed-in-mid-sentence": withPoints(4, deposedInMidSentence),
     backup: withPoints(4, backup),

@@ -27,11 +27,11 @@ afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 const newFolder = (): string => mkdtempSync(join(scratch, "form-"));
 
 /** Builds a program once, and runs tests such as `2b/backup`, each with optional edits after a plus sign. */
-async function runs(folder: string, tests: readonly string[], holdsToSkeleton = true): Promise<Run[]> {
+async function runs(folder: string, tests: readonly string[]): Promise<Run[]> {
   const role = roleInterface(labPart(tests[0].slice(0, 2)).role);
   const runner = new SandboxedToolRunner("The build", { kind: "none" }, {});
   const { files } = go.take(new FolderTree(folder), [])!;
-  const built = await buildGo(files, { role, protocol: interfaceOf("raft"), holdsToSkeleton }, runner);
+  const built = await buildGo(files, { role, protocol: interfaceOf("raft") }, runner);
   if (!built.ok) throw new Error(JSON.stringify(built.problems));
   const program = loadProgram(built.program);
   const all = [] as Run[];
@@ -147,11 +147,8 @@ withGo("with the defaults of 0.6, the course's Save replaces one that a student 
   const older: GoChange = ["raft/old.go", "", "package raft\nfunc CondInstallSnapshot() {}"];
   const changes: GoChange[] = [["raft/persister.go", "", persister], older, ...changesOf("save-erases-the-snapshot")];
   const form = writeForm(changes, newFolder());
-  const erases = async (holdsToSkeleton: boolean): Promise<boolean> => {
-    const [{ trace }] = await runs(form, ["2d/everyone-crashes"], holdsToSkeleton);
-    return trace.events.some((event) => event.kind === "save" && event.snapshot === "");
-  };
-  expect([await erases(false), await erases(true)]).toEqual([false, true]);
+  const [{ trace }] = await runs(form, ["2d/everyone-crashes"]);
+  expect(trace.events.some((event) => event.kind === "save" && event.snapshot === "")).toBe(true);
 });
 
 withGo("the tests find the steps of a shard move under other names", async () => {

@@ -7,8 +7,6 @@ export interface Proof {
   /** The lab part whose audits of the story fail the program. */
   lab: string;
   program: Changed;
-  /** The defaults that have the law which it breaks, if they are later than 0.7. */
-  defaults?: "0.11";
 }
 
 const VR = bankOf("vr").variants[0];
@@ -116,7 +114,6 @@ export const PROOFS: Readonly<Record<string, Proof>> = {
   // A term's first submit is refused in a timer's turn, as a layer that polls would refuse it.
   "well-rested-leader": {
     lab: "4a",
-    defaults: "0.11",
     program: {
       ...REFUSES_FIRST,
       changes: [

@@ -10,7 +10,6 @@ import { withLabs } from "./course-sources/lab-list";
 import { hashKit } from "./kit-hashes";
 import { LICENSES, Licenses } from "./licenses";
 import { formatJsonFile } from "../base/text/json";
-import { withOldPaths } from "./course-sources/old-paths";
 
 /**
  * The esbuild options for each place where an output runs: in Node, in a server's isolated context (a realm), inside a
@@ -59,7 +58,7 @@ export async function bundleInMemory(
   extraOptions: BuildOptions = {},
   parts: readonly LabFiles[] = findLabs(kit),
 ): Promise<OutputFile[]> {
-  const plugins = [...(extraOptions.plugins ?? []), withLabs(kit, parts), withOldPaths(kit)];
+  const plugins = [...(extraOptions.plugins ?? []), withLabs(kit, parts)];
   const licenses = names.includes(LICENSES) ? new Licenses(kit) : undefined;
   if (licenses !== undefined) plugins.push(licenses.plugin);
   const built = (Object.keys(BUNDLING) as OutputRuntime[]).map(async (runner) => {

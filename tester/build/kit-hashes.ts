@@ -19,7 +19,6 @@ import { createRequire } from "node:module";
 import { join, relative, sep } from "node:path";
 import { compileFunction } from "node:vm";
 import { OUTPUTS } from "../base/outputs";
-import { resolveDefaults, type GivenDefaults } from "../course/defaults";
 import type { KitHashes } from "../run/kit-identity";
 import type { Bounds, TestSettings } from "../settings";
 import { LANGUAGES } from "../submission/language-list";
@@ -90,10 +89,11 @@ const EXPLANATION_ENTRIES = [
 ];
 
 /** The settings that a verdict depends on, before validation. */
-interface VerdictSettings extends GivenDefaults {
+interface VerdictSettings {
   bounds?: Partial<Bounds>;
   raft?: unknown;
-
+  scope?: unknown;
+  continuations?: unknown;
   tests?: Record<string, TestSettings | undefined>;
 }
 
@@ -205,10 +205,9 @@ export async function hashKit(kit: string, parts: readonly LabFiles[] = findLabs
     loadSettings(kit),
     Promise.all(parts.map((part) => hasher.lab(part))),
   ]);
-  const { bounds = {}, raft, tests } = settings;
-  const { defaults, continuations, gradedScope } = resolveDefaults(settings);
+  const { bounds = {}, raft, scope, continuations, tests } = settings;
   const limits = Object.entries(bounds).map(([name, bound]) => `${name} ${bound?.is}`);
-  const engine = hashOf(code, limits.sort(), raft, gradedScope, continuations, defaults);
+  const engine = hashOf(code, limits.sort(), raft, scope, continuations);
   const labs = Object.fromEntries(
     parts.map(({ lab }, i) => [
       lab,

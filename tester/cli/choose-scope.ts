@@ -20,7 +20,7 @@ export function chooseScope({ impl, grades }: SubmissionOptions): void {
 
 /** Sets the scope that the grader uses for this submission. */
 export function chooseGradedScope(impl: string): void {
-  useScopeOf(impl, currentCourse().gradedScope);
+  useScopeOf(impl, currentCourse().scope);
 }
 
 /**

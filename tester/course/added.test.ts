@@ -54,8 +54,6 @@ test("the walks field accepts listed or added public tests, and rejects a misspe
     `In the field walks of labs/2a/lab.ts, "random-fault" isn't a public test of this lab part. Did you mean random-faults?`,
   );
   expect(searching("secret")).toThrow(`"secret" isn't a public test`);
-  const searched = { other: 100 };
-  expect(() => withAdded({ ...part, searched, walks: searched }, files)).toThrow("In the field searched of");
 });
 
 test("the earlier test wins a tie, and a test worth nothing stays so", () => {

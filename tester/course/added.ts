@@ -57,15 +57,7 @@ export function withAdded(part: LabPart, found: AddedExports): LabPart {
   // `walks` and `steps` may name only public tests, because students can read lab.ts.
   const publicNames = [...listedNames(part), ...publicTests.map(([name]) => name)];
   checkNames(`the steps of labs/${found.lab}/lab.ts`, "public test", part.unlistedInSteps, publicNames);
-  // Check the deprecated `searched` first. Its entries are copied into `walks`, so an error would otherwise name the
-  // wrong field.
-  for (const field of ["searched", "walks"] as const)
-    checkNames(
-      `the field ${field} of labs/${found.lab}/lab.ts`,
-      "public test of this lab part",
-      part[field],
-      publicNames,
-    );
+  checkNames(`the field walks of labs/${found.lab}/lab.ts`, "public test of this lab part", part.walks, publicNames);
   // Guard only the course's own laws, since an error in the kit's law must not be blamed on the course.
   const guardListed = (law: Law): Law => (law === keyValueLaw ? law : guardLaw(law, `labs/${found.lab}/lab.ts`));
   return {

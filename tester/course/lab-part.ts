@@ -19,7 +19,6 @@ import {
   type FieldRule,
 } from "./definition";
 import { isLaw } from "./lab-law";
-import { renamedField, withBothNames } from "./renamed-fields";
 import { isScenario, type Abilities, type Scenario, type ScenarioDefinition } from "./scenario";
 import { checkScopes, type LabScope } from "./scope";
 import { isService, type Service } from "./service";
@@ -50,8 +49,6 @@ export interface LabDefinition {
   protocol?: string;
   /** The lab parts that this one depends on. If one of them fails, the grader skips this one. */
   dependsOn?: readonly string[];
-  /** @deprecated The old name of `dependsOn`. */
-  standsOn?: readonly string[];
   /** Commands run this part only if it is named explicitly. */
   isElective?: true;
   /**
@@ -71,15 +68,11 @@ export interface LabDefinition {
    * Requires `search`, or a service with a `walk`.
    */
   walks?: Readonly<Record<string, number>>;
-  /** @deprecated The old name of `walks`. */
-  searched?: Readonly<Record<string, number>>;
   /**
    * How many times the part plays its continuations (audits with scripted faults), each time with other random choices.
    * The default is 1.
    */
   continuationRounds?: number;
-  /** @deprecated The old name of `continuationRounds`. */
-  sequels?: number;
   /** The part's overrides for each value of the setting `scope`. A value that isn't listed changes nothing. */
   scopes?: Readonly<Record<string, LabScope>>;
   /** The starter files that must have a `todo` for this lab part. */
@@ -98,29 +91,12 @@ export interface LabDefinition {
   races?: Readonly<Record<string, Race>>;
   /** @internal What its README requires after any faults, beside progress. Its walks demand that too. */
   requires?: readonly OptionalRequirement[];
-  /**
-   * @internal What later releases change in this part, by row of defaults.ts. A course with older defaults doesn't get
-   * it.
-   */
-  additions?: readonly Addition[];
-}
-
-/**
- * @internal A service or walks that replace a lab part's own, and laws, requirements and tests that are added to it. A
- *   law or a test replaces one of the same name.
- */
-export interface Addition extends Pick<LabDefinition, "service" | "scenarios" | "walks" | "laws" | "requires"> {
-  /** The name of the row in defaults.ts that introduced it. */
-  since: string;
 }
 
 /** The fields that a lab part may lack. */
 type WithoutDefault =
   | "walks"
-  | "searched"
   | "continuationRounds"
-  | "sequels"
-  | "dependsOn"
   | "steps"
   | "laws"
   | "search"
@@ -132,13 +108,9 @@ type WithoutDefault =
 
 /** A lab part with its defaults filled in. */
 export interface LabPart
-  extends
-    Required<Omit<LabDefinition, WithoutDefault | "additions" | "races" | "requires">>,
-    Pick<LabDefinition, WithoutDefault> {
+  extends Required<Omit<LabDefinition, WithoutDefault | "races" | "requires">>, Pick<LabDefinition, WithoutDefault> {
   /** @internal The exports of the files that define its public tests, by path. */
   modules?: Readonly<Record<string, object>> | undefined;
-  /** @internal */
-  additions?: readonly Addition[];
   /** @internal */
   races?: Readonly<Record<string, Race>>;
   /** @internal */
@@ -167,7 +139,6 @@ const FIELDS: Readonly<Record<keyof LabDefinition, FieldRule>> = {
   service: optional({ wanted: "made with service()", fits: isService }),
   protocol: optional(NAME),
   dependsOn: optional(listField("names of lab parts", NAME.fits)),
-  standsOn: optional(listField("names of lab parts", NAME.fits)),
   isElective: TRUE_OR_OMITTED,
   changesVoters: TRUE_OR_OMITTED,
   search: optional({
@@ -176,16 +147,13 @@ const FIELDS: Readonly<Record<keyof LabDefinition, FieldRule>> = {
   }),
   isAudited: optional(FLAG),
   continuationRounds: optional(COUNT),
-  sequels: optional(COUNT),
   walks: EVENTS_BY_TEST,
-  searched: EVENTS_BY_TEST,
   scopes: optional(OBJECT),
   gaps: optional(listField("paths", TEXT.fits)),
   targetCpuMs: optional(COUNT),
   teaches: optional(OBJECT),
   races: optional(OBJECT),
   requires: optional(listField("names", NAME.fits)),
-  additions: optional(listField("objects", isObject)),
 };
 
 /** Defines a lab part. It needs only a title and scenarios, which may also be files in its folder. */
@@ -202,20 +170,12 @@ export function lab(definition: LabDefinition): LabPart {
     checkValue(owner, "the name of a scenario", name, NAME);
     checkValue(owner, `the scenario "${name}"`, test, { wanted: "made with scenario()", fits: isScenario });
   }
-  const tests = [definition, ...(definition.additions ?? [])].flatMap((each) => Object.keys(each.scenarios ?? {}));
+  const tests = Object.keys(scenarios);
   checkScopes(owner, definition.scopes ?? {}, tests);
-  const walks = { ...definition.searched, ...definition.walks };
-  const dependsOn = dependenciesOf(definition);
+  const { walks = {}, dependsOn = [] } = definition;
   const unlistedInSteps = unlistedTestsOf(steps, tests);
-  const part = { ...definition, unlistedInSteps, scenarios, laws, role, protocol, gaps, targetCpuMs, teaches, walks };
-  return withBothNames(withBothNames({ ...part, dependsOn, standsOn: dependsOn }, "dependsOn"), "continuationRounds");
-}
-
-/**
- * Returns the lab parts that a part depends on. Unlike its field `dependsOn`, this also respects the field's old name.
- */
-export function dependenciesOf(part: LabDefinition): readonly string[] {
-  return renamedField(part, "dependsOn") ?? [];
+  const filled = { scenarios, laws, protocol, gaps, targetCpuMs, teaches, walks, dependsOn };
+  return { ...definition, ...filled, unlistedInSteps, role };
 }
 
 /** The tester can't see the changes that a service submits, and audits assume that all servers vote. */
@@ -233,14 +193,11 @@ function checkChangingVoters(owner: string, definition: LabDefinition): void {
  * through `search` or its service's `walk`. A service with groups needs neither for its audits, which only read, or for
  * the walks of a test with an `aroundWalk`.
  */
-function checkFollowUps(
-  owner: string,
-  { service, search, isAudited, searched, walks, scenarios }: LabDefinition,
-): void {
+function checkFollowUps(owner: string, { service, search, isAudited, walks, scenarios }: LabDefinition): void {
   if ((service === undefined ? search : service.walk) !== undefined) return;
   const hasGroups = service?.interface.hasGroups;
-  if (hasGroups && Object.keys({ ...searched, ...walks }).every((name) => scenarios?.[name]?.aroundWalk)) return;
-  const field = isAudited && !hasGroups ? "isAudited" : walks ? "walks" : searched && "searched";
+  if (hasGroups && Object.keys(walks ?? {}).every((name) => scenarios?.[name]?.aroundWalk)) return;
+  const field = isAudited && !hasGroups ? "isAudited" : walks && "walks";
   if (field !== undefined)
     throw new UsageError(
       `In ${owner}, ${field} needs a service with a walk, or the "search" field if there is no service.`,
@@ -253,7 +210,7 @@ export function withPoints(points: number, test: ScenarioDefinition): ScenarioDe
 }
 
 /** A test's name in its lab part, and the course's settings that affect it. */
-interface ScenarioPlacement extends Pick<Abilities, "stallsCount" | "hasRanges" | "hasLoads" | "hasWideWalks"> {
+interface ScenarioPlacement extends Pick<Abilities, "stallsCount" | "hasLoads" | "hasWideWalks"> {
   name?: string;
   scope?: LabScope;
   continuations?: boolean | undefined;
@@ -283,7 +240,7 @@ function abilitiesIn(
     isAudited: isAuditedIn(part, name),
     mayStart: service === undefined && search?.mayStart === true,
     mayCrash: search?.mayCrash === true,
-    continuationRounds: continuations ? (renamedField(part, "continuationRounds") ?? 1) : 0,
+    continuationRounds: continuations ? (part.continuationRounds ?? 1) : 0,
     ...courseFlags,
     requires: part.requires,
     race: raceIn(part, name),
@@ -313,6 +270,3 @@ export function fieldsFromPart(
     walkable: { service: service?.interface, abilities, hasWalks },
   };
 }
-
-/** @deprecated The old name of `withPoints`. */
-export const worth: typeof withPoints = withPoints;

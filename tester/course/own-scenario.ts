@@ -41,7 +41,6 @@ const SETTINGS: readonly (keyof MySettings)[] = [
   "quick",
   "grade",
   "faults",
-  "promises",
   "bootWithinMs",
   "isPunctual",
   "asksOnce",

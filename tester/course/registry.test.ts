@@ -4,8 +4,7 @@ import { basename, join } from "node:path";
 import { judge } from "../laws/law";
 import { laws } from "../laws/laws";
 import type { EventOf, EventData, TraceEvent } from "../engine/trace/event";
-import { dependenciesOf } from "./lab-part";
-import { currentCourse } from "./course";
+import { currentCourse, useCourse } from "./course";
 import { findScenario, labPart, labNames, scenariosOf } from "./registry";
 
 const LABS = join(__dirname, "..", "..", "labs");
@@ -15,8 +14,7 @@ describe.each(labNames())("lab %s", (lab) => {
 
   test("has a README and a suite, and builds on earlier labs", () => {
     for (const file of ["README.md", `${lab}.test.ts`]) expect(existsSync(join(LABS, lab, file))).toBe(true);
-    for (const needed of dependenciesOf(labPart(lab)))
-      expect(labNames().slice(0, labNames().indexOf(lab))).toContain(needed);
+    for (const needed of labPart(lab).dependsOn) expect(labNames().slice(0, labNames().indexOf(lab))).toContain(needed);
   });
 
   test("labels its scenarios with their lab part", () => {
@@ -85,4 +83,16 @@ test("looking up an unknown name finds nothing", () => {
   expect(scenariosOf("9z")).toEqual([]);
   expect(findScenario("2a", "backup")).toBeUndefined();
   expect(findScenario("toString", "x")).toBeUndefined();
+});
+
+test.each([
+  [{}, true],
+  [{ scope: "go-labs" }, false],
+  [{ continuations: false }, false],
+] as const)("with the settings %j, whether stalls cost points is %s", (settings, counts) => {
+  const checkout = currentCourse();
+  useCourse(() => ({ ...checkout, ...settings }));
+  const { abilities } = scenariosOf("2a")[0];
+  useCourse(() => checkout);
+  expect(abilities?.stallsCount).toBe(counts);
 });

@@ -5,7 +5,7 @@
 import { getOrInsert } from "../base/get-or-insert";
 import { baseProtocolOf } from "../protocols/base-protocol";
 import type { TestSettings } from "../settings";
-import { dependenciesOf, fieldsFromPart, type Addition, type LabPart } from "./lab-part";
+import { fieldsFromPart, type LabPart } from "./lab-part";
 import { withSharedPoints } from "./added";
 import { findByHandScenario } from "./by-hand";
 import { currentCourse, type Course } from "./course";
@@ -34,40 +34,10 @@ export function isLab(name: string): boolean {
   return Object.hasOwn(currentCourse().parts, name);
 }
 
-/**
- * Applies what a later release added to a lab part, unless the course keeps older defaults. The course's own tests stay
- * last, and win if a name is the same.
- */
-function withAddition(part: LabPart, addition: Addition): LabPart {
-  const { since, service = part.service, walks, scenarios, laws, requires } = addition;
-  // `laterRows` names the changes of releases that are newer than the course's `defaults` (defaults.ts).
-  if (currentCourse().laterRows.includes(since)) return part;
-  const addedByCourse = Object.fromEntries(Object.entries(part.scenarios).filter(([, { isAdded }]) => isAdded));
-  const listed = Object.fromEntries(Object.entries(part.scenarios).filter(([, { isAdded }]) => !isAdded));
-  return {
-    ...part,
-    ...(service && { service }),
-    ...(walks && { walks }),
-    ...(laws && { laws: [...new Map([...(part.laws ?? []), ...laws].map((law) => [law.name, law])).values()] }),
-    ...(requires && { requires: [...(part.requires ?? []), ...requires] }),
-    scenarios: { ...listed, ...scenarios, ...addedByCourse },
-  };
-}
-
-/** The lab parts with their additions, keyed by course and then by name. */
-const partsWithAdditions = new WeakMap<Course, Record<string, LabPart | undefined>>();
-
 /** @throws Error if there is no such lab part */
 export function labPart(name: string): LabPart {
   if (!isLab(name)) throw new Error(`there is no lab part "${name}"`);
-  const course = currentCourse();
-  const { parts } = course;
-  const cache = getOrInsert(partsWithAdditions, course, () => ({}));
-  const part = (cache[name] ??= (parts[name].additions ?? []).reduce(withAddition, parts[name]));
-  if (part.role === "raft" || part.service !== undefined) return part;
-  // A version 0.2 lab part has a role but no `service`. Borrow the service named after that role from another lab part.
-  const service = Object.values(parts).find((each) => each.service?.interface.name === part.role)?.service;
-  return service === undefined ? part : { ...part, service };
+  return currentCourse().parts[name];
 }
 
 /** Returns the protocol of a lab part, which a command may override. An unknown part gets the default protocol. */
@@ -107,7 +77,7 @@ export function allLabsAbout(protocol: string): readonly Lab[] {
  * place of Raft's.
  */
 export function partsBelow(lab: string, protocol = protocolOfLab(lab)): Lab[] {
-  const listed = dependenciesOf(labPart(lab)).filter(isLab);
+  const listed = labPart(lab).dependsOn.filter(isLab);
   const isReplica = (each: string): boolean => labPart(each).role === "raft";
   if (!runsOnAnyReplica(lab) || baseProtocolOf(protocol) === "raft") return listed;
   return [...labsAbout(protocol).filter(isReplica), ...listed.filter((each) => !isReplica(each))];
@@ -146,8 +116,8 @@ export function useScope(name: string | undefined): void {
  * @param languageScope the scope of the usual course of a submission's language, which applies if the setting is `auto`
  */
 export function currentScope(languageScope = "all"): string {
-  const { scope, gradedScope } = currentCourse();
-  return chosenScope ?? (gradedScope === "auto" ? languageScope : scope);
+  const { scope } = currentCourse();
+  return chosenScope ?? (scope === "auto" ? languageScope : scope);
 }
 
 /** Calls `work` under another scope. It must not be asynchronous. */
@@ -175,13 +145,13 @@ export function allowsServers(lab: string, servers: number): boolean {
  * Returns everything that a scenario inherits from its lab part, the scope and the course. A run needs nothing else.
  */
 export function inheritedFields(lab: string, name: string, part = labPart(lab)) {
-  const { continuations, scope, chargesStalls, hasRanges } = currentCourse();
+  const { continuations, scope } = currentCourse();
   // Whether a failure with stalls (delays of single threads) costs points. This uses the setting, not the active scope:
   // with "auto", stalls count.
-  const stallsCount = continuations && chargesStalls && scope !== "go-labs";
-  const hasLoads = hasRanges && currentScope() !== "go-labs";
-  const hasWideWalks = hasLoads && currentCourse().hasWideWalks;
-  const placement = { name, scope: scopeIn(lab), continuations, stallsCount, hasRanges, hasLoads, hasWideWalks };
+  const stallsCount = continuations && scope !== "go-labs";
+  const hasLoads = currentScope() !== "go-labs";
+  const hasWideWalks = hasLoads && continuations;
+  const placement = { name, scope: scopeIn(lab), continuations, stallsCount, hasLoads, hasWideWalks };
   return { ...fieldsFromPart(part, placement), lab, name, labProtocol: protocolOfLab(lab) };
 }
 
@@ -210,7 +180,7 @@ function buildTests(lab: string, part: LabPart, scopeName: string): Tests {
       ...definition,
       ...settingsOf(name),
       ...inheritedFields(lab, name),
-      relatives: () => ({ own: definedTestsOf(lab), earlier: dependenciesOf(part).flatMap(definedTestsOf) }),
+      relatives: () => ({ own: definedTestsOf(lab), earlier: part.dependsOn.flatMap(definedTestsOf) }),
     }));
   const { [scopeName]: scope, ...others } = part.scopes ?? {};
   const reasons = new Map(Object.entries(scope?.beyond ?? {}));
@@ -234,8 +204,7 @@ function buildTests(lab: string, part: LabPart, scopeName: string): Tests {
 
 /**
  * Returns the tests among which a lab part's audits are shared out: those that have points in the part's own
- * definition, whatever the course's settings give them. With defaults before 0.6, those that the course drops are left
- * out.
+ * definition, whatever the course's settings give them.
  */
 function definedTestsOf(lab: string): Scenario[] {
   if (!isLab(lab)) return [];
@@ -243,8 +212,7 @@ function definedTestsOf(lab: string): Scenario[] {
   const tests = new Map(everyTestOf(lab).map((test) => [test.name, test]));
   return Object.entries({ ...labPart(lab).scenarios, ...scenarios })
     .filter(([name, { points }]) => points > 0 && !Object.hasOwn(beyond, name))
-    .flatMap(([name]) => tests.get(name) ?? [])
-    .filter(({ points }) => points > 0 || currentCourse().auditsDroppedTests);
+    .flatMap(([name]) => tests.get(name) ?? []);
 }
 
 /** A cache, keyed by course and then by `scope lab`. */
@@ -280,8 +248,7 @@ export function everyTestOf(lab: string): readonly Scenario[] {
 
 /** Returns the rules by which the course scores a lab part. */
 export function courseRules(): PartRules {
-  const { grading, safetyCap } = currentCourse();
-  return partRulesOf({ ...grading, safetyCap });
+  return partRulesOf({ safetyCap: "scale", ...currentCourse().grading });
 }
 
 /** Returns the points of a lab part's hidden tests, which a handout doesn't include. */

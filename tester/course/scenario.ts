@@ -21,7 +21,6 @@ import {
   TITLE,
   type FieldRule,
 } from "./definition";
-import { renamedField, withBothNames } from "./renamed-fields";
 import type { OptionalRequirement, Race, Walk } from "../stories/test-traits";
 import type { ServiceInterface } from "../engine/runtime/entries";
 import type { StepList } from "../engine/trace/steps";
@@ -60,8 +59,6 @@ export interface ScenarioData extends ClusterSetting {
    * processes.
    */
   faults?: readonly FaultKind[];
-  /** @deprecated The old name of `faults`. */
-  promises?: readonly FaultKind[];
   /** The test measures the speed of operations, so it doesn't run on real processes. */
   measuresSpeed?: true;
   /** @internal */
@@ -124,8 +121,6 @@ export interface Abilities {
    * them.
    */
   continuationRounds: number;
-  /** @internal Whether the ends of the READMEs' ranges are tested. */
-  hasRanges?: boolean | undefined;
   /** @internal Whether runs may put heavy loads on the servers. */
   hasLoads?: boolean | undefined;
   /** @internal Whether new walks draw requirements, shapes and sizes. A token's own version decides what it plays. */
@@ -212,12 +207,9 @@ export function formatToken(
   return `${prefix}${lab}/${name}/${seed}${edits === "" ? "" : `+${edits}`}`;
 }
 
-/**
- * Returns the kinds of faults that a scenario declares. Unlike its field `faults`, this also respects the field's old
- * name.
- */
+/** Returns the kinds of faults that a scenario declares. */
 export function faultsOf(test: ScenarioData): readonly FaultKind[] {
-  return renamedField(test, "faults") ?? [];
+  return test.faults ?? [];
 }
 
 /** The faults that only a simulator can inject, because they target a single message or interrupt a server's event. */
@@ -288,7 +280,7 @@ export function scenario(
   checkFields(`the scenario "${title}"`, data, data?.shows === undefined ? { ...FIELDS, goals: GOALS } : FIELDS);
   checkValue(`the scenario "${title}"`, "the third argument", body, FUNCTION);
   checkGroups(title, data);
-  const { plan, ...rest } = withBothNames(data, "faults");
+  const { plan, ...rest } = data;
   if (plan) rest.summary = `The test's plan: ${plan}`;
   return { ...rest, title, body };
 }

@@ -48,17 +48,14 @@ test.each(["3a", "3b"])("go-labs never duplicates a clerk's request in %s, and s
   expect([...searching, ...repeating].filter(({ asksOnce }) => !asksOnce)).toEqual([]);
 });
 
-test.each(["auto", "all", undefined] as const)(
-  "scope %s leaves every lab part's tests and points unchanged",
-  (scope) => {
-    set({ scope });
-    for (const part of labNames()) {
-      const listed = Object.entries(labPart(part).scenarios).map(([name, { points }]) => ({ name, points }));
-      expect(scenariosOf(part)).toMatchObject(listed);
-      expect([testsOutsideScope(part), allowsServers(part, 4)]).toEqual([[], true]);
-    }
-  },
-);
+test.each(["auto", "all"] as const)("scope %s leaves every lab part's tests and points unchanged", (scope) => {
+  set({ scope });
+  for (const part of labNames()) {
+    const listed = Object.entries(labPart(part).scenarios).map(([name, { points }]) => ({ name, points }));
+    expect(scenariosOf(part)).toMatchObject(listed);
+    expect([testsOutsideScope(part), allowsServers(part, 4)]).toEqual([[], true]);
+  }
+});
 
 test("a token refers to the same scenario under every scope", () => {
   const scenariosIn = (part: string) =>

@@ -18,7 +18,7 @@ function subjectOf({ service, abilities }: Pick<Scenario, "service" | "abilities
 
 export function traitsOf(test: Omit<Scenario, "lab" | "name" | "title" | "body">): TestTraits {
   const { service, groups, snapshotEvery, maxRaftState = -1 } = test;
-  const { mayStart, mayCrash, repeatsRequests, outlastsFaults, hasRanges, hasLoads, walk, race } = test.abilities ?? {};
+  const { mayStart, mayCrash, repeatsRequests, outlastsFaults, hasLoads, walk, race } = test.abilities ?? {};
   const { labProtocol = "raft" } = test;
   const compacts = snapshotEvery !== undefined || maxRaftState >= 0;
   const restarts = faultsOf(test).includes("restart");
@@ -34,7 +34,6 @@ export function traitsOf(test: Omit<Scenario, "lab" | "name" | "title" | "body">
     repeatsRequests: repeatsRequests === true && !test.asksOnce,
     outlastsFaults: outlastsFaults === true,
     writes: mayStart === true || walk !== undefined,
-    hasRanges: hasRanges === true,
     hasLoads: hasLoads === true,
     hasContinuations: (test.abilities?.continuationRounds ?? 0) > 0,
     snapshotEvery,

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { whyNotInEdition } from "../course/editions";
 import type { RoleInterface } from "../engine/runtime/entries";
-import { noteEditions, noteTestsBeyondScope } from "../grade/class/language-notes";
+import { noteEditions } from "../grade/class/language-notes";
 import type { Candidate } from "../grade/candidate/candidate";
 import { stageFiles } from "../grade/candidate/candidates";
 import { noListener } from "../grade/listener";
@@ -134,12 +134,6 @@ test("grade names the submissions whose skeleton differs from that of the class"
   expect(notes.filter((note) => note.startsWith("Check"))).toEqual([
     "Check that your course allows this skeleton. It is used by eve.",
   ]);
-});
-
-test("grade doesn't ask for a scope if the default already leaves out the tests beyond the course", () => {
-  const notes: string[] = [];
-  noteTestsBeyondScope([{ language: "go" } as Candidate], { ...noListener, note: (text) => notes.push(text) });
-  expect(notes).toEqual([]);
 });
 
 test.each(["6a", "6b"])("Go has no lab part %s", (lab) => {

@@ -32,8 +32,8 @@ export const go: Language<"go"> = {
     return place && selectGoFiles(tree, place);
   },
   isCourseFile,
-  replacedIn(files, holdsToSkeleton) {
-    const isRestored = holdsToSkeleton && files.some(({ name }) => name.endsWith(`/${PERSISTER_FILE}`));
+  replacedIn(files) {
+    const isRestored = files.some(({ name }) => name.endsWith(`/${PERSISTER_FILE}`));
     const persister = isRestored ? `, and the original methods of ${PERSISTER_FILE}` : "";
     const hasConfig = files.some((file) => file.name.endsWith("/config.go") && isCourseFile(file));
     const config = hasConfig

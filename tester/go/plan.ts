@@ -86,11 +86,6 @@ export interface GoWorld {
   kitFile(path: string): string;
   isStandard(path: string): boolean;
   mayBecomeStandard(path: string): boolean;
-  /**
-   * Whether the submission is held to its course's starter code. If so, the build restores the persister's original
-   * methods, and looks up the student's own names for a service's RPCs.
-   */
-  holdsToSkeleton?: boolean | undefined;
 }
 
 const IMPORT_RULE = "a submission may import only Go's standard library, the course's packages and its own packages";
@@ -183,7 +178,7 @@ class Planner {
   /** Adds the packages of a service, given the lab's table of its Go constructors, methods and fields. */
   addService(table: GoService): void {
     const filesIn = (folder: string): GoFileSummary[] => this.filesIn(this.besideRaft(folder));
-    const named = this.world.holdsToSkeleton ? withOwnMethods(table, filesIn) : table;
+    const named = withOwnMethods(table, filesIn);
     // A string is the reason why the kit can't recognize one of the service's RPCs.
     if (typeof named === "string") {
       this.plan.gap ??= named;
@@ -308,7 +303,7 @@ class Planner {
     const { saves, copies } = this.plan.skeleton.persister!;
     const own = this.filesIn(into.folder).find((file) => declares([file], "Persister"));
     if (own === undefined) return [this.course.persister(into, copies)];
-    if (!this.world.holdsToSkeleton || !hasCourseFields(own)) return [];
+    if (!hasCourseFields(own)) return [];
     // Under another module name, MIT's edition of 2023 may be mistaken for an older one.
     const hasSaves = saves.some((method) => own.declared.includes(`Persister.${method}`));
     const replaces = [...(hasSaves ? saves : ["Save"]), ...PERSISTER_READS].map((method) => `Persister.${method}`);

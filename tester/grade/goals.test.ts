@@ -1,6 +1,5 @@
 /** Tests how a grade spends its runs on a test with goals, from the plan to the pages. */
 import { planMismatch } from "./execute/journal";
-import { itemsOf } from "./formats/item";
 import { gradeWith } from "./grade.fixture";
 import { failedOnHiddenSeed, withoutHiddenRuns } from "./hidden";
 import { withoutNames } from "./pages/reports";
@@ -11,7 +10,6 @@ import { gradesFileSchema } from "./result";
 
 const TEST = { lab: "2a", name: "duel", title: "a duel", points: 10, goals: ["election"] };
 const SALTED = { key: Buffer.from("a key") };
-const WITHHELD = { ...SALTED, runsPublicSeed: true };
 const HIT = "reaches its goal";
 const MISS = "misses its goal";
 
@@ -34,8 +32,6 @@ test.each<[string, SeedPlan, PlayedEnding[], number]>([
   ["no hidden run reaches it", SALTED, [MISS, MISS, MISS, MISS], 10],
   ["the public run doesn't make up for a hidden one", SALTED, ["slow", HIT], 0],
   ["a hidden audit fails", SALTED, ["audit fails", MISS], 10],
-  ["only the public run has reached it at first", WITHHELD, [HIT, MISS, HIT], 10],
-  ["the public run fails", WITHHELD, ["slow"], 0],
 ])("a test takes exactly the runs that its goal needs: %s", (_, seeds, endings, earned) => {
   expect(gradeEndings(seeds, endings).result).toMatchObject({ seedsRun: endings.length, earned });
 });
@@ -49,11 +45,6 @@ test("after a hidden failure, the student gets the public run if that fails too"
   expect(failedOnHiddenSeed(gradeEndings(SALTED, ["slow", HIT]).result)).toBe(true);
 });
 
-test("a withheld result shows the public run, whatever the hidden one did", () => {
-  for (const hidden of [HIT, "slow"] as const)
-    expect(itemsOf(gradeEndings(WITHHELD, [HIT, hidden]).grade)[0].open).toMatchObject({ status: "passed" });
-});
-
 test.each([
   ["--seeds", TEST, { count: 3 }, "all", 3],
   ["a course's own count", { ...TEST, grade: 7 }, {}, "all", 7],
@@ -64,7 +55,7 @@ test.each([
 });
 
 test("plans with the same seeds but other runs have other hashes", () => {
-  const plans = [{}, { count: 4 }, SALTED, WITHHELD].map((seeds) => planLabs([TEST], seeds, { credit: "all" })[0]);
+  const plans = [{}, { count: 4 }, SALTED].map((seeds) => planLabs([TEST], seeds, { credit: "all" })[0]);
   expect(new Set(plans.map(planHash)).size).toBe(4);
 });
 

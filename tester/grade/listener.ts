@@ -79,14 +79,6 @@ export function noteSummary(notice: Omit<Notice, "stream">, listener: Listener):
   if (notice.details?.length) emitNotice({ ...notice, stream: "note" }, listener);
 }
 
-/**
- * Notes a difference between two ways of grading, such as `grade` and `grade-one`. A course with defaults before 0.6
- * keeps such differences, so that its scores don't change.
- */
-export function noteOlderDefaults(difference: string, listener: Listener): void {
-  listener.note(`${difference} With defaults = "0.6" in raftlab.config.ts, they agree.`);
-}
-
 /** Notes a text that may have several lines, such as an error of the machine. */
 export function noteLines(text: string | undefined, listener: Listener): void {
   if (text !== undefined) for (const each of shown(text).split("\n")) listener.note(each);

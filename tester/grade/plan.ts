@@ -8,7 +8,6 @@
 import { createHash, createHmac } from "node:crypto";
 import { GOAL_ATTEMPTS, endsAtGoals, scheduleFor, seedCountOf, SEEDS_MAX, type SeedSchedule } from "../course/tiers";
 import { currentScope, defaultProtocol, inScope, labPart, protocolOfLab } from "../course/registry";
-import { dependenciesOf } from "../course/lab-part";
 import type { PlannedScenario } from "../run/order/tally";
 import type { SuiteGrading } from "../run/suite/options";
 import { roundPoints } from "../score/round-points";
@@ -84,7 +83,7 @@ export function shareOfPrerequisite({ points, earned, tests }: Prerequisite, { s
  */
 export function failedPrerequisitesOf(lab: string, plan: GradingPlan, earned: ReadonlyMap<string, number>): string[] {
   if (plan.runsAll) return [];
-  return dependenciesOf(labPart(lab)).filter((needed) => (earned.get(needed) ?? 1) < PREREQUISITE_SHARE);
+  return labPart(lab).dependsOn.filter((needed) => (earned.get(needed) ?? 1) < PREREQUISITE_SHARE);
 }
 
 export interface SeedPlan {
@@ -97,10 +96,6 @@ export interface SeedPlan {
   phrase?: string | undefined;
   /** The number of seeds per test. Defaults to each test's seed count in the grade tier. */
   count?: number | undefined;
-  /**
-   * Whether a public seed runs even if the hidden ones pass. Students need that if they don't see the hidden results.
-   */
-  runsPublicSeed?: boolean | undefined;
 }
 
 /**
@@ -142,14 +137,13 @@ function withSpares(scenario: PlannedScenario, plan: SeedPlan, { schedule }: Req
 /**
  * Plans a test that ends once it has reached its goals. The schedule's `seeds` always run, and its `retries` run while
  * a goal is still missing. With a salt, only hidden runs can end the test. The public seed then runs only after a
- * failure, unless `runsPublicSeed` is set.
+ * failure.
  */
 function seedsUntilGoals(scenario: PlannedScenario, plan: SeedPlan): Required<PlannedSeeds> {
   const seeds = seedList(scenario, plan, GOAL_ATTEMPTS + (plan.key === undefined ? 0 : 1), 1);
   if (plan.key === undefined) return { seeds, schedule: { seeds: seeds.slice(0, 1), retries: seeds.slice(1) } };
   const [publicSeed, hidden, ...retries] = seeds;
-  const first = plan.runsPublicSeed ? { seeds: [publicSeed, hidden] } : { seeds: [hidden], afterFailure: publicSeed };
-  return { seeds, schedule: { ...first, retries } };
+  return { seeds, schedule: { seeds: [hidden], afterFailure: publicSeed, retries } };
 }
 
 export function scheduleOf({ seeds, schedule }: PlannedTest): SeedSchedule {

@@ -140,9 +140,6 @@ function kitAspect(one: GraderKit, other: GraderKit): Aspect {
 
 function findDifferences(one: Provenance, other: Provenance): [what: string, first: unknown, second: unknown][] {
   const aspects: Aspect[] = [
-    // The `defaults` setting names the release whose defaults the course uses. Older grades don't record it. If either
-    // grading lacks it, both values are undefined, so they count as equal.
-    ["the defaults of a different release", (each) => defaultsOf(one) && defaultsOf(other) && defaultsOf(each)],
     kitAspect(one.kit, other.kit),
     ["a different major version of Node", ({ kit }) => kit.nodeMajor],
     // If a grading has no submission in a language, it is compatible with any version of that language's compiler.
@@ -167,11 +164,6 @@ function findDifferences(one: Provenance, other: Provenance): [what: string, fir
   // The last entry is a catch-all hash, so report it only if nothing more specific differs.
   const listed = differing.length > 1 ? differing.filter((aspect) => aspect !== aspects.at(-1)) : differing;
   return listed.map(([what, valueOf]) => [what, valueOf(one), valueOf(other)]);
-}
-
-/** Returns the release whose defaults the course used, if the grades record it. */
-export function defaultsOf({ settings }: Provenance): string | undefined {
-  return z.object({ defaults: z.string() }).safeParse(settings).data?.defaults;
 }
 
 function hashOfSettings(settings: unknown): string {

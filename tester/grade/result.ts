@@ -341,6 +341,8 @@ export const gradesFileSchema = z.strictObject({
   ledger: z.array(ledgerRowSchema).optional(),
   /** The table of students, for the whole class. Absent without a roster or a gradebook, and in older files. */
   students: z.array(studentRowSchema).optional(),
+  /** Set if a gradebook gets these points as they are, instead of scaled to its column. A regrade ends that. */
+  unscaled: z.literal(true).optional(),
 });
 
 export type GradesFile = z.infer<typeof gradesFileSchema>;

@@ -10,7 +10,6 @@ import { parseDeadline, formatIsoTime, parseMoment } from "./time/parse-date";
 import { courseSettings } from "./settings";
 import { chooseScenarios } from "../course/choose-tests";
 import { courseRules } from "../course/registry";
-import { currentCourse } from "../course/course";
 
 /** The choices that come from the settings unless an option overrides them. */
 export type Defaults = Required<Pick<Choices, "labs" | "credit" | "safetyCap" | "timelines" | "showHiddenRuns">>;
@@ -24,7 +23,7 @@ export function withSettings<T extends Choices>(options: T, zone?: Zone): T & De
   const times = labsDue.flatMap(({ lab }) => late.due[lab] ?? []);
   // If the lab parts have different deadlines, the latest one counts.
   const due = times.sort((a, b) => parseMoment(b, { zone })! - parseMoment(a, { zone })!).at(0);
-  const hasPenalty = due !== undefined || (options.due !== undefined && currentCourse().penalizesAnyDeadline);
+  const hasPenalty = (options.due ?? due) !== undefined;
   return {
     labs,
     credit,

@@ -14,16 +14,15 @@ import { loadCourseSource } from "./course-code";
 import { dialects } from "../protocols/protocols";
 import { everyTestOf, isLab, labNames, scenariosOf } from "../course/registry";
 import { fullName } from "../course/choose-tests";
-import { RELEASES } from "../settings";
 import { SCOPES } from "../course/scope";
-import type { Bounds, DefaultsRelease, Grading, RaftRules, Scope, TestSettings } from "../settings";
+import type { Bounds, Grading, RaftRules, Scope, TestSettings } from "../settings";
 import { LAB_POINTS } from "../score/rules";
 
 export interface Settings {
   bounds: Bounds;
   raft: RaftRules;
-  /** This setting and the next two are absent in settings from an earlier version. */
-  defaults?: DefaultsRelease | undefined;
+  /** It has no effect: see cli/defaults-line.ts. */
+  defaults?: string | undefined;
   scope?: Scope | undefined;
   continuations?: boolean | undefined;
   tests: Readonly<Record<string, TestSettings>>;
@@ -36,9 +35,6 @@ const positiveInt = z.number().int().positive();
 const bound = z.strictObject({ is: positiveInt, because: z.string().min(1) });
 
 const settingsSchema = z.object({
-  defaults: z
-    .enum(RELEASES, { error: `must be a release that this raftlab knows, in quotes: "${RELEASES.join('", "')}"` })
-    .optional(),
   bounds: z.strictObject({
     leaderWithinMs: bound,
     leaderUnderLossWithinMs: bound,
@@ -142,9 +138,4 @@ export function courseSettings(zone?: Zone): Settings {
     throw new UsageError(`${SETTINGS_FILE} is invalid: ${objection.replace(/[^?]$/, "$&.")}`);
   cachedSettings = settings;
   return settings;
-}
-
-/** Whether the settings give one of these lab parts a weight other than its own points. */
-export function isWeighted(labs: readonly { lab: string }[]): boolean {
-  return labs.some(({ lab }) => (courseSettings().grading.labs[lab] ?? LAB_POINTS) !== LAB_POINTS);
 }

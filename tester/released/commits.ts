@@ -11,4 +11,5 @@ export const COMMITS = {
   "0.9": "8fa9d1406",
   "0.10": "a07efb6b5",
   "0.11": "6c4d9fbc9",
+  "0.12": "891ec89bb",
 };

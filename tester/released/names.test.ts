@@ -1,12 +1,11 @@
-/** Checks that every name from a released version is still supported. */
+/** Checks that every name that the last release's manual offers still exists. */
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { Command } from "commander";
+import type { Command } from "commander";
 import * as api from "../api";
 import * as kit from "../kit";
 import { program } from "../cli";
-import { addOldOptions } from "../cli/instructor/grade/old-options";
 import { kitRoot } from "../base/kit-root";
 import { labNames, scenariosOf } from "../course/registry";
 import { parseEdits } from "../engine/trace/edit";
@@ -42,36 +41,4 @@ test("every npm script, export and test still exists", () => {
   expect(without(names.exports, Object.keys(api))).toEqual([]);
   expect(without(names.kit, Object.keys(kit))).toEqual([]);
   expect(without(names.tests, tests)).toEqual([]);
-});
-
-test("old options set their replacements and print the new names", () => {
-  const aside = jest.spyOn(process.stderr, "write").mockReturnValue(true);
-  const raftlab = new Command();
-  const [grade] = ["grade", "merge"].map((name) =>
-    raftlab
-      .command(name)
-      .option("--out <dir>")
-      .action(() => undefined),
-  );
-  addOldOptions(raftlab);
-  const typed = "grade --out o --canvas b.csv --canvas-assignment A --canvas-student S --pages-for instructor";
-  raftlab.parse(typed.split(" "), { from: "user" });
-  const said = aside.mock.calls.join("");
-  aside.mockRestore();
-  expect(grade.opts()).toMatchObject({
-    gradebook: "b.csv",
-    gradebookColumn: "A",
-    gradebookStudent: "S",
-    showHiddenRuns: false,
-  });
-  expect(said).toContain("--canvas is the old name of --gradebook.");
-});
-
-test.each(["-t", "--testNamePattern"])("npm run test-2a -- %s NAME still selects tests by name", (flag) => {
-  const aside = jest.spyOn(process.stderr, "write").mockReturnValue(true);
-  const raftlab = program();
-  const command = raftlab.commands.find((each) => each.name() === "test")!.action(() => undefined);
-  raftlab.parse(["test", "2a", flag, "initial election"], { from: "user" });
-  aside.mockRestore();
-  expect(command.opts()).toMatchObject({ name: "initial election" });
 });

@@ -1,9 +1,9 @@
 /**
- * Compiles the programs of each release against today's types: its labs, its starter, its solution and the files of its
- * courses.
+ * Compiles stored course folders and saved tests against today's types, and also the last release's starter, its
+ * solution and the names that it exported.
  */
 import { execFileSync, spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { kitRoot } from "../base/kit-root";
 import { COMMITS } from "./commits";
@@ -38,16 +38,15 @@ const COURSES = {
 };
 const ENTRIES = {
   raftlab: "tester/api.ts",
+  "raftlab/kit": "tester/kit.ts",
   "raftlab/settings": "tester/settings.ts",
   "raftlab/testing": "tester/cli/own/testing.ts",
 };
+const LAST = Object.values(COMMITS).at(-1)!;
 const cwd = kitRoot();
 
 /** A shallow clone lacks the released commits. */
-const withHistory = testIf(
-  spawnSync("git", ["cat-file", "-e", COMMITS["0.1"]], { cwd }).status === 0,
-  "no Git history",
-);
+const withHistory = testIf(spawnSync("git", ["cat-file", "-e", LAST], { cwd }).status === 0, "no Git history");
 
 // Inside the kit's package, `raftlab/kit` resolves as it does in a course.
 let folder: string;
@@ -76,36 +75,15 @@ function expectToCompile(config: object) {
 
 const { compilerOptions } = JSON.parse(course3["tsconfig.json"]) as { compilerOptions: object };
 const AS_IN_A_COURSE = { compilerOptions: { ...compilerOptions, typeRoots: undefined } };
-/** Since 0.5, the built-in labs use ES2023. Tests with `raftlab/testing` need jest's types too. */
+/** The built-in labs use ES2023. Tests with `raftlab/testing` need jest's types too. */
 const AS_IN_THE_KIT = {
   compilerOptions: { ...AS_IN_A_COURSE.compilerOptions, target: "ES2023", types: ["node", "jest"] },
 };
-const TESTING_PROGRAM = "0.5-testing.ts";
 
-test("the files of released courses, and the programs in programs/", () => {
+test("the files of released courses", () => {
   for (const [version, files] of Object.entries(COURSES))
     for (const [path, text] of Object.entries(files)) if (path.endsWith(".ts")) write(join(version, path), text);
-  cpSync(join(__dirname, "programs"), folder, { recursive: true });
-  rmSync(join(folder, TESTING_PROGRAM));
   expectToCompile(AS_IN_A_COURSE);
-});
-
-test("the program that uses raftlab/testing", () => {
-  cpSync(join(__dirname, "programs", TESTING_PROGRAM), join(folder, TESTING_PROGRAM));
-  expectToCompile(AS_IN_THE_KIT);
-});
-
-withHistory.each([
-  ["0.3 and 0.4", [COMMITS["0.3"], COMMITS["0.4"]], AS_IN_A_COURSE],
-  ["0.5 to 0.7", [COMMITS["0.5"], COMMITS["0.6"], COMMITS["0.7"]], AS_IN_THE_KIT],
-  ["0.8 to 0.11", [COMMITS["0.8"], COMMITS["0.9"], COMMITS["0.10"], COMMITS["0.11"]], AS_IN_THE_KIT],
-])("the labs of %s, and every name and type that raftlab/kit exported then", (_, commits, config) => {
-  for (const commit of commits) {
-    checkOut(commit, "labs", "tester/kit.ts");
-    const entry = join(commit, "tester/kit.ts");
-    write(entry, readFileSync(join(folder, entry), "utf8").replaceAll(/"\.\/.*"/g, '"raftlab/kit"'));
-  }
-  expectToCompile(config);
 });
 
 /** Returns the names that an entry file exports, whether it declares them or passes them on. */
@@ -115,23 +93,21 @@ function namesExportedBy(source: string): string[] {
   return [...declared, ...lists.flatMap((list) => list.match(/\w+(?=\s*(?:,|$))/g) ?? [])];
 }
 
-withHistory.each(["0.5", "0.6", "0.7", "0.8", "0.9", "0.10", "0.11"] as const)(
-  "every name and type that the other entries exported in version %s",
-  (version) => {
-    const commit = COMMITS[version];
-    checkOut(commit, ...Object.values(ENTRIES));
-    for (const [entry, path] of Object.entries(ENTRIES)) {
-      const names = namesExportedBy(readFileSync(join(folder, commit, path), "utf8"));
-      expect(names).not.toEqual([]);
-      write(join(commit, path), `export { ${names.join(", ")} } from "${entry}";`);
-    }
-    expectToCompile(AS_IN_THE_KIT);
-  },
-);
+/** The names that the last release marked as deprecated, or needed only for its setting `defaults`. */
+const WITHDRAWN =
+  /^(worth|betweenSaveAndWord|betweenWordAndSave|isUnasked|untilItAsks|ScenarioDice|Happening|RELEASES|DefaultsRelease)$/;
 
-describe.each(["starter", "solutions-private/reference"])("%s", (path) => {
-  withHistory.each(Object.entries(COMMITS))("of version %s", (_, commit) => {
-    checkOut(commit, path);
-    expectToCompile({ extends: "../../starter/tsconfig.json", include: [commit, "../../tester/realm/globals.d.ts"] });
-  });
+withHistory("every name and type that the last release exported", () => {
+  checkOut(LAST, ...Object.values(ENTRIES));
+  for (const [entry, path] of Object.entries(ENTRIES)) {
+    const names = namesExportedBy(readFileSync(join(folder, LAST, path), "utf8"));
+    expect(names).not.toEqual([]);
+    write(join(LAST, path), `export { ${names.filter((name) => !WITHDRAWN.test(name)).join(", ")} } from "${entry}";`);
+  }
+  expectToCompile(AS_IN_THE_KIT);
+});
+
+withHistory.each(["starter", "solutions-private/reference"])("the last release's %s", (path) => {
+  checkOut(LAST, path);
+  expectToCompile({ extends: "../../starter/tsconfig.json", include: [LAST, "../../tester/realm/globals.d.ts"] });
 });

@@ -469,7 +469,6 @@ export class Simulation {
       hasOwnMessages: loaded.program.hasOwnMessages,
       leniencies: loaded.program.leniencies,
       correctsTerms: this.continuesPastViolation || uncheckedLawsOf(scenario, loaded.program).includes("term-of-start"),
-      hasRanges: (scenario.walkable ?? scenario).abilities?.hasRanges,
       dropsExcessPrints: this.isHeavy || this.isWalkOrList || this.continuesPastViolation,
       overtimeFromUs: continuesFromUs,
       unreachableMaxMs: unreachableMaxMs(role),

@@ -6,7 +6,7 @@
  * shard controller. A service's `walk` lists operations that are always valid. If it has none, we know of no such
  * write, so clerks only read.
  */
-import { BACKUP_PER_ENTRY_MS, UNAPPLIED_MAX } from "../engine/cluster/bounds";
+import { BACKUP_PER_ENTRY_MS } from "../engine/cluster/bounds";
 import type { Clerk } from "../engine/cluster/clerk";
 import { operationWithinMs } from "../engine/cluster/clients";
 import type { ClusterEngine } from "../engine/cluster/cluster";
@@ -214,8 +214,7 @@ export class ClerkWorkload implements Workload {
     // ones.
     const highest = (field: "applied" | "appliedBefore" | "uncommitted"): number =>
       Math.max(...cluster.servers.map((id) => cluster.server(id)[field]));
-    const before = highest("appliedBefore");
-    const notReapplied = this.traits.hasRanges ? Math.max(0, before - highest("applied")) : before + UNAPPLIED_MAX;
+    const notReapplied = Math.max(0, highest("appliedBefore") - highest("applied"));
     const entries = notReapplied + highest("uncommitted");
     // With several groups, an operation may have to wait for two of them in turn.
     return Math.min(2, groups.length) * Math.max(...eachMs) + entries * BACKUP_PER_ENTRY_MS;

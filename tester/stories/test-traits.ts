@@ -48,11 +48,7 @@ interface Features {
   outlastsFaults: boolean;
   /** Whether a story can make up commands or writes. Otherwise, its clerks only read. */
   writes: boolean;
-  /**
-   * Whether the course tests the ends of the README's ranges, and whether its scope includes the heavy loads among
-   * them.
-   */
-  hasRanges: boolean;
+  /** Whether the course's scope includes the heavy loads at the ends of the README's ranges. */
   hasLoads: boolean;
   /** Whether servers must catch up without a new command, and take a snapshot that is out of date. */
   hasContinuations: boolean;

@@ -35,8 +35,8 @@ interface LanguageFinding {
   take(tree: Tree, folder: Path): FileSelection | undefined;
   /** Whether a selected file belongs to the course's tester. The build uses only what the student has added to it. */
   isCourseFile(file: SubmittedFile): boolean;
-  /** Returns a sentence for a grade about the course's files that the build replaces. See `BuildRequest`. */
-  replacedIn(files: readonly SubmittedFile[], holdsToSkeleton: boolean): string;
+  /** Returns a sentence for a grade about the course's files that the build replaces. */
+  replacedIn(files: readonly SubmittedFile[]): string;
   /** Returns the folder of the whole submission, if the given folder is only its main package. */
   folderAround(folder: string): string | undefined;
   /** Reads the file or folder of `--replica`. Returns undefined if it isn't in this language. @throws UsageError */
@@ -46,10 +46,6 @@ interface LanguageFinding {
 export interface BuildRequest {
   role: RoleInterface;
   protocol: ProtocolInterface;
-  /** Whether the build undoes changes to the course's files that would make tests easier to pass. */
-  holdsToSkeleton?: boolean | undefined;
-  /** Whether the program lists the laws that its course's tester doesn't check. */
-  listsUnchecked?: boolean | undefined;
   /** Extra environment variables for the program, in addition to those of every run. */
   environment?: Readonly<Record<string, string>> | undefined;
   /** Whether the program reports its branches and probes. Such a program only repeats a run, and is never graded. */

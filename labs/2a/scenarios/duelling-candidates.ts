@@ -1,4 +1,4 @@
-/** The duel of candidates, in both of its versions. */
+/** The duel of candidates. */
 import { ELECTION_GRACE_MS, scenario, type Cluster } from "raftlab/kit";
 import { askAtOnce, askersIn, knownLeader } from "../../shared/candidates";
 import { releaseShuffled, sleepBetween } from "../../shared/cluster-steps";
@@ -16,19 +16,19 @@ const SETUP = {
 
 /**
  * Holds vote requests until several candidates are running in the same term, and then delivers them all at once, in
- * random order. No server may vote twice (Raft §5.2).
+ * random order. No server may vote twice (Raft §5.2). The last duel begins with S0, the server with the lowest id.
  */
-export default scenario(TITLE, SETUP, async (context) => {
-  await askInRandomOrder(context.cluster);
-  await askAtOnce(context, () => 0);
-  await knownLeader(context);
-});
-
-/** The same test, in which the last duel begins with S0, the server with the lowest id. */
-export const duelWithFirstServer = scenario(TITLE, { ...SETUP, faults: [...SETUP.faults, "lose"] }, async (context) => {
+export default scenario(TITLE, { ...SETUP, faults: [...SETUP.faults, "lose"] }, async (context) => {
   await askInRandomOrder(context.cluster);
   if ((await knownLeader(context)) === 0) await askAtOnce(context, () => 0);
   await askAtOnce(context, () => 0, 0);
+  await knownLeader(context);
+});
+
+/** The duel for Paxos, in which any server may ask first. */
+export const duelInAnyOrder = scenario(TITLE, SETUP, async (context) => {
+  await askInRandomOrder(context.cluster);
+  await askAtOnce(context, () => 0);
   await knownLeader(context);
 });
 

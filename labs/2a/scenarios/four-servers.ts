@@ -9,7 +9,7 @@ export default scenario(
   "an even-sized cluster split in half",
   {
     plan: "split four servers into two pairs, cut off the leader, and then heal the network.",
-    points: 5,
+    points: 3,
     goals: ["re-election"],
     servers: 4,
     faults: ["disconnect", "partition"],

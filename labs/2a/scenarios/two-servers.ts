@@ -18,7 +18,7 @@ export default scenario(
   "a cluster of two",
   {
     plan: "keep two servers apart and then connect them, twice.",
-    points: 3,
+    points: 2,
     goals: ["election"],
     servers: 2,
     faults: ["disconnect"],

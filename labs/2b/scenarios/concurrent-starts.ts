@@ -41,12 +41,13 @@ const concurrentStarts = scenario(
     classic: true,
     faults: ["disconnect"],
   },
-  (context) => startAtOnce(context, "allowed"),
+  (context) => startAtOnce(context, "forbidden"),
 );
 
 export default concurrentStarts;
 
-export const withoutRefusals: ScenarioDefinition = {
+/** The test for other protocols, whose leaders may refuse a command. */
+export const concurrentStartsWithRefusals: ScenarioDefinition = {
   ...concurrentStarts,
-  body: (context) => startAtOnce(context, "forbidden"),
+  body: (context) => startAtOnce(context, "allowed"),
 };

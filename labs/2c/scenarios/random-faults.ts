@@ -9,7 +9,7 @@ export default scenario(
   "random faults and crashes, then agreement",
   {
     plan: "submit commands during random faults and crashes, and then commit more after healing.",
-    points: 9,
+    points: 8,
     goals: ["recovery"],
     servers: 5,
     faults: [...SWARM_FAULTS, ...SWARM_CRASHES],

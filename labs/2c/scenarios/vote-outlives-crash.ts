@@ -13,7 +13,7 @@ export default scenario(
   "one vote per term, even after a crash",
   {
     plan: "restart a server right after its vote, and let a second candidate from the same term ask it.",
-    points: 8,
+    points: 7,
     goals: ["recovery", voteInNewTerm, voteInKnownTerm],
     servers: 3,
     faults: ["disconnect", "hold", "echo", "duplicate", "pause", "crash", "crash within", "restart", "lose"],

@@ -20,7 +20,7 @@ export default scenario(
   "submits wait at a deposed leader",
   {
     plan: "send twenty submits to a partitioned leader, commit under a new one, and heal the network.",
-    points: 12,
+    points: 10,
     goals: ["failover", leaderIsDeposed],
     servers: 3,
     classic: true,

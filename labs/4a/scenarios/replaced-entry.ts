@@ -34,7 +34,7 @@ export default scenario(
   "another entry is committed at a submit's index",
   {
     plan: "send submits to a replaced leader just before it hears of its successor's entries.",
-    points: 12,
+    points: 10,
     goals: ["failover", oldLeaderIsAsked, leaderIsReelected],
     servers: 3,
     faults: ["hold", "partition"],

@@ -7,7 +7,7 @@ export default scenario(
   "all servers restart",
   {
     plan: "increment the counter twenty times, restart all servers, and check their counts.",
-    points: 8,
+    points: 6,
     goals: ["recovery"],
     servers: 3,
     classic: true,

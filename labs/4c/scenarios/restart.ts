@@ -17,7 +17,7 @@ export default scenario(
   "a restart from a snapshot",
   {
     plan: "write one key before a snapshot and one after it, restart all servers, and read both.",
-    points: 8,
+    points: 4,
     goals: ["compaction", restoredServerServes],
     servers: 3,
     maxRaftState: MAX_RAFT_STATE,

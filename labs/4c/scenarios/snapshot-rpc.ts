@@ -18,7 +18,7 @@ export default scenario(
   "a server catches up from a snapshot and becomes leader",
   {
     plan: "cut off a server while the others take snapshots, bring it back, and make it leader.",
-    points: 10,
+    points: 8,
     goals: ["compaction", laggardServes],
     servers: 3,
     maxRaftState: MAX_RAFT_STATE,

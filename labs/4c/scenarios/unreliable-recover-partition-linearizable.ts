@@ -16,7 +16,7 @@ export default scenario(
   "snapshots with seven servers, fifteen clerks and all faults",
   {
     plan: "run fifteen clerks through partitions, lost messages and restarts of all servers, with snapshots on.",
-    points: 9,
+    points: 7,
     goals: ["compaction", retryMeetsRestart],
     servers: 7,
     network: unreliable,

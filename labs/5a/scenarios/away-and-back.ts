@@ -1,4 +1,3 @@
-/** The two forms of this test: without and with the default `absent-store`. */
 import { scenario, type Clerk, type ScenarioContext } from "raftlab/kit";
 import { untilSeen } from "../../shared/cluster-steps";
 import {
@@ -15,38 +14,18 @@ import {
   type Deployment,
 } from "../../shared/sharded/index";
 
-const TITLE = "a shard moves away and back";
-const SETTINGS = { points: 4, ...withGroups(2) };
-const GOALS = ["service", shardComesBack] as const;
-
 /**
  * G1 rejects a clerk's request. Before the clerk reads the new configuration, the shard is back at G1 with a newer
- * value.
+ * value. Afterward, the store is unreachable for a long time: for a change, for a query, and for clerks that have
+ * missed the change.
  */
 export default scenario(
-  TITLE,
+  "a shard moves away and back",
   {
-    ...SETTINGS,
-    plan: "move a shard away and back during a clerk's get.",
-    goals: GOALS,
-    faults: ["hold", "cut"],
-  },
-  async (context) => {
-    const { store } = await moveAwayAndBack(context);
-    await store.readAll();
-  },
-);
-
-/**
- * Afterward, the store is unreachable for a long time: for a change, for a query, and for clerks that have missed the
- * change.
- */
-export const withAbsentStore = scenario(
-  TITLE,
-  {
-    ...SETTINGS,
+    points: 4,
+    ...withGroups(2),
     plan: "move a shard away and back during a clerk's get, and then make the configuration store unreachable.",
-    goals: [...GOALS, waitsForStore("changeConfigTo"), waitsForStore("query")],
+    goals: ["service", shardComesBack, waitsForStore("changeConfigTo"), waitsForStore("query")],
     faults: ["hold", "cut", "disconnect", "crash", "restart"],
   },
   async (context) => {

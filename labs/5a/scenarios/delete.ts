@@ -28,32 +28,19 @@ async function moveAway(store: Deployment): Promise<boolean> {
   return true;
 }
 
-/** After a join, each group's snapshot must hold only its own shards. Corresponds to MIT's TestDeleteBasic5A. */
-const deletes = scenario(
-  "the old owner deletes the shards that moved",
+/**
+ * After a join, each group's snapshot must hold only its own shards. The old owner's shows how large the values are in
+ * the program's encoding. Corresponds to MIT's TestDeleteBasic5A.
+ */
+export default scenario(
+  "a shard that moved is stored only once",
   {
-    plan: "move six shards with large values to another group, and measure the old owner's snapshot.",
+    plan: "move six shards with large values to another group, and measure both groups' snapshots.",
     points: 4,
     goals: ["service", "compaction"],
     classic: true,
     ...withGroups(2),
     maxRaftState: 1_000,
-  },
-  async (context) => {
-    const store = await startWithLargeValues(context);
-    await moveAway(store);
-    await store.readAll();
-  },
-);
-
-export default deletes;
-
-/** Also limits the new owner's snapshot. The old owner's shows how large the values are in the program's encoding. */
-export const withBothSnapshots = scenario(
-  "a shard that moved is stored only once",
-  {
-    ...deletes,
-    plan: "move six shards with large values to another group, and measure both groups' snapshots.",
   },
   async (context) => {
     const { cluster, groups, demands } = context;

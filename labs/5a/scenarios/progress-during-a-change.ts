@@ -4,11 +4,7 @@ import { Deployment, getsAreFast, hangingChange, keyIn, withGroups } from "../..
 /** The keys of the two shards that stay, one at G1 and one at G2. */
 const STAYING = [keyIn(0), keyIn(1)];
 
-/** @param meanwhile runs while the change is still stuck, just before G3 comes back */
-async function useDuringChange(
-  context: ScenarioContext,
-  meanwhile?: (store: Deployment) => unknown,
-): Promise<Deployment> {
+async function useDuringChange(context: ScenarioContext): Promise<Deployment> {
   const store = await Deployment.start(context, [0, 1, 2, 3]);
   await store.change(store.moving({ 1: "G2" }));
   await hangingChange(store, store.moving({ 2: "G2", 3: "G3" }), "G3");
@@ -18,7 +14,7 @@ async function useDuringChange(
     await store.read(key, clerk);
   }
   await store.ask(await context.clients.other("controller"), "query");
-  await meanwhile?.(store);
+  await timeGets(store);
   await store.switchOn("G3");
   await store.awaitAnswers(store.controller);
   await store.readAll();
@@ -42,27 +38,16 @@ function timeGets(store: Deployment): Promise<void> {
  * A configuration change is stuck halfway, because one of the new owners is down. The other groups in the change must
  * keep serving the shards that don't move, even to a new clerk. Corresponds to MIT's TestProgressJoin5A.
  */
-const progress = scenario(
+export default scenario(
   "shards that don't move are served during a change",
   {
-    plan: "use the shards that stay in place while a change waits for a group that is down.",
+    plan: "time gets of the shards that stay in place, while a change waits for a group and while other shards move.",
     points: 4,
     goals: ["service"],
     classic: true,
     ...withGroups(3),
     faults: ["crash", "restart"],
-  },
-  async (context) => void (await useDuringChange(context)),
-);
-
-export default progress;
-
-export const fastDuringAChange = scenario(
-  progress.title,
-  {
-    ...progress,
-    plan: "time gets of the shards that stay in place, while a change waits for a group and while other shards move.",
     measuresSpeed: true,
   },
-  async (context) => timeDuringMoves(await useDuringChange(context, timeGets)),
+  async (context) => timeDuringMoves(await useDuringChange(context)),
 );

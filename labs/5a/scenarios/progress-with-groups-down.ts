@@ -21,26 +21,15 @@ async function useTwoOfFour(context: ScenarioContext): Promise<[Deployment, stri
  * Two of four groups are down. Clerks must still be able to read and write the keys of the other two. Corresponds to
  * MIT's TestProgressShutdown5A.
  */
-const progress = scenario(
+export default scenario(
   "groups that are down don't block the others",
   {
-    plan: "shut down two of four groups, and read and write the keys of the other two.",
+    plan: "shut down two of four groups, use the keys of the other two, and time 30 gets.",
     points: 2,
     goals: ["service"],
     classic: true,
     ...withGroups(4),
     faults: ["crash"],
-  },
-  async (context) => void (await useTwoOfFour(context)),
-);
-
-export default progress;
-
-export const fastWithGroupsDown = scenario(
-  progress.title,
-  {
-    ...progress,
-    plan: "shut down two of four groups, use the keys of the other two, and time 30 gets.",
     measuresSpeed: true,
   },
   async (context) => {

@@ -1,4 +1,3 @@
-/** The two forms of this test: without and with the default `absent-store`. */
 import { scenario, type ScenarioContext } from "raftlab/kit";
 import {
   abandonChange,
@@ -12,35 +11,17 @@ import {
   type Deployment,
 } from "../../shared/sharded/index";
 
-const TITLE = "the store's replies to the controller are lost";
-const SETTINGS = { points: 16, ...withGroups(2) };
-const GOALS = ["service", replyIsLost("changeConfigTo"), replyIsLost("initController")] as const;
-
 /**
  * Each of the controller's writes to the store succeeds, but its reply is lost, so every put returns ErrMaybe. The same
- * happens to a controller that recovers a change.
+ * happens to a controller that recovers a change. Afterward, such a controller can't reach the store for a long time.
  */
 export default scenario(
-  TITLE,
+  "the store's replies to the controller are lost",
   {
-    ...SETTINGS,
-    plan: "lose the replies to the controllers' writes to the store.",
-    goals: GOALS,
-    faults: ["hold", "lose", "crash"],
-  },
-  async (context) => {
-    const { store } = await loseReplies(context);
-    await store.readAll();
-  },
-);
-
-/** Afterward, a controller that recovers a change can't reach the store for a long time. */
-export const withAbsentStore = scenario(
-  TITLE,
-  {
-    ...SETTINGS,
+    points: 16,
+    ...withGroups(2),
     plan: "lose the replies to the controllers' writes to the store, and then make the store unreachable.",
-    goals: [...GOALS, waitsForStore("initController")],
+    goals: ["service", replyIsLost("changeConfigTo"), replyIsLost("initController"), waitsForStore("initController")],
     faults: ["hold", "lose", "crash", "restart", "disconnect"],
   },
   async (context) => {

@@ -8,7 +8,7 @@ export default scenario(
   "servers are added",
   {
     plan: "shrink to one voter, and add servers under one leader and then under another.",
-    points: 7,
+    points: 6,
     goals: ["succession"],
     servers: 5,
     faults: ["crash", "restart", "disconnect"],

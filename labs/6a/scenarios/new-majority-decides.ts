@@ -22,7 +22,7 @@ export default scenario(
   "the new voters decide a change",
   {
     plan: "let additions and removals reach a majority of the old voters, but not of the new ones.",
-    points: 7,
+    points: 6,
     goals: ["agreement", staysOpen, meetsOldMajority],
     servers: 5,
     faults: ["crash", "restart", "partition", "disconnect", "cut"],

@@ -9,8 +9,9 @@ export default scenario(
     points: 6,
     goals: ["agreement", changeIsLost],
     servers: 5,
-    quick: 5,
-    grade: 20,
+    // Walks follow each seed, so a few seeds are enough.
+    quick: 1,
+    grade: 4,
     aroundWalk: walkAndChange,
     faults: [...SWARM_FAULTS, ...SWARM_CRASHES],
   },

@@ -7,7 +7,7 @@ export default scenario(
   "from five voters to one",
   {
     plan: "remove one follower at a time, and switch each off.",
-    points: 7,
+    points: 6,
     goals: ["agreement"],
     servers: 5,
     faults: ["crash", "disconnect"],

@@ -10,8 +10,9 @@ export default scenario(
     points: 12,
     goals: ["compaction", changeIsLost],
     servers: 5,
-    quick: 5,
-    grade: 20,
+    // Walks follow each seed, so a few seeds are enough.
+    quick: 1,
+    grade: 4,
     snapshotEvery: SNAPSHOT_EVERY,
     aroundWalk: walkAndChange,
     faults: [...SWARM_FAULTS, ...SWARM_CRASHES, "snapshot"],

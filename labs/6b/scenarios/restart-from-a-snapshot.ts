@@ -9,7 +9,7 @@ export default scenario(
   "the voters survive a snapshot",
   {
     plan: "drop all changes from the logs, elect and restart, and restart again after one more change.",
-    points: 14,
+    points: 12,
     goals: ["compaction"],
     servers: 5,
     snapshotEvery: SNAPSHOT_EVERY,

@@ -14,7 +14,7 @@ export default scenario(
   "a snapshot brings the voters",
   {
     plan: "replace voters while one is away, trim the logs, and make that server lead, once after a restart.",
-    points: 14,
+    points: 12,
     goals: ["compaction", installs, leadsAtOnce],
     servers: 5,
     snapshotEvery: SNAPSHOT_EVERY,

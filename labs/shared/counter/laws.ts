@@ -139,16 +139,8 @@ export const oneOrder = lawOnHistory(
   { id: "all-servers-carry-out-the-same-requests-in-the-same-order", kind: "wrong result" },
 );
 
-/** With defaults before 0.11, one test checks this. */
-export const allGetResults = lawForFailedCheck({
-  id: "a-leader-gives-each-submit-its-result",
-  title: "A leader gives each submit its result",
-  what: "A healthy leader rejected submits with ErrWrongLeader.",
-});
-
-/** Replaces {@link allGetResults}. */
 export const noSubmitIsRefused = leadersDontRefuse(SUBMIT, {
-  id: allGetResults.name,
+  id: "a-leader-gives-each-submit-its-result",
   title: "A healthy leader doesn't refuse a submit",
   mustAnswer: true,
 });

@@ -1,6 +1,5 @@
 /** The steps of the tests that change the voters at random. */
 import { goal, isVoterChange, percent, swarm, type NodeId, type ScenarioContext } from "raftlab/kit";
-import type { LabDefinition, ScenarioDefinition } from "raftlab/kit";
 import { splitOff, submit } from "../cluster-steps";
 import { offer, readyLeader, toggle, toggled, type Accepted } from "./changes";
 import { twoVotersGoOn } from "./probes";
@@ -34,15 +33,6 @@ export async function randomChanges(context: ScenarioContext): Promise<void> {
     await demands.agree("set b");
   }
   await twoVotersGoOn(context);
-}
-
-/** Lets walks follow each seed of a random test. They take the place of most of its seeds. */
-export function withWalks(test: ScenarioDefinition): NonNullable<LabDefinition["additions"]>[number] {
-  return {
-    since: "changing-walks",
-    walks: { "random-changes": 8_000 },
-    scenarios: { "random-changes": { ...test, quick: 1, grade: 4 } },
-  };
 }
 
 /** After a walk, the healthy cluster must still make a change, whatever became of the earlier ones. */

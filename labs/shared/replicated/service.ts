@@ -15,23 +15,24 @@ import { OPERATIONS } from "../versioned/store";
 
 const SERVER = "ReplicatedStore";
 
-export const STORE_METHODS = [`${SERVER}.get`, `${SERVER}.put`];
-
 export const clerksPause = lawForFailedCheck({
   id: "a-clerk-doesn-t-flood-the-servers",
   title: "A clerk doesn't flood the servers",
   what: "A clerk sent too many requests while there was no leader.",
 });
 
-const STORE = {
+/** The counter of Lab 4A is a second service on the same state machine layer. Only Lab 4C needs it. */
+const store = service({
   name: "replicated-store",
   server: { file: "versioned/replicated-store.ts", className: SERVER },
   clerk: { file: "versioned/replicated-clerk.ts", className: "ReplicatedClerk" },
   operations: OPERATIONS,
+  otherServers: { counter: { ...COUNTER.server, isOptional: true } },
   otherClients: {
     user: { file: "versioned/replicated-lock-user.ts", className: "ReplicatedLockUser", operations: LOCK_OPERATIONS },
+    counter: { ...COUNTER.clerk, operations: COUNTER.operations, isOptional: true },
   },
-  neverTwice: [`${SERVER}.put`],
+  neverTwice: [`${SERVER}.put`, SUBMIT],
   tellsLayers: true,
   model: versionsAreLinearizable(),
   // A random workload doesn't track versions, so `write` creates a new key, and `others` guesses the version.
@@ -40,45 +41,30 @@ const STORE = {
     write: (unique) => ["put", unique.slice(0, 40), unique, 0],
     others: (unique, count) => [["put", `k${Math.floor(count / 4)}`, unique, count % 4]],
   },
-  languages: { go: REPLICATED_STORE_IN_GO },
-} satisfies Parameters<typeof service>[0];
+  languages: { go: withCounterInGo(REPLICATED_STORE_IN_GO) },
+});
 
-/**
- * The store, with the counter of Lab 4A as a second service on the same state machine layer. Only Lab 4C needs it.
- */
-export const WITH_COUNTER = {
-  since: "rsm-snapshots",
-  service: service({
-    ...STORE,
-    otherServers: { counter: { ...COUNTER.server, isOptional: true } },
-    otherClients: {
-      ...STORE.otherClients,
-      counter: { ...COUNTER.clerk, operations: COUNTER.operations, isOptional: true },
-    },
-    neverTwice: [...STORE.neverTwice, SUBMIT],
-    languages: { go: withCounterInGo(REPLICATED_STORE_IN_GO) },
-  }),
-};
-
-export const WITH_PUT_LAWS = {
-  since: "service-laws",
-  laws: [leadersDontRefuse(`${SERVER}.put`), maybeMeansRejectedRetry(SERVER)],
-};
-
-/** The settings that Labs 4B and 4C share. */
-export const REPLICATED = {
-  service: service(STORE),
-  additions: [WITH_COUNTER, WITH_PUT_LAWS],
-  isElective: true,
-  isAudited: true,
-  laws: [
+/** @param otherMethods more methods that a server must answer promptly if it doesn't lead */
+export function storeLaws(...otherMethods: string[]): NonNullable<LabDefinition["laws"]> {
+  return [
     messagesKeepTheirForm(formsOf(SERVER, "ErrWrongLeader")),
     clerksReportTheReply(SERVER),
     oneOkPerVersion(SERVER),
-    nonLeadersReplyPromptly(...STORE_METHODS),
+    nonLeadersReplyPromptly(`${SERVER}.get`, `${SERVER}.put`, ...otherMethods),
     clerksPause,
     oneHolder,
     onlyGetAndPut(SERVER),
     operationsEnd,
-  ],
+  ];
+}
+
+/** They come last, so that a wrong result in the same event is reported first. */
+export const PUT_LAWS = [leadersDontRefuse(`${SERVER}.put`), maybeMeansRejectedRetry(SERVER)];
+
+/** The settings that Labs 4B and 4C share. */
+export const REPLICATED = {
+  service: store,
+  isElective: true,
+  isAudited: true,
+  laws: [...storeLaws(), ...PUT_LAWS],
 } satisfies Partial<LabDefinition>;

@@ -80,12 +80,6 @@ export const SHARDED = {
   service: sharded,
   isElective: true,
   isAudited: true,
-  additions: [
-    {
-      since: "service-laws",
-      laws: [oneOkPerVersion("ShardServer"), leadersDontRefuse("ShardServer.put", { needsFormats: true })],
-    },
-  ],
   laws: [
     messagesKeepTheirForm(FORMS),
     clerksReportTheReply("ShardServer", locateKey),
@@ -98,5 +92,7 @@ export const SHARDED = {
     stepsComeInOrder,
     changesAreFinished,
     operationsEnd,
+    oneOkPerVersion("ShardServer"),
+    leadersDontRefuse("ShardServer.put", { needsFormats: true }),
   ],
 } satisfies Partial<LabDefinition>;

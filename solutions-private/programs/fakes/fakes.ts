@@ -23,7 +23,7 @@ function alone(...labs: readonly Lab[]): Fake["right"] {
 /** Marks the tests in which no server crashes as deserved. */
 function withoutCrashes(...labs: readonly Lab[]): Fake["right"] {
   const tests = labs.flatMap((lab) => scenariosOf(lab));
-  const calm = tests.filter(({ promises = [] }) => !promises.includes("crash") && !promises.includes("crash within"));
+  const calm = tests.filter(({ faults = [] }) => !faults.includes("crash") && !faults.includes("crash within"));
   return Object.fromEntries(calm.map(({ lab, name }) => [`${lab}/${name}`, NO_CRASH]));
 }
 

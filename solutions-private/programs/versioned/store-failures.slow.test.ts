@@ -1,5 +1,4 @@
 /** Tests that each law of Labs 1 and 4 catches a mutant and explains what happened. */
-import { currentCourse, useCourse } from "../../../tester/course/course";
 import { findScenario, labPart, scenariosOf } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { explain } from "../../../tester/explain/explain";
@@ -70,29 +69,19 @@ test.each(versionedFakes.filter(({ labs }) => labs.includes("1b")))("$name passe
   expect(passed).toEqual([]);
 });
 
-test.each(["0.10", "0.11"] as const)(
-  "with the defaults of %s, a layer may notice its election late",
-  async (defaults) => {
-    const course = currentCourse();
-    const changed = { ...course, defaults };
-    const poller = versionedBank.variants.find(({ name }) => name === "polls-slowly")!;
-    // This one serves at once, so its first poll ends submits that are waiting.
-    const changes = poller.changes
-      .filter(({ replace }) => !replace.includes("!this.seen.isLeader"))
-      .map((change) => ({ ...change, replace: change.replace.replace("850", "30") }));
-    const refuser = versionedBank.mutants.find(({ name }) => name === "one-submit-at-a-time")!;
-    const verdictsOf = async (source: Changed): Promise<string[]> => {
-      const program = new LoadedProgram(await buildProgram(source, labPart("4a").role));
-      const verdicts = new Set<string>();
-      for (let seed = 1; seed <= 30; seed++)
-        verdicts.add((await runOnce(program, findScenario("4a", "concurrent")!, seed, "")).outcome.verdict);
-      return [...verdicts];
-    };
-    useCourse(() => changed);
-    try {
-      expect([await verdictsOf({ ...poller, changes }), await verdictsOf(refuser)]).toEqual([["pass"], ["fail"]]);
-    } finally {
-      useCourse(() => course);
-    }
-  },
-);
+test("a layer may notice its election late", async () => {
+  const poller = versionedBank.variants.find(({ name }) => name === "polls-slowly")!;
+  // This one serves at once, so its first poll ends submits that are waiting.
+  const changes = poller.changes
+    .filter(({ replace }) => !replace.includes("!this.seen.isLeader"))
+    .map((change) => ({ ...change, replace: change.replace.replace("850", "30") }));
+  const refuser = versionedBank.mutants.find(({ name }) => name === "one-submit-at-a-time")!;
+  const verdictsOf = async (source: Changed): Promise<string[]> => {
+    const program = new LoadedProgram(await buildProgram(source, labPart("4a").role));
+    const verdicts = new Set<string>();
+    for (let seed = 1; seed <= 30; seed++)
+      verdicts.add((await runOnce(program, findScenario("4a", "concurrent")!, seed, "")).outcome.verdict);
+    return [...verdicts];
+  };
+  expect([await verdictsOf({ ...poller, changes }), await verdictsOf(refuser)]).toEqual([["pass"], ["fail"]]);
+});

@@ -32,10 +32,10 @@ import { selectChains } from "../../../tester/run/audit/plan";
 import { Simulation } from "../../../tester/run/simulation";
 import { shareOf } from "../../../tester/dev/sample.fixture";
 
-// Under later defaults, walks replace some of the stories.
-const COURSE = { ...currentCourse(), defaults: "0.7" as const };
-useCourse(() => COURSE);
-afterEach(() => useCourse(() => COURSE));
+// Walks replace some of the stories, so this course has none.
+const { parts, ...settings } = currentCourse();
+const withoutWalks = Object.entries(parts).map(([lab, part]) => [lab, { ...part, walks: {} }] as const);
+useCourse(() => ({ ...settings, parts: Object.fromEntries(withoutWalks) }));
 
 const VR = bankOf("vr").variants[0];
 const VERSIONED: Changed = { name: "versioned", elective: "versioned", changes: [] };
@@ -87,9 +87,7 @@ async function firstFailure(play: () => Promise<Run>): Promise<Run> {
 const PLAIN = STORIES.filter(({ name, audits, stalls }) => !isStallStory(name) && (audits ?? !stalls));
 
 test.each(PLAIN.map(({ name }) => name))("%s exposes a bug that its test misses", async (name) => {
-  const { lab, program: source, defaults } = PROOFS[name];
-  const course = defaults === undefined ? COURSE : { ...COURSE, defaults };
-  useCourse(() => course);
+  const { lab, program: source } = PROOFS[name];
   const program = new LoadedProgram(await buildProgram(source, labPart(lab).role));
   expect((await tryStory(program, lab, storyNamed(name), 24)).failure).toBeDefined();
   // The story must do the harm itself, and not only the one that follows it.

@@ -135,7 +135,5 @@ test.each([1, 2, 7])(
       edits: expect.stringMatching(`^g${size}`),
       violation: { law: "operation" },
     });
-    const older = { ...test, abilities: { ...test.abilities!, hasRanges: false, walkEvents: 1 } };
-    expect((await search(program, older, { walks: "quick" })).failed).toBeUndefined();
   },
 );

@@ -11,7 +11,6 @@ import { sumBy } from "../../base/sum";
 import { UsageError } from "../../base/usage-error";
 import { OMITTED_TESTS_KEY, everyTestOf, labNames, labPart, mainProtocol, scenariosOf } from "../../course/registry";
 import { fullName, partsNamed, type ListedScenario } from "../../course/choose-tests";
-import { resolveDefaults } from "../../course/defaults";
 import { courseSettings, type Settings } from "../../grade/settings";
 import { baseProtocolOf } from "../../protocols/base-protocol";
 import { protocolOf } from "../../protocols/protocols";
@@ -76,8 +75,7 @@ function publicTests(parts: readonly LabFiles[]): string[] {
  * points.
  */
 function buildStudentSettings(parts: readonly LabFiles[], settings: Settings): Settings {
-  const { bounds, raft, tests, grading, playground } = settings;
-  const { defaults, continuations, gradedScope } = resolveDefaults(settings);
+  const { bounds, raft, scope, continuations, tests, grading, playground } = settings;
   const labs = parts.map(({ lab }) => lab);
   const isReleased = (lab: string): boolean => labs.includes(lab);
   const publicSettings = publicTests(parts).flatMap((key) => (key in tests ? [[key, tests[key]] as const] : []));
@@ -90,8 +88,7 @@ function buildStudentSettings(parts: readonly LabFiles[], settings: Settings): S
   return {
     bounds,
     raft,
-    defaults,
-    scope: gradedScope,
+    scope,
     continuations,
     tests: Object.fromEntries<TestSettings>([...publicSettings, ...reserved]),
     grading: { ...grading, labs: filterByKey(grading.labs, isReleased), late },

@@ -7,7 +7,7 @@ import type { Settings } from "../../grade/settings";
 const TYPES: Readonly<Record<keyof Settings, string>> = {
   bounds: "Bounds",
   raft: "RaftRules",
-  defaults: "DefaultsRelease",
+  defaults: "string",
   scope: "Scope",
   continuations: "boolean",
   tests: "Record<string, TestSettings>",
@@ -19,8 +19,8 @@ export const SETTING_NAMES = Object.keys(TYPES) as readonly (keyof Settings)[];
 
 export function formatSettings(settings: Readonly<Partial<Record<keyof Settings, unknown>>>): string {
   const head = `/** The settings of your course. The grader has its own copy. */
-import type { Bounds, DefaultsRelease, Grading, RaftRules, Scope, TestSettings } from "./tester/settings";`;
-  const values = SETTING_NAMES.map(
+import type { Bounds, Grading, RaftRules, Scope, TestSettings } from "./tester/settings";`;
+  const values = SETTING_NAMES.filter((name) => settings[name] !== undefined).map(
     (name) => `export const ${name}: ${TYPES[name]} = ${JSON.stringify(settings[name], null, 2)};`,
   );
   return `${[head, ...values].join("\n\n")}\n`;

@@ -3,7 +3,6 @@ import { zipSync, type Zippable, type ZippableFile } from "fflate";
 import { packagesFor } from "../../base/outputs";
 import { readFiles, readUnixText } from "../../base/read-text";
 import { UsageError } from "../../base/usage-error";
-import { currentCourse } from "../../course/course";
 import { kitVersion } from "../../run/kit-identity";
 import { DECLARATIONS } from "../../submission/type-check/declarations";
 import { loadLanguages, type ByLanguage } from "../../submission/languages";
@@ -51,7 +50,7 @@ export function buildGradescopeBundle(kit: string, { args, salt, compilers = {},
     const release = language.release(compilers[language.id]!);
     const advice = `Pass the course's version, or change ${language.versionFile}.`;
     const difference = describeVersionMismatch(language, release.version, `The folder of --${language.id}`, advice);
-    if (difference !== undefined && currentCourse().pinsCompilers) throw new UsageError(difference);
+    if (difference !== undefined) throw new UsageError(difference);
     for (const [name, content] of readFiles(kit, insideFiles(kit))) files.set(name, content);
     for (const [name, content] of release.files) files.set(`${language.id}/${name}`, content);
     const license = licenseSection(`${language.name}, in the folder ${language.id}/`, release.license);

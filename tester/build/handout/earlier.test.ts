@@ -1,6 +1,5 @@
 import { join } from "node:path";
 import { updateFolder } from "../../base/written-folder";
-import { currentCourse, useCourse } from "../../course/course";
 import { defaultReleasedLabs } from "../course-sources/release";
 import { folderWith } from "../course-sources/course.fixture";
 import { fillInFromEarlierHandout } from "./earlier";
@@ -38,14 +37,6 @@ test("a flag overrides the earlier handout", () => {
 test("a new folder gets the defaults", () => {
   const choice = fillInFromEarlierHandout(join(packed, "new"), { force: true });
   expect(choice).toEqual({ before: [], asked: defaultReleasedLabs(), packed: true, hints: true });
-});
-
-test("a course with the defaults of 0.4 still hands out the tester's sources", () => {
-  const course = currentCourse();
-  useCourse(() => ({ ...course, defaults: "0.4" }));
-  const forms = [join(packed, "new"), packed].map((out) => fillInFromEarlierHandout(out, {}).packed);
-  useCourse(() => course);
-  expect(forms).toEqual([false, true]);
 });
 
 test("a damaged package.json doesn't turn the hints on", () => {

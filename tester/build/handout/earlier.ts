@@ -8,7 +8,6 @@ import { tryParseJson } from "../../base/text/json";
 import { readTextOrEmpty } from "../../base/read-text";
 import { SUMS } from "../../base/written-folder";
 import { UsageError } from "../../base/usage-error";
-import { currentCourse } from "../../course/course";
 import { labNames } from "../../course/registry";
 import { parseLabList } from "../course-sources/release";
 
@@ -53,7 +52,7 @@ export function fillInFromEarlierHandout(out: string, { labs, force, packed, hin
   return {
     before,
     asked: labs === undefined && force && before.length > 0 ? before : parseLabList(labs),
-    packed: packed ?? (isHandout ? !/ {2}tester\/(?!package\/)/.test(sums) : currentCourse().packsHandouts),
+    packed: packed ?? (!isHandout || !/ {2}tester\/(?!package\/)/.test(sums)),
     hints: hints ?? (!isHandout || readHintsSetting(out)),
   };
 }

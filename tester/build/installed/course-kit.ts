@@ -89,7 +89,7 @@ function runBuild(kit: string, args: readonly string[]): void {
 export function kitOfCourse(kit: string, course: string): string {
   const overlay = new Overlay(kit, course);
   const folder = buildKitIfMissing(kit, course, overlay);
-  for (const note of [...overlay.notes, ...describeUnusedFiles(folder), ...describeStrays(course)])
+  for (const note of [...describeUnusedFiles(folder), ...describeStrays(course)])
     process.stderr.write(`Note: ${shownLine(note)}\n`);
   return folder;
 }

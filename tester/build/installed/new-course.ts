@@ -4,7 +4,7 @@ import { BUILT } from "../../base/outputs";
 import { formatJsonFile } from "../../base/text/json";
 import { readText } from "../../base/read-text";
 import { SETTINGS_FILE } from "../../base/kit-root";
-import { RELEASES, type Scope } from "../../settings";
+import type { Scope } from "../../settings";
 import { versionFiles } from "../version-files";
 
 const TEMPLATES = {
@@ -68,9 +68,7 @@ function isUrl(spec: string): boolean {
 export function generateCourseFiles(kit: string, spec: string, scope: Scope = "auto"): Map<string, string> {
   const manifest = { name: "raft-course", private: true, scripts: SCRIPTS, dependencies: { raftlab: spec } };
   const readTemplate = (name: string) =>
-    readText(kit, "tester/build/installed/template", name)
-      .replace('= "auto";', `= "${scope}";`)
-      .replace("NEWEST", RELEASES.at(-1)!);
+    readText(kit, "tester/build/installed/template", name).replace('= "auto";', `= "${scope}";`);
   return new Map([
     ["package.json", formatJsonFile(manifest)],
     ["tsconfig.json", formatJsonFile(TSCONFIG)],

@@ -22,8 +22,6 @@ const COURSE_FOLDERS = ["labs", "starter"];
 
 /** A snapshot of a course's kit. The files are read once, so the hash always matches what is written. */
 export class Overlay {
-  /** Remarks on the course's settings. */
-  readonly notes: string[] = [];
   /** The course's files, by path. */
   private readonly own: ReadonlyMap<string, Buffer>;
   /** The installed package's files, by path. */
@@ -37,7 +35,7 @@ export class Overlay {
     const shipped = listPackedFiles(kit).filter((path) => !path.startsWith(BUILT) || path.startsWith(SITE_PARTS));
     const own = COURSE_FOLDERS.flatMap((folder) => listFiles(course, folder));
     this.sources = new Map([...readFiles(kit, withoutOverriddenLab(shipped, own)), ...readOmittedFiles(kit)]);
-    const settings = generateCompleteSettings(kit, course, (note) => this.notes.push(note));
+    const settings = generateCompleteSettings(kit, course);
     this.own = readFiles(course, own).set(SETTINGS_FILE, Buffer.from(settings));
     this.links = Object.keys(allDependencies(readManifest(kit))).flatMap((name): [string, string][] => {
       const folder = packageFolder(name, kit);

@@ -1,8 +1,7 @@
 import * as defaults from "../../../raftlab.config";
 import { kitRoot } from "../../base/kit-root";
 import { loadCourseSource } from "../../grade/course-code";
-import course3 from "../../released/files/0.3/course.json";
-import course4 from "../../released/files/0.4/course.json";
+import course6 from "../../released/files/0.6/course.json";
 import { folderWith } from "../course-sources/course.fixture";
 import { generateCourseFiles } from "./new-course";
 import { generateCompleteSettings } from "./whole-settings";
@@ -29,12 +28,8 @@ test("omitted fields of a settings group keep their defaults, but a list of lab 
     export const bounds = { leaderWithinMs: { is: 8000, because: "so" } };`;
   expect(settingsOf(source, { "due.json": '{ "2a": "2027-02-15" }' })).toEqual({
     ...defaults,
-    // An upgrade must not add requirements to an older course.
-    defaults: "0.4",
-    continuations: false,
     grading: {
       ...defaults.grading,
-      safetyCap: 80,
       labs: { "2a": 50 },
       late: { due: { "2a": "2027-02-15" }, percentADay: 0 },
     },
@@ -42,31 +37,8 @@ test("omitted fields of a settings group keep their defaults, but a list of lab 
   });
 });
 
-const OLD = course3["raftlab.config.ts"];
-const NEWER = course4["raftlab.config.ts"];
-const README = { "README.md": "The next command uses what you changed. To upgrade, change raftlab's line" };
-
-test.each([
-  ["0.3 wrote", OLD, {}, "0.3", "none"],
-  ["0.3 wrote, after an upgrade", OLD, { "vendor/raftlab-0.4.0.tgz": "" }, "0.3", "none"],
-  ["0.3 wrote, with rewritten settings", "export const tests = {};", README, "0.3", "none"],
-  ["0.3 wrote, with a setting of 0.4", `${OLD}export const continuations = false;`, {}, "0.4", 80],
-  ["0.3 wrote, with a law of 0.4", OLD, { "labs/2a/laws/soon.ts": "({ isSafety: false })" }, "0.4", 80],
-  ["0.4 wrote", NEWER, {}, "0.4", 80],
-  ["raised its number", `${OLD}export const defaults = "0.5";`, README, "0.5", 80],
-  ["raised its number to 0.6", `${OLD}export const defaults = "0.6";`, README, "0.6", "scale"],
-  ["sets its own cap", 'export const defaults = "0.3", grading = { safetyCap: 70 };', {}, "0.3", 70],
-])("the defaults of a course that %s", (_, source, files, release, safetyCap) =>
-  expect(settingsOf(source, files)).toMatchObject({ defaults: release, grading: { safetyCap } }),
-);
-
-test("an inferred release gets a note, with the line that ends it", () => {
-  const notes: string[] = [];
-  const read = (source: string): string =>
-    generateCompleteSettings(kitRoot(), folderWith({ "raftlab.config.ts": source }), (note) => notes.push(note));
-  const inferred = read(OLD);
-  expect(read(OLD + notes[0].split(": ").at(-1)!)).toBe(inferred);
-  expect(notes).toHaveLength(1);
+test("a course's line `defaults` changes no other setting", () => {
+  expect(settingsOf(course6["raftlab.config.ts"])).toEqual({ ...defaults, defaults: "0.6" });
 });
 
 test.each([

@@ -9,10 +9,8 @@ import { SETTINGS_FILE } from "../../base/kit-root";
 import type { UsageError } from "../../base/usage-error";
 import { loadCourseSource } from "../../grade/course-code";
 import type { Settings } from "../../grade/settings";
-import type { CourseSettings, DefaultsRelease } from "../../settings";
+import type { CourseSettings } from "../../settings";
 import { SETTING_NAMES, formatSettings } from "../course-sources/settings-text";
-import { inferRelease } from "./inferred-release";
-import { resolveDefaults } from "../../course/defaults";
 
 type Values = Record<string, unknown>;
 
@@ -42,21 +40,12 @@ export function mistakeInSettings(course: string, words: readonly string[], text
   return mistakeAt(SETTINGS_FILE, at < 0 ? undefined : code.slice(0, at).split("\n").length, text);
 }
 
-/** Returns the kit's settings, without the defaults that came after `release`. */
-function defaultSettings(kit: string, release: DefaultsRelease): Settings {
-  const built = join(kit, builtPath("settings.js"));
-  const newest = createRequire(built)(built) as Settings;
-  const { continuations, safetyCap } = resolveDefaults({ defaults: release });
-  return { ...newest, defaults: release, continuations, grading: { ...newest.grading, safetyCap } };
-}
-
 /**
  * Returns the source of a raftlab.config.ts with all settings.
  *
- * @param note is called with a sentence for the instructor if the course's release had to be inferred
  * @throws UsageError if the course's file fails to run, or has an unknown export
  */
-export function generateCompleteSettings(kit: string, course: string, note?: (text: string) => void): string {
+export function generateCompleteSettings(kit: string, course: string): string {
   const given: Partial<CourseSettings> = existsSync(join(course, SETTINGS_FILE))
     ? loadCourseSource(course, SETTINGS_FILE)
     : {};
@@ -67,17 +56,6 @@ export function generateCompleteSettings(kit: string, course: string, note?: (te
       [unknownName],
       `The export "${unknownName}" is not a setting. The settings are ${SETTING_NAMES.join(", ")}`,
     );
-  const release = given.defaults ?? inferRelease(course, given);
-  const settings = defaultSettings(kit, release);
-  // The sources of a course from 0.3 don't show whether it has since been graded under 0.4, which added the safety cap.
-  // So the instructor must decide.
-  const caution =
-    settings.grading.safetyCap !== "none"
-      ? ""
-      : ' They have no safety cap: if you have graded with the cap, write "0.4" as the release.';
-  if (given.defaults === undefined)
-    note?.(
-      `This course seems to be from raftlab ${release}, so it keeps that release's defaults.${caution} To confirm, add this line to ${SETTINGS_FILE}: export const defaults = "${release}";`,
-    );
-  return formatSettings(fillInDefaults(given, settings) as Settings);
+  const built = join(kit, builtPath("settings.js"));
+  return formatSettings(fillInDefaults(given, createRequire(built)(built)) as Settings);
 }

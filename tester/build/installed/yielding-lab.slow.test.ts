@@ -27,7 +27,7 @@ test("the manual's example works as labs/6a, and is handed out by default", asyn
   const cwd = folderWith({
     ...own,
     "package.json": JSON.stringify({ dependencies: { raftlab: "*" } }),
-    "raftlab.config.ts": 'export const defaults = "0.8";\n',
+    "raftlab.config.ts": 'export const scope = "auto";\n',
   });
   mkdirSync(join(cwd, "node_modules"));
   symlinkSync(kitRoot(), join(cwd, "node_modules/raftlab"), "junction");

@@ -18,17 +18,15 @@ import { buildRelease } from "../../build/course-sources/release";
 import { EXIT } from "../../run/outcome";
 import { checkSandboxKind, parseMemory } from "../../run/sandbox/choose-confinement";
 import { argumentsOf, pickChoices, optionsWithTrait, type Choices, type ChoiceTexts } from "../../grade/options";
-import { isWeighted } from "../../grade/settings";
 import { deadlineInWords, lateRuleFrom, pinDeadline } from "../../grade/rules";
 import { machineZoneName, zoneNamed } from "../../grade/time/zone";
-import { noteOlderDefaults, reportList } from "../../grade/listener";
+import { reportList } from "../../grade/listener";
 import { NO_SALT } from "../../grade/salt";
 import { buildPlanFromOptions, loadSubstituteReplica, noteUnusedCredit } from "../../grade/class/plan-options";
 import { testsOf } from "../../grade/result";
 import { writeUserFile } from "../../grade/class/result-files";
 import type { GradingPlan, LabPlan } from "../../grade/plan";
 import { parseTimeoutSeconds, parseRules } from "./grade/options";
-import { currentCourse } from "../../course/course";
 import { fullName, labsIn } from "../../course/choose-tests";
 import { scenariosOf } from "../../course/registry";
 import { languageOfFiles, type ByLanguage } from "../../submission/languages";
@@ -74,7 +72,7 @@ const PLATFORMS = {
  *
  * @throws UsageError
  */
-function buildRuleArguments(options: BundleFlags, plan: GradingPlan, platform: Platform): string[] {
+function buildRuleArguments(options: BundleFlags, platform: Platform): string[] {
   const timeZone = options.timeZone ?? machineZoneName();
   const zone = zoneNamed(timeZone);
   const rules = pinDeadline(
@@ -83,32 +81,18 @@ function buildRuleArguments(options: BundleFlags, plan: GradingPlan, platform: P
     zone,
     timeZone,
   );
-  // `routesAgree` means that a platform must give the same scores as `raftlab grade`. It is false in a course with
-  // defaults before 0.6, whose bundles ignore the lab parts' weights, and apply a late penalty only if it was typed on
-  // this command line.
-  const { routesAgree } = currentCourse();
-  const isLateLeftOut = Boolean(rules.latePenalty) && platform.hasTime && !options.isPenaltyTyped && !routesAgree;
-  const leftOut = [
-    ...(isWeighted(plan.labs) && !routesAgree ? ["the weights"] : []),
-    ...(isLateLeftOut ? ["the late penalty"] : []),
-  ];
-  if (leftOut.length > 0)
-    noteOlderDefaults(`This bundle leaves out ${leftOut.join(" and ")} that raftlab grade applies.`, printer);
-  if (rules.latePenalty && !isLateLeftOut) {
+  if (rules.latePenalty) {
     if (platform.hasTime) printer.note(deadlineInWords(rules));
     printer.note(platform.lateAdvice);
   }
-  return argumentsOf(isLateLeftOut ? { ...rules, latePenalty: 0 } : rules).flat();
+  return argumentsOf(rules).flat();
 }
 
 /** The raw command-line options of `raftlab bundle`. */
 type RawBundleOptions = ChoiceTexts & NonRuleOptions;
 
-/**
- * The parsed options. `isPenaltyTyped` says that `--late-penalty` came from the command line, not from the course's
- * settings.
- */
-type BundleFlags = Choices & NonRuleOptions & { isPenaltyTyped: boolean };
+/** The parsed options. */
+type BundleFlags = Choices & NonRuleOptions;
 
 /**
  * The options that aren't grading rules. `ByLanguage` adds one for each other language: the folder of its toolchain.
@@ -121,10 +105,7 @@ interface NonRuleOptions extends ByLanguage<string> {
 }
 
 export async function bundle(platform: string, zip: string, rawOptions: RawBundleOptions): Promise<number> {
-  const options = {
-    ...parseRules({ seeds: "grade", ...rawOptions }),
-    isPenaltyTyped: rawOptions.latePenalty !== undefined,
-  };
+  const options = parseRules({ seeds: "grade", ...rawOptions });
   noteUnusedCredit(rawOptions.credit, options, printer);
   if (platform === "gradescope") return bundleForGradescope(zip, options);
   if (platform === "classroom50") return bundleForClassroom50(zip, options);
@@ -148,7 +129,7 @@ async function bundleForPrairieLearn(zip: string, options: BundleFlags): Promise
   const plan = planImageBundle(options, (secret) => `Only the bundle for Gradescope takes --${secret}.`);
   const labs = labsIn(plan.labs);
   const args = [
-    ...buildGraderArgs(options, plan, PLATFORMS.prairielearn),
+    ...buildGraderArgs(options, PLATFORMS.prairielearn),
     ...(options.showHiddenRuns ? ["--show-hidden-runs"] : []),
   ];
   writeBundle(zip, createZip(await buildPrairieLearnFiles(buildRelease(kitRoot(), labs), args)));
@@ -184,7 +165,7 @@ async function bundleForClassroom50(zip: string, options: BundleFlags): Promise<
   const labs = labsIn(plan.labs);
   const hidden = testsOf(plan).filter(({ isHidden }) => isHidden).length;
   const publicOptions = hidden > 0 ? { ...options, labs: plan.labs.flatMap(publicTestNames) } : options;
-  const args = buildGraderArgs(publicOptions, plan, PLATFORMS.classroom50);
+  const args = buildGraderArgs(publicOptions, PLATFORMS.classroom50);
   writeBundle(zip, createZip(await buildClassroom50Files(buildRelease(kitRoot(), labs), args)));
   say(line`${shownLine(zip)}: labs ${shown(labs.join(", "))}, with no hidden seeds or hidden tests.`);
   if (hidden > 0) say(line`Left out: ${counted(hidden, "hidden test")}, so scores differ from those of raftlab grade.`);
@@ -208,7 +189,7 @@ function bundleForGradescope(zip: string, options: BundleFlags): number {
   const salt = options.salt ?? process.env.RAFTLAB_SALT;
   const plan = buildPlanFromOptions({ ...options, salt }, printer);
   const hasHiddenTests = testsOf(plan).some(({ isHidden }) => isHidden);
-  const args = buildGradescopeArgs(options, plan, salt !== undefined, hasHiddenTests);
+  const args = buildGradescopeArgs(options, salt !== undefined, hasHiddenTests);
   // `--replica` names the course's own Raft, on which services are graded in place of the student's.
   const replica = loadSubstituteReplica(options.replica, plan)?.bundled;
   const language = languageOfFiles(replica?.files ?? []);
@@ -228,7 +209,7 @@ function bundleForGradescope(zip: string, options: BundleFlags): number {
 }
 
 /** Returns the arguments of a bundle's `raftlab grade-one`. Invalid options fail here rather than on the platform. */
-function buildGraderArgs(options: BundleFlags, plan: GradingPlan, platform: Platform): string[] {
+function buildGraderArgs(options: BundleFlags, platform: Platform): string[] {
   const { sandbox, memory } = options;
   const seconds = parseTimeoutSeconds(options.timeout);
   checkSandboxKind(sandbox);
@@ -238,33 +219,19 @@ function buildGraderArgs(options: BundleFlags, plan: GradingPlan, platform: Plat
       `${platform.title} allows a job at most ${platform.secondsMax} s, so --timeout must be less than that.`,
     );
   const limits = ["--sandbox", sandbox, ...(memory === undefined ? [] : ["--memory", String(parseMemory(memory))])];
-  return [...buildRuleArguments(options, plan, platform), ...limits, "--timeout", String(seconds)];
+  return [...buildRuleArguments(options, platform), ...limits, "--timeout", String(seconds)];
 }
 
-function buildGradescopeArgs(
-  options: BundleFlags,
-  plan: GradingPlan,
-  isSalted: boolean,
-  hasHiddenTests: boolean,
-): string[] {
+function buildGradescopeArgs(options: BundleFlags, isSalted: boolean, hasHiddenTests: boolean): string[] {
   const { hiddenTests = "visible", showHiddenRuns } = options;
   const hasSecrets = isSalted || hasHiddenTests;
-  // The grader skips a lab part that depends on a failed one, so a skipped part would reveal a failure on hidden seeds
-  // or tests. With current defaults (`routesAgree`), students see a separate preview instead. With older defaults,
-  // every part must run.
-  const mustRunAll = hasSecrets && hiddenTests !== "visible" && !currentCourse().routesAgree;
-  if (mustRunAll && !options.runAll && plan.labs.length > 1)
-    noteOlderDefaults(
-      "This bundle runs every lab part, but raftlab grade skips those that depend on a failed one.",
-      printer,
-    );
   // Gradescope provides half a core, and 768 MB for the parent and child processes together.
-  const limited = { memory: "512", ...options, ...(mustRunAll && { runAll: true }) };
+  const limited = { memory: "512", ...options };
   const secrets = [
     ...(isSalted ? ["--salt-file", "-"] : []),
     "--hidden-tests",
     hiddenTests,
     ...(showHiddenRuns ? ["--show-hidden-runs"] : []),
   ];
-  return [...buildGraderArgs(limited, plan, PLATFORMS.gradescope), "--jobs", "1", ...(hasSecrets ? secrets : [])];
+  return [...buildGraderArgs(limited, PLATFORMS.gradescope), "--jobs", "1", ...(hasSecrets ? secrets : [])];
 }

@@ -4,7 +4,6 @@
  */
 import "../../load-course";
 import { Option, type Command } from "commander";
-import { addOldOptions } from "./grade/old-options";
 import { SCOPES } from "../../course/scope";
 import { LANGUAGES } from "../../submission/language-list";
 import { collect, exitsWith, jobsFlag, MEMORY, SANDBOX, type Flag } from "../shared-options";
@@ -399,5 +398,4 @@ export function addInstructors(raftlab: Command): void {
 
   raftlab.commandsGroup("Measure the tests:");
   addMutantsCommand(raftlab);
-  addOldOptions(raftlab);
 }

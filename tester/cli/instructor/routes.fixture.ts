@@ -43,7 +43,7 @@ export type RouteCase = typeof anyCase extends fc.Arbitrary<infer T> ? T : never
 
 /** Returns a course whose lab parts have three tests each. */
 export function smallCourse(whole: Course, { hasHiddenTest, hasDroppedTest }: RouteCase): Course {
-  const partOf = ({ scenarios, additions, scopes, walks, ...part }: LabPart): LabPart => {
+  const partOf = ({ scenarios, scopes, walks, ...part }: LabPart): LabPart => {
     const tests = Object.values(scenarios).slice(0, 3);
     const hidden = hasHiddenTest ? { isHidden: true, isAdded: true } : {};
     const [first, second, third] = [50, 33, 17].map((points, i) => ({ ...tests[i], points }));

@@ -68,30 +68,24 @@ const LARGE = "x".repeat(1_000_000);
 const saves = (count: number) =>
   Array.from({ length: count }, (_, i) => [1 + i, ["save", LARGE]] as ScriptedEffects[number]);
 
-test.each<[Plans, boolean, string[]]>([
-  [{ 0: terms(100), 1: terms(100) }, true, []],
-  [{ 0: terms(101) }, true, ["terms"]],
-  [{ 0: terms(101) }, false, []],
-  [{ 0: saves(150), 1: saves(150) }, true, []],
-  [{ 0: saves(150), 1: saves(151) }, true, ["volume"]],
-  [{ 0: saves(150), 1: saves(151) }, false, []],
-])("the budgets of 0.6 count a server's terms and all servers' saves (case %#)", async (plans, hasRanges, overruns) => {
-  const lone = await playExactly(followPlans(plans), (cluster) => cluster.sleep(200), { hasRanges });
+test.each<[Plans, string[]]>([
+  [{ 0: terms(100), 1: terms(100) }, []],
+  [{ 0: terms(101) }, ["terms"]],
+  [{ 0: saves(150), 1: saves(150) }, []],
+  [{ 0: saves(150), 1: saves(151) }, ["volume"]],
+])("the budgets count a server's terms and all servers' saves (case %#)", async (plans, overruns) => {
+  const lone = await playExactly(followPlans(plans), (cluster) => cluster.sleep(200));
   expect(lone.events("overrun").map(({ budget }) => budget)).toEqual(overruns);
 });
 
 test("the terms that a server goes through as it resumes don't count", async () => {
-  const lone = await playExactly(
-    followPlans({ 0: terms(150) }),
-    async (cluster) => {
-      cluster.pause(0);
-      await cluster.sleep(200);
-      cluster.resume(0);
-      await cluster.sleep(5);
-      expect(cluster.server(0).term).toBe(150);
-    },
-    { hasRanges: true },
-  );
+  const lone = await playExactly(followPlans({ 0: terms(150) }), async (cluster) => {
+    cluster.pause(0);
+    await cluster.sleep(200);
+    cluster.resume(0);
+    await cluster.sleep(5);
+    expect(cluster.server(0).term).toBe(150);
+  });
   expect(lone.events("overrun")).toEqual([]);
 });
 

@@ -109,14 +109,11 @@ test("an edit that delivers a lost message doesn't affect other calls", async ()
   expect(others(after)).toEqual(others(before));
 });
 
-test("requests are counted in total, and per selector from when its counter is created", async () => {
+test("requests are counted in total", async () => {
   const lone = new LoneCluster(chatting);
   await lone.play(async (cluster) => {
-    const count = cluster.count({ from: 0, part: "request" });
-    const before = lone.events("send", 0).length;
     await cluster.sleep(500);
-    expect(count()).toBe(lone.events("send", 0).length - before);
-    expect(count()).toBeGreaterThan(30);
+    expect(cluster.rpcs).toBeGreaterThan(30);
     expect(cluster.rpcs).toBe(lone.events("send").length);
   });
 });

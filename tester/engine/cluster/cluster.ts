@@ -87,11 +87,6 @@ export interface ClusterOptions extends ClusterSetting {
   hasOwnMessages?: true | undefined;
   /** The departures from the usual rules that this run tolerates. See `allows`. */
   leniencies?: readonly Leniency[] | undefined;
-  /**
-   * Whether the course tests the ends of the ranges that the READMEs allow. If so, deadlines count only the entries
-   * that a server may lack, snapshots grow with large commands, and the budgets for terms and volume apply.
-   */
-  hasRanges?: boolean | undefined;
   /** Whether prints beyond the budget are dropped instead of failing the run. */
   dropsExcessPrints?: boolean | undefined;
   /** Whether the scenario gets the term of `getState` when a leader's `start` returns a different one. */
@@ -133,8 +128,6 @@ export class ClusterEngine implements Cluster {
   answersRequiredSinceUs: number | undefined;
   readonly sim: RunClock;
   readonly rng: Stream;
-  /** @deprecated The old name of `rng`. */
-  readonly dice: Stream;
   /** Counts how often the scenario reached, or missed, the situations that it tried to set up. */
   readonly marks = new Marks();
   /** Undefined if all servers form one cluster of replicas. */
@@ -166,7 +159,6 @@ export class ClusterEngine implements Cluster {
     this.sim = real?.clock ?? new Simulator();
     this.randomness = randomnessOf(seed);
     this.rng = this.randomness.stream("scenario");
-    this.dice = this.rng;
     this.waiting = new Waiting(this.sim);
     this.snapshotter = this.createSnapshotter();
     if (this.differences.forgets !== undefined) this.recoveries = new Recoveries(this, role === "raft");
@@ -192,7 +184,6 @@ export class ClusterEngine implements Cluster {
       durable,
       mayCrash,
       isPunctual,
-      hasRanges: options.hasRanges,
       dropsExcessPrints: options.dropsExcessPrints,
       correctsTerms: options.correctsTerms,
       realm,
@@ -230,13 +221,7 @@ export class ClusterEngine implements Cluster {
       },
       snapshot: (id, index, text) => this.host.call(id, ["snapshot", index, text]),
     };
-    return new Snapshotter(
-      snapshotEvery,
-      host,
-      snapshotBytes,
-      this.allows("wrapped-snapshots"),
-      this.options.hasRanges,
-    );
+    return new Snapshotter(snapshotEvery, host, snapshotBytes, this.allows("wrapped-snapshots"));
   }
 
   // ---- the run ----
@@ -558,7 +543,6 @@ export class ClusterEngine implements Cluster {
    * each.
    */
   countEntriesToRepair(length: number, members: readonly NodeId[]): number {
-    if (!this.options.hasRanges) return length;
     const settled = Math.min(...members.map((id) => this.server(id).applied));
     return Math.min(length, Math.max(0, length - settled) + UNAPPLIED_MAX);
   }
@@ -885,12 +869,6 @@ export class ClusterEngine implements Cluster {
         return this.host.call(id, ["kill"]);
       });
     }
-  }
-
-  /** Counts matching messages from now on. The labs don't use this, but scenarios written for version 0.1 may. */
-  count(selector: Selector): () => number {
-    const capture = this.network.capture(selector);
-    return () => capture.seen.length;
   }
 }
 

@@ -55,8 +55,6 @@ export interface HostOptions {
   mayCrash: (server: NodeId) => boolean;
   /** Whether timers fire exactly on time. */
   isPunctual?: true | undefined;
-  /** Whether the budgets for terms and volume apply. */
-  hasRanges?: boolean | undefined;
   /** Whether prints beyond the budget are dropped. Under a heavy load, ordinary debug output would exceed it. */
   dropsExcessPrints?: boolean | undefined;
   /** Whether a run goes on after `start` has returned a wrong term. The scenario then gets the term of `getState`. */
@@ -536,13 +534,13 @@ export class Host implements Nodes {
 
   /** Records a server's new result of `getState`. */
   private state(server: Server, term: number, isLeader: boolean): void {
-    const { record, sim, hasRanges } = this.options;
+    const { record, sim } = this.options;
     // A server that resumes from a pause may find the messages of many elections, so those terms don't count against
     // its budget.
     const isNewTerm = term !== server.term && sim.nowUs !== server.resumedAtUs;
     server.setState(term, isLeader);
     record({ kind: "state", server: server.id, term, isLeader });
-    if (hasRanges && isNewTerm) this.budgets[server.id].terms.spend(1, sim.nowUs);
+    if (isNewTerm) this.budgets[server.id].terms.spend(1, sim.nowUs);
   }
 
   private completeOperation(clerk: NodeId, operation: number, value: string | undefined): void {
@@ -563,7 +561,7 @@ export class Host implements Nodes {
 
   private addVolume(id: NodeId, bytes: number): void {
     this.volume += bytes;
-    if (this.options.hasRanges && this.volume > BUDGETS.volume.limit) this.budgets[id].overrun("volume");
+    if (this.volume > BUDGETS.volume.limit) this.budgets[id].overrun("volume");
   }
 
   /** Sets a timer for a node, with a small random delay added. */

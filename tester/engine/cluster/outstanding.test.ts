@@ -4,13 +4,12 @@ import { apply, followPlans, playExactly, state } from "./lone-cluster.fixture";
 const upTo = (index: number) => [[1, ...Array.from({ length: index }, (_, i) => apply(i + 1, i))]] as const;
 
 test.each([
-  ["all members are up to date", [800, 800, 800], [0, 1, 2], true, 17_000 + 20 * 250],
-  ["a member lacks 600 entries", [800, 800, 200], [0, 1, 2], true, 17_000 + 620 * 250],
-  ["only a server outside the majority lacks entries", [800, 800, 0], [0, 1], true, 24_000 + 20 * 250],
-  ["the log is short", [4, 4, 4], [0, 1, 2], true, 17_000 + 4 * 250],
-  ["the course has older defaults", [800, 800, 800], [0, 1, 2], false, 17_000 + 800 * 250],
-])("the limit for an answer, if %s", async (_, applied, members, hasRanges, limitMs) => {
-  const { cluster } = await playExactly(followPlans({ ...applied.map(upTo) }), (each) => each.sleep(5), { hasRanges });
+  ["all members are up to date", [800, 800, 800], [0, 1, 2], 17_000 + 20 * 250],
+  ["a member lacks 600 entries", [800, 800, 200], [0, 1, 2], 17_000 + 620 * 250],
+  ["only a server outside the majority lacks entries", [800, 800, 0], [0, 1], 24_000 + 20 * 250],
+  ["the log is short", [4, 4, 4], [0, 1, 2], 17_000 + 4 * 250],
+])("the limit for an answer, if %s", async (_, applied, members, limitMs) => {
+  const { cluster } = await playExactly(followPlans({ ...applied.map(upTo) }), (each) => each.sleep(5));
   expect(operationWithinMs(cluster, cluster.servers, members)).toBe(limitMs);
 });
 

@@ -44,8 +44,6 @@ export class Snapshotter {
     private readonly bytes = 0,
     /** Whether a Raft may add its own data to a snapshot. */
     private readonly mayBeWrapped = false,
-    /** Whether a snapshot grows with its large commands. */
-    private readonly grows = false,
   ) {}
 
   /** Restores the commands and snapshots from before a power cut. */
@@ -123,7 +121,7 @@ export class Snapshotter {
   }
 
   private growthUpTo(index: number): number {
-    return this.grows ? sumBy(this.log.slice(0, index), ({ length }) => (length > LARGE_CHARS ? length : 0)) : 0;
+    return sumBy(this.log.slice(0, index), ({ length }) => (length > LARGE_CHARS ? length : 0));
   }
 }
 

@@ -141,8 +141,6 @@ export interface ClusterView {
   readonly hasOwnMessages: boolean;
   /** The random number generator, derived from the seed. A scenario must not use any other source of randomness. */
   readonly rng: ScenarioRng;
-  /** @deprecated The old name of `rng`. */
-  readonly dice: ScenarioRng;
 
   /** Whether the course that the submission was written for accepts something that raftlab's labs don't. */
   allows(leniency: Leniency): boolean;
@@ -208,9 +206,6 @@ export interface ScenarioRng {
   /** Returns `count` distinct elements of `items`, in random order. */
   sample<T>(items: readonly T[], count: number): T[];
 }
-
-/** @deprecated The old name of `ScenarioRng`. */
-export type ScenarioDice = ScenarioRng;
 
 /** The messages that `cluster.hold` intercepts. */
 export interface Hold {

@@ -139,9 +139,3 @@ function isAnswer([kind]: Effect): boolean {
 function isMessage(effect: Effect): boolean {
   return isSend(effect) || isAnswer(effect);
 }
-
-/** @deprecated The old name of `betweenSaveAndSend`. */
-export const betweenSaveAndWord: typeof betweenSaveAndSend = betweenSaveAndSend;
-
-/** @deprecated The old name of `betweenSendAndSave`. */
-export const betweenWordAndSave: typeof betweenSendAndSave = betweenSendAndSave;

@@ -157,9 +157,3 @@ export async function committed<T extends Pick<Started, "index">>(
     submitted === undefined || engine.hasApplied(leader, submitted.index, canonicalOf(submitted.command));
   return cluster.mark(mark, (await engine.until(isApplied, withinMs)) && isItsCommand()) ? taken : undefined;
 }
-
-/** @deprecated The old name of `isUnsolicited`. */
-export const isUnasked: typeof isUnsolicited = isUnsolicited;
-
-/** @deprecated The old name of `untilRequestFrom`. */
-export const untilItAsks: typeof untilRequestFrom = untilRequestFrom;

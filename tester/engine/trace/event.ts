@@ -347,6 +347,3 @@ export function methodName(method: string): string {
 export function formatSeconds(us: number): Shown {
   return line`${formatFixed(us / 1_000_000, 3)} s`;
 }
-
-/** @deprecated The old name of `EventData`. */
-export type Happening = EventData;

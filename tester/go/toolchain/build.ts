@@ -115,7 +115,7 @@ async function buildTarget(
 ): Promise<Compiled> {
   const sources = await summarizeFiles(files, site);
   const build = (each: GoTarget): Promise<Compiled> =>
-    buildPlan(planBuild(files, sources, each, worldOf(site.go, request)), each, request, site);
+    buildPlan(planBuild(files, sources, each, worldOf(site.go)), each, request, site);
   const optional = typeof target === "string" ? [] : optionalClassesOf(target);
   if (typeof target === "string" || optional.length === 0) return build(target);
   const tryWithout = (...names: string[]): Promise<Compiled | undefined> =>
@@ -141,7 +141,7 @@ async function resultIfOk(building: Promise<Compiled>): Promise<Compiled | undef
 async function buildPlan(
   plan: GoPlan,
   target: GoTarget,
-  { role: requestedRole, protocol: { name, replica }, environment, isInstrumented, listsUnchecked }: BuildRequest,
+  { role: requestedRole, protocol: { name, replica }, environment, isInstrumented }: BuildRequest,
   site: BuildSite,
 ): Promise<Compiled> {
   const { go } = site;
@@ -181,20 +181,13 @@ async function buildPlan(
     ...serving,
     protocol: name,
     replica: { ...replica, showsAllFields: studentSources.length === plan.sources.length },
-    ...leniencyOf(plan, listsUnchecked),
+    leniencies: plan.skeleton.allows,
+    unchecked: plan.skeleton.unchecked,
     ...code,
     ...identityOf(plan),
     warnings: plan.warnings,
   };
   return { ok: true, program, lint: asWarnings(module.lint) };
-}
-
-/**
- * Returns what the submission's course allows beyond the kit's rules and, on request, the invariants that its tests
- * don't check.
- */
-function leniencyOf({ skeleton }: GoPlan, listsUnchecked = false): Pick<GoProgram, "leniencies" | "unchecked"> {
-  return { leniencies: skeleton.allows, unchecked: listsUnchecked ? skeleton.unchecked : undefined };
 }
 
 /** Builds the module, unless it is in the cache. If the code doesn't compile, returns the array of problems instead. */
@@ -223,10 +216,9 @@ function quoteLoops({ loops }: Rewritten, files: readonly GoFileSummary[]): Reco
   return quoted;
 }
 
-function worldOf(go: Toolchain, { holdsToSkeleton }: BuildRequest): GoWorld {
+function worldOf(go: Toolchain): GoWorld {
   return {
     kitFile,
-    holdsToSkeleton,
     isStandard: (path) => isStandard(go, path),
     mayBecomeStandard: (path) => mayBecomeStandard(go, path),
   };

@@ -16,7 +16,6 @@ import { folderName } from "./folder-name";
 import type { Candidate } from "./candidate";
 import { collectForLabs } from "./for-labs";
 import { hashOf, objectionToSoleUpload, type SubmittedFile, type UploadPath } from "./submission";
-import { currentCourse } from "../../course/course";
 
 /**
  * These errors abort the grading of the whole class. Otherwise incomplete copies would replace those already graded.
@@ -64,7 +63,7 @@ export function candidateOf(
   const stagingError = tryStageFiles(files, impl, fatalCodes);
   const ignoredNotes = ignored.length === 0 ? [] : [`Ignored: ${few(ignored, IGNORED_MAX).join(", ")}.`];
   const language = languageOfFiles(files);
-  const replacementNotes = language === undefined ? [] : [language.replacedIn(files, currentCourse().holdsToSkeleton)];
+  const replacementNotes = language === undefined ? [] : [language.replacedIn(files)];
   return {
     name,
     hash: hashOf(files),

@@ -5,7 +5,6 @@
 import { someNames } from "../intake/handed-in";
 import { counted } from "../../base/text/counted";
 import { groupBy } from "../../base/group-by";
-import { currentCourse } from "../../course/course";
 import { isInEdition } from "../../course/editions";
 import { readSubmissionFiles } from "../../submission/sources";
 import { languageOfFiles, loadLanguages, type ByLanguage } from "../../submission/languages";
@@ -57,18 +56,4 @@ export function noteOwnReplicas(candidates: readonly Candidate[], listener: List
     "These submissions use their own replica, because their protocol, language or edition doesn't match --replica",
     someNames(names),
   );
-}
-
-/**
- * Warns if the course's older defaults count tests that go beyond the original labs of a submission's language, which
- * its author therefore doesn't run.
- */
-export function noteTestsBeyondScope(candidates: readonly Candidate[], listener: Listener): void {
-  const other = loadLanguages().find(({ id }) => candidates.some(({ language }) => language === id));
-  const { scope: configuredScope, gradedScope, chargesStalls } = currentCourse();
-  if (other === undefined || gradedScope === configuredScope) return;
-  const { title, scope } = other.course;
-  listener.note(`These grades also count tests that go beyond ${title}.`);
-  listener.note(`To decide whether they count, set scope to "${scope}" or "all" in raftlab.config.ts.`);
-  if (chargesStalls) listener.note(`With "${scope}", failures with stalls also cost no points.`);
 }

@@ -1,23 +1,18 @@
 /**
  * Helpers for `grade-one`, which grades a single upload, as in an autograder. Without a class's download and roster, it
  * must work out for itself whether the upload can be graded, how late it is, and how the lab parts are weighted.
- *
- * If the course's `routesAgree` is set, `grade-one` gives the same grade as `raftlab grade`. A course with older
- * defaults keeps the differences between the two commands, and gets a note about each.
  */
 import { collectForLabs } from "../candidate/for-labs";
 import { objectionToSoleUpload } from "../candidate/submission";
-import { type Listener, noteOlderDefaults } from "../listener";
-import type { GradingPlan } from "../plan";
+import type { Listener } from "../listener";
 import { type Grade, describeZodError } from "../result";
 import { withLatenessAndWeights } from "../sheet";
 import { isSameDeadline, latenessOf, timeInWords, type LateRule } from "../time/deadline";
 import { deadlineInWords, lateRuleFrom } from "../rules";
 import type { Rules } from "../options";
 import { zoneNamed } from "../time/zone";
-import { courseSettings, isWeighted } from "../settings";
+import { courseSettings } from "../settings";
 import type { Lateness } from "../../score/corrections";
-import { currentCourse } from "../../course/course";
 import * as z from "zod";
 import { tryParseJson } from "../../base/text/json";
 import { readUserText } from "../../base/user-path";
@@ -28,25 +23,17 @@ import { parseMoment } from "../time/parse-date";
  * Returns why `raftlab grade` would withhold this upload's grade until the instructor decides. The sentence concerns
  * only the upload, so its author may see it.
  */
-export function objectionToUpload(path: string, labs: readonly string[], listener: Listener): string | undefined {
-  const contents = collectForLabs(path, labs);
-  const objection = objectionToSoleUpload(contents);
-  if (objection === undefined || contents.problem !== undefined || currentCourse().routesAgree) return objection;
-  noteOlderDefaults(`This submission is graded, although raftlab grade would leave it open: ${objection}`, listener);
-  return undefined;
+export function objectionToUpload(path: string, labs: readonly string[]): string | undefined {
+  return objectionToSoleUpload(collectForLabs(path, labs));
 }
 
 /** Returns the function that adds the weights and the lateness to the results of the tests. @throws UsageError */
 export function prepareWeightsAndLateness(
   options: Rules & { submitted?: string | undefined },
-  { labs }: Pick<GradingPlan, "labs">,
   listener: Listener,
 ): (grade: Grade) => Grade {
   const { lateness, notes = [] } = computeLateness(options, listener);
-  const { routesAgree } = currentCourse();
-  const worth = routesAgree ? courseSettings().grading.labs : {};
-  if (!routesAgree && isWeighted(labs))
-    noteOlderDefaults("This total leaves out the weights that raftlab grade applies.", listener);
+  const worth = courseSettings().grading.labs;
   return (grade) => withLatenessAndWeights({ ...grade, notes: [...notes, ...grade.notes] }, lateness, worth);
 }
 

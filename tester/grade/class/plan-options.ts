@@ -8,12 +8,11 @@ import { UsageError } from "../../base/usage-error";
 import { planInEachScope, publicSeedCountOf, planLabs, type GradingPlan, planPreview } from "../plan";
 import { fingerprintOf, loadSalt } from "../salt";
 import { chooseScenarios } from "../../course/choose-tests";
-import { currentCourse } from "../../course/course";
 import { labPart, protocolOfLab, runsOnAnyReplica } from "../../course/registry";
 import { isOnOtherReplica } from "../candidate/for-labs";
 import type { SubmittedFile } from "../candidate/submission";
 import type { Choices, Rules } from "../options";
-import { type Listener, noteOlderDefaults } from "../listener";
+import type { Listener } from "../listener";
 import { partRulesOf } from "../../score/rules";
 import { testsOf } from "../result";
 import { protocolOf } from "../../protocols/protocols";
@@ -34,25 +33,12 @@ export function buildPlanFromOptions(options: PlanOptions, listener: Listener): 
   const count = seeds === "grade" ? undefined : seeds;
   // The platform is to hide results from students for now, and there are hidden seeds or hidden tests to hide.
   const hidesResults = hiddenTests !== "visible" && (key !== undefined || scenarios.some(({ isHidden }) => isHidden));
-  // Students should still see something. Under older defaults (`routesAgree` is off), a public seed is added to the
-  // runs that count. Otherwise Gradescope shows a preview: separate runs of public seeds that earn no points.
-  const runsPublicSeed = hidesResults && !currentCourse().routesAgree;
-  const labPlans = planInEachScope(() =>
-    planLabs(chooseScenarios(labs), { key, phrase, count, runsPublicSeed }, partRulesOf(options)),
-  );
+  const labPlans = planInEachScope(() => planLabs(chooseScenarios(labs), { key, phrase, count }, partRulesOf(options)));
   const plan: GradingPlan = { labs: labPlans, runsAll: runAll, salt: key && fingerprintOf(key) };
   noteMissingPublicSeeds(plan, listener);
-  if (runsPublicSeed) noteCountedPublicSeed(plan, listener);
-  const hasPreview = hidesResults && !runsPublicSeed && options.format?.includes("gradescope");
+  // Students should still see something, so Gradescope shows a preview: runs of public seeds that earn no points.
+  const hasPreview = hidesResults && options.format?.includes("gradescope");
   return hasPreview ? { ...plan, preview: planInEachScope(() => planPreview(chooseScenarios(labs))) } : plan;
-}
-
-function noteCountedPublicSeed(plan: GradingPlan, listener: Listener): void {
-  if (plan.salt === undefined || testsOf(plan).every(({ schedule }) => schedule === undefined)) return;
-  noteOlderDefaults(
-    "With withheld results, a public seed counts too, so points may differ from those without.",
-    listener,
-  );
 }
 
 /** A salt hides at least half of each test's seeds, so a test with only one seed has no public seed. */

@@ -24,7 +24,6 @@ import {
   formatClassFiles,
   type FormatContext,
   canWrite,
-  lacksWeights,
   type FormatName,
   formatOf,
   withholdsResults,
@@ -36,10 +35,9 @@ import { pageFolder } from "../pages/markup";
 import { withoutNames, renderReportFiles } from "../pages/reports";
 import { type GradesFile, testsOf, type Grade } from "../result";
 import { findStaleTimelines, removeStaleTimelines, TIMELINES, type PlannedTimeline } from "../pages/timelines";
-import { type Listener, emitNotice, reportList, noteOlderDefaults, warning } from "../listener";
+import { type Listener, emitNotice, reportList, warning } from "../listener";
 import { type Choices, optionsWithTrait } from "../options";
 import { someNames } from "../intake/handed-in";
-import { visibilityOf, type GradescopeOptions } from "../formats/gradescope";
 import type { Gradebook } from "../roster/gradebook-rows";
 import { quotedList } from "../roster/table/table";
 import { withGradesPublished } from "../students/published";
@@ -61,8 +59,7 @@ interface PublishedContents {
 }
 
 export interface RequestedOutputs {
-  /** `canvas` is set if the user typed the old --canvas option, which also writes canvas.csv. */
-  options: Choices & { out: string; showHiddenRuns: boolean; canvas?: string };
+  options: Choices & { out: string; showHiddenRuns: boolean };
   memory: RememberedOptions;
   context: FormatContext;
   /** The gradebook export to fill in. Its students are already in the grades' table of students. */
@@ -295,10 +292,7 @@ export class Publication {
 
   /** Says where the files for a platform are, and where its numbers may differ from the grades. */
   private reportFormat(name: FormatName): void {
-    const {
-      graded: { grades },
-      context,
-    } = this;
+    const { grades } = this.graded;
     this.listener.result(`${name}: ${join(this.options.out, name)}`);
     const listener = warning(this.listener);
     const unwritten = grades.filter((grade) => !canWrite(name, grade)).map(({ submission }) => submission);
@@ -308,19 +302,10 @@ export class Publication {
       );
     if (formatOf(name).chargesLateness && grades.some(({ lateness }) => lateness?.percent))
       listener.result(`${name}: the scores include the late penalty, so turn off the platform's own.`);
-    if (name === "gradescope" && grades.some((grade) => revealsSkippedPart(grade, context.gradescope)))
-      listener.result(
-        `${name}: a skipped lab part shows students that withheld results were bad. Add --run-all to hide that.`,
-      );
-    if (grades.some((grade) => lacksWeights(name, grade, context)))
-      noteOlderDefaults(`The files for ${name} leave out the weights that grades.csv applies.`, listener);
   }
 
   private gradebookFiles(): [string, string][] {
-    const { gradebook, options, past } = this;
-    const hasOldName = options.canvas !== undefined || past.written.has(CANVAS_FILE);
-    const names = [GRADEBOOK_FILE, ...(hasOldName ? [CANVAS_FILE] : [])];
-    return gradebook === undefined ? [] : names.map((name) => [name, gradebook.csv]);
+    return this.gradebook === undefined ? [] : [[GRADEBOOK_FILE, this.gradebook.csv]];
   }
 
   private formatFiles(): [string, string][] {
@@ -353,6 +338,7 @@ function fillAndRecordGrades(
   const fillOptions = {
     ...options,
     parts: gradedPartsOf(file),
+    isScaled: !file.unscaled,
     chargesLateness: (provenance?.late?.percentADay ?? 0) > 0,
   };
   const gradebook = book && fillGradebook(book, { grades, students: students ?? [] }, fillOptions);
@@ -380,13 +366,4 @@ function formatComparison(before: GradesFile, after: GradesFile, list: ChangeLis
 
 export function studentPagePath({ submission }: Grade): string {
   return `${pageFolder("students", submission)}/index.html`;
-}
-
-/**
- * Whether students could tell from a skipped lab part that withheld results were bad. With the defaults before 0.6
- * there is no preview, so they see nothing of a lab part that wasn't run.
- */
-function revealsSkippedPart(grade: Grade, options: GradescopeOptions): boolean {
-  const isWithheld = !options.showsPreview && visibilityOf(grade, options) !== "visible";
-  return isWithheld && grade.labs.some(({ status }) => status === "not-run");
 }

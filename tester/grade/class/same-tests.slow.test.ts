@@ -23,7 +23,6 @@ function listPoints(lab: string, language: "go" | undefined): string[] {
 
 test.each<[Partial<Course>, string, string]>([
   [{}, "all", "go-labs"],
-  [{ defaults: "0.5" }, "all", "all"],
   [{ scope: "all" }, "all", "all"],
   [{ scope: "go-labs" }, "go-labs", "go-labs"],
 ])("with the settings %j, TypeScript is graded under %s and Go under %s", (settings, inTypeScript, inGo) => {

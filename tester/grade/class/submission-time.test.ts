@@ -36,11 +36,7 @@ test.each([
   ["UTC", [expect.stringContaining("Gradescope's due date is 11 December 2026, 07:59:59 +00:00 (UTC), but")]],
 ])("a deadline in %s is compared with Gradescope's", (timeZone, notes) => {
   const submitted = join(folderWith({ "m.json": JSON.stringify({ created_at: CREATED, ...dueOn(10) }) }), "m.json");
-  const complete = prepareWeightsAndLateness(
-    { due: "2026-12-10 23:59", timeZone, submitted },
-    { labs: [] },
-    noListener,
-  );
+  const complete = prepareWeightsAndLateness({ due: "2026-12-10 23:59", timeZone, submitted }, noListener);
   expect(complete(gradeOf("ada")).notes).toEqual(notes);
 });
 
@@ -51,5 +47,5 @@ test.each([
 ])("Gradescope has %s", (_, dates, days) => {
   const submitted = join(folderWith({ "m.json": JSON.stringify({ created_at: CREATED, ...dates }) }), "m.json");
   const rules = { due: "2026-12-07 23:59", timeZone: "UTC", latePenalty: 10, submitted };
-  expect(prepareWeightsAndLateness(rules, { labs: [] }, noListener)(gradeOf("ada")).lateness?.days).toBe(days);
+  expect(prepareWeightsAndLateness(rules, noListener)(gradeOf("ada")).lateness?.days).toBe(days);
 });

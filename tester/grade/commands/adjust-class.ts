@@ -10,13 +10,11 @@ import * as z from "zod";
 import { isFile } from "../../base/disk";
 import { indexBy } from "../../base/group-by";
 import { UsageError } from "../../base/usage-error";
-import { withDefaults } from "../../course/course";
-import { RELEASES } from "../../settings";
 import { withAdjustments } from "../students/adjustments/apply";
 import { buildClassList } from "../students/adjustments/class-list";
 import { collectAdjustments, reportUnusedAdjustments } from "../students/adjustments/folder-adjustments";
 import { LockedFolder, readEarlierGrading, type EarlierGrading } from "../folder/graded-folder";
-import { readGradesFile, hasGrades, reportGrades } from "../folder/grades-file";
+import { hasGrades, reportGrades } from "../folder/grades-file";
 import type { RememberedOptions } from "../folder/memory-file";
 import { AssignmentCheck, partsIn } from "../folder/one-assignment";
 import { findWrittenGradebook } from "../folder/older-students";
@@ -25,7 +23,6 @@ import { worstExitCode } from "../../run/outcome";
 import { warning, type Listener } from "../listener";
 import { NoticeLog, collectNotices } from "../notices";
 import { CHOICES, pickChoices, flagNameOf } from "../options";
-import { defaultsOf } from "../provenance";
 import { hasTotal, rowProblemsOf, submissionsOfOtherShards, type Grade, type GradesFile } from "../result";
 import { areSameAdjustments } from "../students/adjustments/adjustments-file";
 import { studentKey } from "../student";
@@ -48,10 +45,7 @@ export function adjustClass(typed: AdjustOptions, listener: Listener): number {
   const lockedFolder = new LockedFolder(typed.out, listener);
   try {
     lockedFolder.copies.restore();
-    const stored = readGradesFile(typed.out);
-    // Use the defaults of the release under which the class was graded.
-    const defaults = RELEASES.find((each) => each === (stored.provenance && defaultsOf(stored.provenance)));
-    return withDefaults(defaults, () => adjust(typed, listener));
+    return adjust(typed, listener);
   } finally {
     lockedFolder.release();
   }

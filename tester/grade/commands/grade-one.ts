@@ -58,13 +58,13 @@ export async function gradeOne(
   const { targets, env, confined } = options;
   const plan = buildPlanFromOptions({ ...options, format: targets.map(({ format }) => format) }, listener);
   const substitute = loadSubstituteReplica(options.replica, plan);
-  const addWeightsAndLateness = prepareWeightsAndLateness(options, plan, listener);
+  const addWeightsAndLateness = prepareWeightsAndLateness(options, listener);
   const files = new ResultFiles(targets, formatContextFromPlan(plan, options, env));
   noteLines(confined.notice, listener);
   return inScratchFolder(async (scratch) => {
     const labs = labsIn(plan.labs);
     const staged = candidateOf(options.name ?? nameOf(path), path, join(scratch, "submission"), labs, substitute);
-    const objection = objectionToUpload(path, labs, listener);
+    const objection = objectionToUpload(path, labs);
     const open = objection && `${objection} ${RESUBMIT}`;
     if (open !== undefined) listener.note(open);
     // The student reads the result directly, without an instructor, so any file that can say "no grade" also says why.

@@ -11,7 +11,7 @@ import { testsOf, type Grade, type GradesFile } from "../result";
 import { openGradebook, type Gradebook } from "../roster/gradebook-rows";
 import { ConfirmedMatches } from "../students/match/confirmed";
 import { withTableErrors } from "../roster/roster-options";
-import { checkAndSummarizeGradebook } from "../formats/gradebook";
+import { checkAndSummarizeGradebook, type GradebookOptions } from "../formats/gradebook";
 import { withFirstMatch } from "../students/join/first-match";
 import { withExport } from "../students/join/stored";
 import { labNames } from "../../course/registry";
@@ -52,7 +52,7 @@ export function withGradebook(
     labs: { graded: parts, all: labNames() },
     isBesideRoster: !!choices.roster,
   };
-  const book = readGradebook(source, { ...choices, parts }, listener, rosterOptions);
+  const book = readGradebook(source, { ...choices, parts, isScaled: !stored.unscaled }, listener, rosterOptions);
   if (book === undefined) return { graded: stored, book };
   const { graded, cautions } =
     stored.students === undefined
@@ -83,7 +83,7 @@ function withDisputes(file: GradesFile, { table, entries }: Gradebook): GradesFi
 
 function readGradebook(
   source: ExportSource,
-  options: Choices & { parts: string[] },
+  options: Choices & GradebookOptions,
   listener: Listener,
   rosterOptions: RosterOptions,
 ): Gradebook | undefined {

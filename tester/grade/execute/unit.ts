@@ -26,7 +26,6 @@ import type { Candidate } from "../candidate/candidate";
 import { controlReasonForTests, type ControlReason } from "./control";
 import { scorePart, type NamedTestScore } from "../../score/part-score";
 import type { PartRules } from "../../score/rules";
-import { currentCourse } from "../../course/course";
 import { scoreOf } from "../sheet";
 
 /** The maximum number of attempts at a lab part before a machine or kit error is reported as a fault. */
@@ -193,7 +192,7 @@ function withBuildNotes(grade: LabGrade, { warnings = [] }: Program): LabGrade {
  * a language other than TypeScript.
  */
 function withholdIfInDoubt(grade: LabGrade, plan: LabPlan, program: Program): LabGrade {
-  const language = currentCourse().holdsToSkeleton && program.service !== undefined ? languageOf(program) : undefined;
+  const language = program.service !== undefined ? languageOf(program) : undefined;
   const counted = grade.tests.filter(({ points }) => points > 0);
   if (language === undefined || !counted.some(({ failure }) => failure?.violation.isInDoubt)) return grade;
   return { ...unsupportedGrade(plan, language.doubt), isInDoubt: true };

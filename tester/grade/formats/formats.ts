@@ -1,9 +1,6 @@
 /**
  * The table of result formats for grading platforms (Gradescope, Autolab, JUnit and others), and the common code that
  * removes hidden details from a grade before it is formatted.
- *
- * The course's `routesAgree` means that the platforms get the same numbers as `raftlab grade`. It is off in a course
- * that keeps the defaults from before version 0.6.
  */
 import { folderName } from "../candidate/folder-name";
 import { withoutCounterexamples } from "../counterexamples";
@@ -13,12 +10,10 @@ import { type Grade, testsOf } from "../result";
 import { formatAutolab } from "./autolab";
 import { formatClassroom50, type Classroom50Context, classroom50Context } from "./classroom50";
 import { githubAnnotations, githubSummary } from "./github";
-import { formatGradescope, type GradescopeOptions, visibilityOf, type Visibility } from "./gradescope";
+import { formatGradescope, type GradescopeOptions, type Visibility } from "./gradescope";
 import { formatJunit } from "./junit";
 import { formatPrairieLearn } from "./prairielearn";
 import { sheetOf, type GradeSheet } from "../sheet";
-import { sheetWithoutWeights, withPointsSoFar } from "./lab-scores";
-import { currentCourse } from "../../course/course";
 import { type GradingPlan, isHiddenSeed } from "../plan";
 
 export interface FormatContext {
@@ -50,9 +45,8 @@ export function buildFormatContext(
   env: NodeJS.ProcessEnv,
 ): FormatContext {
   const { hiddenTests: visibility = "visible" } = options;
-  const preview = currentCourse().routesAgree && { showsPreview: true, hasHiddenTests };
   return {
-    gradescope: { hiddenTests: visibility, ...preview, ...(hasHidden && { hidden: { visibility } }) },
+    gradescope: { hiddenTests: visibility, hasHiddenTests, ...(hasHidden && { hidden: { visibility } }) },
     classroom50: classroom50Context(env),
     folder: env.RAFTLAB_FOLDER === "" ? "." : env.RAFTLAB_FOLDER,
     showsHiddenRuns: options.showHiddenRuns ?? false,
@@ -66,8 +60,6 @@ export interface GradeFormat {
   isAlwaysAScore?: true;
   /** The platform has a late penalty of its own, which it applies to any score that it gets. */
   chargesLateness?: true;
-  /** Whether the format leaves out the weights in a course with defaults before 0.6. */
-  hadNoWeights?(grade: Grade, context: FormatContext): boolean;
   /** Returns one file for the whole class, if the platform wants that instead of one per submission. */
   formatClass?(grades: readonly Grade[]): string;
 }
@@ -76,20 +68,17 @@ const FORMATS = {
   gradescope: {
     ending: "json",
     isAlwaysAScore: true,
-    hadNoWeights: (grade, context) => visibilityOf(grade, context.gradescope) !== "visible",
     text: (grade, context, sheet) => formatGradescope(grade, context.gradescope, sheet),
   },
   classroom50: {
     ending: "json",
     isAlwaysAScore: true,
-    hadNoWeights: () => true,
     text: (grade, context, sheet) => formatClassroom50(grade, context.classroom50, sheet),
   },
   prairielearn: { ending: "json", chargesLateness: true, text: formatPrairieLearn },
   autolab: {
     ending: "txt",
     chargesLateness: true,
-    hadNoWeights: () => true,
     text: (grade, _, sheet) => formatAutolab(grade, sheet),
   },
   junit: { ending: "xml", text: (grade) => formatJunit([grade]), formatClass: formatJunit },
@@ -105,35 +94,14 @@ export function formatOf(name: FormatName): GradeFormat {
   return FORMATS[name];
 }
 
-/**
- * Whether a file may be written. A platform that always records a score needs a final grade. With the defaults before
- * 0.6, a lower bound above 0 is enough.
- */
+/** Whether a file may be written. A platform that always records a score needs a final grade. */
 export function canWrite(name: FormatName, grade: Grade): boolean {
-  const { isAlwaysAScore } = formatOf(name);
-  const { certainty, earned } = sheetOf(withPointsSoFar(grade));
-  return (
-    !isAlwaysAScore || certainty === "final" || (certainty === "bound" && earned > 0 && !currentCourse().routesAgree)
-  );
-}
-
-/** Whether this format leaves out the grade's weights, because the course has older defaults. */
-export function lacksWeights(name: FormatName, grade: Grade, context: FormatContext): boolean {
-  return (
-    grade.worth !== undefined &&
-    !currentCourse().routesAgree &&
-    (formatOf(name).hadNoWeights?.(grade, context) ?? false)
-  );
+  return !formatOf(name).isAlwaysAScore || sheetOf(grade).certainty === "final";
 }
 
 export function formatGrade(name: FormatName, grade: Grade, context: FormatContext): string {
-  const format = formatOf(name);
-  const redacted = redactForStudents(name, format.isAlwaysAScore ? withPointsSoFar(grade) : grade, context);
-  return format.text(
-    redacted,
-    context,
-    lacksWeights(name, grade, context) ? sheetWithoutWeights(redacted) : sheetOf(redacted),
-  );
+  const redacted = redactForStudents(name, grade, context);
+  return formatOf(name).text(redacted, context, sheetOf(redacted));
 }
 
 /** Removes the details that students must not see. Any of the formats may reach a student. */

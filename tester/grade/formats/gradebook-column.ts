@@ -128,7 +128,7 @@ export class ColumnPoints {
     const start = `${name} is out of ${this.greatestMaximum} points`;
     return this.isScaled
       ? [`${start}, so the grades are scaled from ${points}.`]
-      : [`${start}, but these grades are out of ${points}. To scale them, set defaults = "0.6" in raftlab.config.ts.`];
+      : [`${start}, but these grades are out of ${points}. To scale them, grade the class again.`];
   }
 
   private maximumText(row: Row): string {

@@ -68,7 +68,7 @@ describe("Canvas", () => {
   test.each(["50.00", "0.00"])("an older course keeps its numbers in a column out of %s, and is told so", (maximum) => {
     const { row, notes } = fillLastRow(book(maximum), GRADE, { isScaled: false });
     expect(row.at(-1)).toBe("62.64");
-    expect(notes).toEqual([expect.stringContaining('are out of 100. To scale them, set defaults = "0.6"')]);
+    expect(notes).toEqual([expect.stringContaining("are out of 100. To scale them, grade the class again")]);
   });
 
   test.each(["0.00", "(read only)"])("a maximum of %s stops the command before it grades", (maximum) => {

@@ -8,7 +8,6 @@
  */
 import { indexBy } from "../../base/group-by";
 import { counted } from "../../base/text/counted";
-import { currentCourse } from "../../course/course";
 import { listUnder } from "../listener";
 import { hasTotal, type Grade } from "../result";
 import type { Gradebook, GradebookEntry } from "../roster/gradebook-rows";
@@ -32,7 +31,7 @@ export interface GradebookOptions {
   parts: readonly string[];
   /** The column to fill. `Raft (41)` can be specified by either its name or its number. */
   gradebookColumn?: string | undefined;
-  /** Whether the grades are scaled to the column's maximum. By default, the course's `defaults` decide. */
+  /** Whether the grades are scaled to the column's maximum. The default is true. */
   isScaled?: boolean | undefined;
   /** True if there is a late penalty. */
   chargesLateness?: boolean | undefined;
@@ -85,7 +84,7 @@ interface Decision {
 
 /** @throws TableError */
 function openTargetColumns(book: Gradebook, options: GradebookOptions): ColumnCells[] {
-  const { parts, gradebookColumn, isScaled = currentCourse().routesAgree } = options;
+  const { parts, gradebookColumn, isScaled = true } = options;
   return chooseTargetColumns(book, parts, gradebookColumn).map((target) => new ColumnCells(book, target, isScaled));
 }
 

@@ -34,9 +34,7 @@ test.each([
 test("a preview is all that students see while the results are withheld, whatever those are", () => {
   const preview = [labWith([testWith(), FAILED_TEST])];
   const seenOf = (labs: LabGrade[]) => {
-    const { tests, ...rest } = JSON.parse(
-      formatGradescope(gradeWith(labs, { preview }), { hidden: HIDDEN, showsPreview: true }),
-    );
+    const { tests, ...rest } = JSON.parse(formatGradescope(gradeWith(labs, { preview }), { hidden: HIDDEN }));
     return { ...rest, tests: tests.filter(({ visibility }: { visibility: string }) => visibility === "visible") };
   };
   const seen = seenOf([labWith([testWith(), testWith({ scenario: "re-election" })])]);
@@ -49,7 +47,7 @@ test("a preview is all that students see while the results are withheld, whateve
 });
 
 test("without a preview, students see no result at all, since a public run follows only a hidden failure", () => {
-  const { tests } = JSON.parse(formatGradescope(MIXED_GRADE, { hidden: HIDDEN, showsPreview: true }));
+  const { tests } = JSON.parse(formatGradescope(MIXED_GRADE, { hidden: HIDDEN }));
   expect(new Set(tests.map(({ visibility }: { visibility: string }) => visibility))).toEqual(
     new Set([HIDDEN.visibility]),
   );

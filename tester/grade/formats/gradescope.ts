@@ -23,18 +23,10 @@ export interface GradescopeOptions {
   hiddenTests?: Visibility;
   /** Whether the assignment has hidden tests, even in a lab part that didn't run for this submission. */
   hasHiddenTests?: boolean;
-  /**
-   * Whether students see only a preview, a separate run of the public seeds, while results are withheld. With defaults
-   * before 0.6, they see the public runs among those that count.
-   */
-  showsPreview?: boolean;
 }
 
 /** Returns when students may see the results that count. */
-export function visibilityOf(
-  grade: Grade,
-  { hidden, hiddenTests, hasHiddenTests = false }: GradescopeOptions,
-): Visibility {
+function visibilityOf(grade: Grade, { hidden, hiddenTests, hasHiddenTests = false }: GradescopeOptions): Visibility {
   const hasSecrets = hasHiddenTests || testsOf(grade).some((test) => test.hidden);
   return hidden?.visibility ?? (hasSecrets ? hiddenTests : undefined) ?? "visible";
 }
@@ -55,7 +47,6 @@ export function formatGradescope(
   const tests = sheet.parts.flatMap((part, i) => {
     const items = numberItems(partItems(part, grade.labs[i], grade.folder), i);
     if (!isWithheld) return items.map(([number, item]) => toGradescopeTest(number, item, part, visibility));
-    if (!options.showsPreview) return items.flatMap((each) => splitTest(each, part, visibility, options));
     const publicTests = numberItems(previewItems(grade.preview ?? [], part.lab), i).flatMap(([number, item]) =>
       publicSeedsTest(number, item),
     );
@@ -130,21 +121,6 @@ function hasPublicCounterpart({ isHiddenTest, earned }: ScoreItem): boolean {
 function toDelayedTest(number: string, item: ScoreItem, part: LabSheet, visibility: Visibility): GradescopeTest {
   if (!hasPublicCounterpart(item)) return toGradescopeTest(number, item, part, visibility);
   return { ...toGradescopeTest(`${number}.2`, item, part, visibility), name: `${item.name} (all seeds)` };
-}
-
-/**
- * For defaults before 0.6: splits an item into the result of its public seeds, shown at once, and its points, shown
- * later.
- */
-function splitTest(
-  [number, item]: Numbered,
-  part: LabSheet,
-  visibility: Visibility,
-  { hidden }: GradescopeOptions,
-): GradescopeTest[] {
-  if (!hasPublicCounterpart(item)) return [toDelayedTest(number, item, part, visibility)];
-  if (hidden === undefined && item.status !== "not-run") return [toGradescopeTest(number, item, part, "visible")];
-  return [...publicSeedsTest(number, item), toDelayedTest(number, item, part, visibility)];
 }
 
 function publicSeedsTest(number: string, { name, lab, open }: ScoreItem): GradescopeTest[] {

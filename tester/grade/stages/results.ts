@@ -1,7 +1,7 @@
 /** The fourth stage of grading a class: copies the submissions and tests them. */
 import { testClass, type ExecutorContext } from "../class/class-tests";
 import { withDialects } from "../class/dialects";
-import { noteEditions, noteTestsBeyondScope, noteCompilerMismatches, noteOwnReplicas } from "../class/language-notes";
+import { noteEditions, noteCompilerMismatches, noteOwnReplicas } from "../class/language-notes";
 import { graderKit } from "../execute/grader-kit";
 import { withCompilerVersions } from "../execute/language-versions";
 import { reasonsToRegrade } from "../folder/regrading";
@@ -59,7 +59,6 @@ export async function prepareSubmissions(
     noteEditions(all, labsIn(tests.labs), warning(listener));
     noteCompilerMismatches(provenance.kit, warning(listener));
     noteOwnReplicas(all, warning(listener));
-    noteTestsBeyondScope(all, warning(listener));
     return { ledger: { ...ledger, waiting }, candidates, provenance, students };
   });
 }

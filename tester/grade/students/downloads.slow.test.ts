@@ -1,7 +1,6 @@
 /** The present download and export count, even if they are out of date. The list of changes notes likely slips. */
 import { rmSync } from "node:fs";
 import { objectionToUpload } from "../class/lone-submission";
-import { noListener } from "../listener";
 import {
   ADJUSTMENTS,
   ANN,
@@ -273,7 +272,7 @@ test.each([
   const { at, grade, warnings } = courseWith({ [`class/ann/${main}`]: RAFT, [`class/ann/${other}`]: `${RAFT};` });
   const { exitCode, graded } = await grade();
   const note = `${other} holds another Raft, which was not graded.`;
-  expect([exitCode, objectionToUpload(at("class/ann"), [], noListener)]).toEqual([0, undefined]);
+  expect([exitCode, objectionToUpload(at("class/ann"), [])]).toEqual([0, undefined]);
   expect(graded!.grades[0].notes).toContain(note);
   expect(warnings()).toContain(`ann: ${note}`);
 });

@@ -3,7 +3,8 @@ import { findScenario, scenariosOf, useScope } from "../../course/registry";
 import { selectChains, selectStallChains } from "./plan";
 
 const course = currentCourse();
-const courseOf07 = { ...course, defaults: "0.7" as const };
+const partsWithoutWalks = Object.entries(course.parts).map(([lab, part]) => [lab, { ...part, walks: {} }] as const);
+const withoutWalks = { ...course, parts: Object.fromEntries(partsWithoutWalks) };
 const sharesIn = (lab: string) => scenariosOf(lab).map((test) => selectChains(test, 1));
 const namesIn = (lab: string) => sharesIn(lab).flat(2);
 
@@ -25,7 +26,7 @@ test("under a service, only a test that restarts servers gets a reboot", () => {
 });
 
 test("a part skips the basic audits of a part that it depends on", () => {
-  useCourse(() => courseOf07);
+  useCourse(() => withoutWalks);
   expect(["2b", "2c", "3a", "3b"].filter((lab) => namesIn(lab).includes("long-outage"))).toEqual(["2b", "3a"]);
 });
 
@@ -45,16 +46,6 @@ test("dropping a test spreads its points, and changes no test's audits", () => {
   expect([scenariosOf("2b")[0].points, scenariosOf("2b").reduce((sum, { points }) => sum + points, 0)]).toEqual([
     0, 100,
   ]);
-});
-
-test("with the defaults of 0.5, the audits of a test with 0 points go to other tests", () => {
-  const older = { ...course, defaults: "0.5" as const };
-  useCourse(() => older);
-  const before = namesIn("2b").sort();
-  const changed = { ...older, tests: { "2b/basic-agreement": { points: 0 } } };
-  useCourse(() => changed);
-  expect(selectChains(findScenario("2b", "basic-agreement")!, 1)).toEqual([]);
-  expect(namesIn("2b").sort()).toEqual(before);
 });
 
 test("a course without continuations plays only stalls", () => {
@@ -85,10 +76,10 @@ test("the seeds of a test without goals take turns", () => {
 const RANGES = ["backlog", "flapping", "large-commands", "many-clerks", "slow-reads"];
 const rangesIn = (lab: string) => RANGES.filter((name) => namesIn(lab).includes(name));
 
-test("each lab part tests the ranges that apply to it, as far as the scope and the defaults allow", () => {
+test("each lab part tests the ranges that apply to it, as far as the scope allows", () => {
   // Walks reach the other ends.
   expect(["2a", "2b", "3a"].map(rangesIn)).toEqual([[], [], RANGES.filter((name) => name !== "flapping")]);
-  useCourse(() => courseOf07);
+  useCourse(() => withoutWalks);
   expect(["2a", "2b", "2c", "3a"].map(rangesIn)).toEqual([
     ["flapping"],
     RANGES.slice(0, 3),
@@ -98,8 +89,4 @@ test("each lab part tests the ranges that apply to it, as far as the scope and t
   useCourse(() => course);
   useScope("go-labs");
   expect(rangesIn("3a")).toEqual(["flapping", "slow-reads"]);
-  const older = { ...course, defaults: "0.5" as const };
-  useCourse(() => older);
-  useScope(undefined);
-  expect(["2b", "3a"].flatMap(rangesIn)).toEqual([]);
 });

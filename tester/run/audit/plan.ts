@@ -33,14 +33,10 @@ interface AuditingTest {
   traits: TestTraits;
 }
 
-/**
- * The audits with stalls (delays of single threads) that every lab part plays.
- *
- * @param first the story of the first two audits
- */
-const planStallAudits = (first: string): PlannedAudit[] => [
-  { chain: [first, "silence"], servers: 3 },
-  { chain: [first, "loss"], servers: 3 },
+/** The audits with stalls (delays of single threads) that every lab part plays. */
+const STALL_AUDITS: readonly PlannedAudit[] = [
+  { chain: ["stall-sweep", "silence"], servers: 3 },
+  { chain: ["stall-sweep", "loss"], servers: 3 },
   { chain: ["stalls", "silence"], servers: 3 },
   { chain: ["stalls", "silence"], servers: 3 },
   { chain: ["stalls", "loss"], servers: 5 },
@@ -113,11 +109,10 @@ export function planStoryAudits({ name, audits, sizes }: Story, subject: Subject
 export function selectStallChains(test: Scenario, seed: number): Chain[] {
   const { own: testsOfPart, earlier } = test.relatives?.() ?? {};
   const hosts = hostsAmong(testsOfPart);
-  const plan = planStallAudits(test.abilities?.hasRanges ? "stall-sweep" : "stalls");
   const serviceAudits = (test.service ? SERVICE_STALLS : [])
     .filter((name) => suitability(storyNamed(name), hostsLike(test, earlier)) < suitability(storyNamed(name), hosts))
     .map((name) => ({ chain: [name, "silence"], servers: SERVERS_MIN }));
-  return selectShare(test, seed, dealAudits([...plan, ...serviceAudits], hosts), 1);
+  return selectShare(test, seed, dealAudits([...STALL_AUDITS, ...serviceAudits], hosts), 1);
 }
 
 /** Returns the hosts among these tests that run the same classes as a test, and are about the same subject. */

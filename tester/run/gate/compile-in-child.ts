@@ -16,7 +16,6 @@ import { unwrapVerified, verifyChecksum } from "./checksum";
 import { roleInterface } from "../../course/roles";
 import type { RoleInterface } from "../../engine/runtime/entries";
 import { SandboxedToolRunner } from "./tool-runner";
-import { currentCourse } from "../../course/course";
 
 /** Matches the error from esbuild when it crashes on code that is nested too deeply. */
 const STACK_OVERFLOW = /stack overflow|stack exceeds|service (was stopped|is no longer running)/i;
@@ -59,8 +58,6 @@ export async function buildInOtherLanguage(
     protocol: interfaceOf(options.protocol),
     environment: options.environment,
     isInstrumented: options.isInstrumented,
-    holdsToSkeleton: currentCourse().holdsToSkeleton,
-    listsUnchecked: currentCourse().listsUnchecked,
   };
   return language?.build(files, buildOrder, new SandboxedToolRunner(`${language.name}'s build`, sandbox, options));
 }

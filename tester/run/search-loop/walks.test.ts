@@ -1,4 +1,3 @@
-import { lab } from "../../course/lab-part";
 import { everyTestOf, findScenario, inScope, labNames, labPart } from "../../course/registry";
 import { parseEdits } from "../../engine/trace/edit";
 import { Edits } from "../../engine/trace/edits";
@@ -14,13 +13,6 @@ test("a walk keeps the name and the snapshots of its test", () => {
   expect(walked).toMatchObject({ lab: "2d", name: test.name, servers: 5, snapshotEvery: test.snapshotEvery });
   expect(walked.body).not.toBe(test.body);
   expect(withWalk(test, new Edits(parseEdits("r1.1")).last("walk"))).toBe(test);
-});
-
-test("a lab part takes `searched` as the old name of `walks`", () => {
-  const search = { mayStart: true, mayCrash: false };
-  expect(lab({ title: "old", search, searched: { any: 100 } }).walks).toEqual({ any: 100 });
-  expect(lab({ title: "both", search, searched: { a: 1 }, walks: { b: 2 } }).walks).toEqual({ a: 1, b: 2 });
-  expect(() => lab({ title: "old", searched: { any: 100 } })).toThrow("searched needs a service with a walk");
 });
 
 test("every test named in `walks` exists in its lab part", () => {
@@ -46,12 +38,12 @@ test("walks are drawn in every dimension, from small sizes up to the end of its 
   }
 });
 
-test("the scope go-labs and older defaults keep the walks of 0.7", () => {
+test("the scope go-labs and a course without continuations play narrow walks", () => {
   const newWalks = () => drawnIn("2c").filter(({ version, extent }) => version !== 7 || extent);
   expect(inScope("go-labs", newWalks)).toEqual([]);
   const course = currentCourse();
-  const older = { ...course, defaults: "0.7" as const };
-  useCourse(() => older);
+  const narrow = { ...course, continuations: false };
+  useCourse(() => narrow);
   const drawn = newWalks();
   useCourse(() => course);
   expect(drawn).toEqual([]);

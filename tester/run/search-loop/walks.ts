@@ -109,7 +109,7 @@ function usualSizes(test: Scenario): number[] {
 }
 
 function extremeSizes(test: Scenario): number[] {
-  return allowedIn(test, test.abilities?.hasRanges && test.groups === undefined ? EXTREME_SIZES : []);
+  return allowedIn(test, test.groups === undefined ? EXTREME_SIZES : []);
 }
 
 function allowedIn({ abilities }: Scenario, sizes: readonly number[]): number[] {

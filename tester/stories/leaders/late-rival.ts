@@ -57,7 +57,6 @@ export const lateRefusal: Story = {
   name: "late-refusal",
   summary: "let a candidate get its votes just after a refusal from a later term",
   family: "old messages",
-  needs: ["hasRanges"],
   goals: [goal("a candidate gets a held answer after one from a later term", hasLateAnswerAfterRefusal)],
   audits: { elections: [["silence"]], log: [["loss"]] },
   isBasic: true,

@@ -10,7 +10,6 @@ export const flapping: Story = {
   name: "flapping",
   summary: "cut one follower off dozens of times",
   family: "outages",
-  needs: ["hasRanges"],
   goals: [goal("a follower's link loses a dozen messages", (run) => run.all("lose").length >= 12)],
   audits: { elections: [["silence"]], log: [["silence"]], service: [["silence"]] },
   prefers: "compacts",

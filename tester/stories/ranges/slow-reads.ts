@@ -10,7 +10,6 @@ export const slowReads: Story = {
   name: "slow-reads",
   summary: "elected a server whose service had fallen behind, and sent it reads",
   family: "delays",
-  needs: ["hasRanges"],
   goals: [goal("a server with a slow service is elected", electsSlowServer)],
   audits: { service: [["silence"]] },
   async play(context, leader) {

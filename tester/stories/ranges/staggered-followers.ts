@@ -11,7 +11,6 @@ export const staggeredFollowers: Story = {
   name: "staggered-followers",
   summary: "let a leader's entries reach one follower at a time",
   family: "delays",
-  needs: ["hasRanges"],
   goals: [
     goal(
       "entries are committed although they reach the followers late",

@@ -57,17 +57,10 @@ test("partial and ambiguous name matches get no gradebook score, and the command
 });
 
 test("the suggested options resolve uncertain matches, and the output folder remembers them", async () => {
-  await grade("--match", "jo-lee=jhart", "--gradebook-match", "bergeva_61=eberg2");
+  await grade("--match", "jo-lee=jhart", "--match", "bergeva_61=eberg2");
   const { code, stdout } = await grade("--match", "bergeva_61=eva");
   expect({ code, stdout }).toEqual({ code: 0, stdout: expect.not.stringContaining("goes to") });
   expect(shares()).toEqual([100, undefined, 80]);
-});
-
-test("--gradebook-match and --match add to one list, and the later one counts", async () => {
-  await grade("--match", "jo-lee=lee", "--gradebook-match", "jo-lee=jhart");
-  await grade("--gradebook-match", "jo-lee=lee", "--match", "jo-lee=jhart");
-  expect(shares()).toEqual([100, undefined, 80]);
-  expect(readFileSync(join(course, "grades", "grading.json"), "utf8")).not.toContain("gradebookMatch");
 });
 
 test("merge preserves the name matches", async () => {

@@ -37,7 +37,6 @@ export function parseTimeoutSeconds(text: string): number {
 /** Reads `--forget`. @throws UsageError */
 export function parseForgetOption(typed: readonly string[] = []): Forgettable[] {
   const known = new Map([...CHOICES, "salt" as const, "adjustments" as const].map((name) => [flagNameOf(name), name]));
-  known.set("gradebook-match", "match");
   const names = typed.flatMap((text) => text.split(",")).map((name) => name.trim().replace(/^--/, ""));
   const unknownName = names.find((name) => name !== "all" && !known.has(name));
   if (unknownName !== undefined)
