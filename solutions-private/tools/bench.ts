@@ -14,7 +14,7 @@ import { chooseScenarios } from "../../tester/course/choose-tests";
 import { labPart } from "../../tester/course/registry";
 import type { Scenario } from "../../tester/course/scenario";
 import { LoadedProgram } from "../../tester/engine/runtime/realm";
-import { medianOf } from "../../tester/grade/pages/distribution";
+import { medianOf } from "../../tester/base/median";
 import { compile } from "../../tester/run/gate/compile";
 import { EXIT, type RunOutcome } from "../../tester/run/outcome";
 import { benchJson, type MeasuredTest } from "./bench-json";

@@ -5,7 +5,7 @@ import { cpus } from "node:os";
 import { builtPath } from "../../tester/base/outputs";
 import type { Scenario } from "../../tester/course/scenario";
 import type { LoadedProgram } from "../../tester/engine/runtime/realm";
-import { medianOf } from "../../tester/grade/pages/distribution";
+import { medianOf } from "../../tester/base/median";
 import type { RunOutcome } from "../../tester/run/outcome";
 import { runOnce } from "../../tester/run/run-once";
 

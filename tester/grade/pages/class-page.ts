@@ -18,7 +18,7 @@ import { INSTRUCTOR_TAG } from "./markup";
 import { labsInWords } from "./feedback/words";
 import { thoroughnessSection } from "./sections/thoroughness-section";
 import { nextSection, type FolderFacts } from "./sections/next-section";
-import { medianOf } from "./distribution";
+import { medianOf } from "../../base/median";
 import { hasAllPoints, sheetOf } from "../sheet";
 import { roundPoints } from "../../score/round-points";
 

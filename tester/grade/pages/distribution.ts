@@ -9,13 +9,6 @@ export interface Bin {
 /** The maximum number of bins between zero and full points. */
 const INNER_BINS_MAX = 10;
 
-export function medianOf(values: readonly number[]): number | undefined {
-  if (values.length === 0) return undefined;
-  const sorted = [...values].sort((a, b) => a - b);
-  const middle = sorted.length >> 1;
-  return sorted.length % 2 === 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
-}
-
 /**
  * Returns a histogram in which zero and full points have their own bins.
  *

@@ -2,7 +2,7 @@
 import type { Scenario } from "../../../../tester/course/scenario";
 import { nameOfCell, nameOfTest, type Cell } from "./cell";
 import type { Mutant, Variant } from "../../../programs/change";
-import { medianOf } from "../../../../tester/grade/pages/distribution";
+import { medianOf } from "../../../../tester/base/median";
 import { isOwed, type Canary, type Column, type Matrix, type MutantRow, type VariantRow } from "./matrix";
 import type { Played } from "./runner";
 import { KILLS_WANTED } from "./until";

@@ -1,7 +1,7 @@
 /**
  * `npm run tools -- stories`: plays each story alone on buggy programs, and reports what it catches and what it costs.
  */
-import { medianOf } from "../../../../tester/grade/pages/distribution";
+import { medianOf } from "../../../../tester/base/median";
 import { EXIT } from "../../../../tester/run/outcome";
 import { isStallStory } from "../../../../tester/engine/trace/edit";
 import { STORIES } from "../../../../tester/stories/library";

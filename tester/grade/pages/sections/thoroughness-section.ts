@@ -5,7 +5,7 @@
 import { escape, table } from "../../../report/markup";
 import { formatUnseen, type Thoroughness } from "../../../run/thoroughness";
 import type { Grade } from "../../result";
-import { medianOf } from "../distribution";
+import { medianOf } from "../../../base/median";
 import { cell, headCells, scrollable, tableRow } from "./section";
 import { section } from "../markup";
 import { labsIn } from "../../../course/choose-tests";
