@@ -7,7 +7,10 @@ import { findPrivateFiles, keepOutOfGit, makePrivateFolder, PRIVATE_NAMES } from
 import { writeWholeFile } from "./whole-file";
 
 let mockCourse: string | undefined;
-jest.mock("./kit-root", () => ({ ...jest.requireActual<object>("./kit-root"), courseFolder: () => mockCourse }));
+jest.mock("./kit-root", () => {
+  const actual = jest.requireActual<typeof import("./kit-root")>("./kit-root");
+  return { ...actual, courseFolder: () => mockCourse, projectRoot: () => mockCourse ?? actual.projectRoot() };
+});
 
 let root: string;
 beforeEach(() => {
@@ -46,8 +49,9 @@ test("outside a course, exactly the named paths are ignored, and no file of the 
 test("a course that isn't a repository yet gets the missing lines once", () => {
   mockCourse = root;
   write({ ".gitignore": "grades/", "lab2/ada/raft.ts": "", "class/ada/raft.ts": "", "unused.csv": "" });
+  write({ "part-1/grading.json": "" });
   for (const path of ["lab2", "lab2", "class", "."]) keepOutOfGit(join(root, path));
-  expect(ignoreFile()).toBe([...PRIVATE_NAMES, "/lab2\n"].join("\n"));
+  expect(ignoreFile()).toBe([...PRIVATE_NAMES, "/lab2", "/part-1\n"].join("\n"));
   git("init", "-q");
   expect(takenByGit()).toEqual([".gitignore"]);
 });

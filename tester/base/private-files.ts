@@ -5,13 +5,15 @@
  * Nothing here overrides a choice: a path that git tracks stays tracked, and so does one that a `!` line names.
  */
 import { spawnSync } from "node:child_process";
-import { appendFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { appendFileSync, existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import { isFile, listFolder } from "./disk";
-import { courseFolder } from "./kit-root";
-import { ignoreMachineErrors, withFile } from "./machine-error";
+import { courseFolder, projectRoot } from "./kit-root";
+import { ignoreMachineErrors } from "./machine-error";
 import { makeFolder } from "./make-folder";
+import { BUILT } from "./outputs";
 import { isWithin, realPath } from "./real-path";
+import { writeWholeFile } from "./whole-file";
 
 const IGNORE_FILE = ".gitignore";
 
@@ -43,12 +45,9 @@ const PRIVATE_MARKERS = ["grading.json", "grades.json", "raftlab-download.json"]
  * even if it is moved, or if a repository is created around it later.
  */
 export function makePrivateFolder(folder: string): void {
-  makeFolder(folder);
-  if (![IGNORE_FILE, ".git"].some((name) => existsSync(join(folder, name)))) {
-    const file = join(folder, IGNORE_FILE);
-    withFile(file, () => writeFileSync(file, IGNORE_ALL));
-  }
-  ignoreInCourse(folder, []);
+  if (![IGNORE_FILE, ".git"].some((name) => existsSync(join(folder, name))))
+    writeWholeFile(join(folder, IGNORE_FILE), IGNORE_ALL);
+  keepOutOfGit(folder);
 }
 
 /**
@@ -56,15 +55,17 @@ export function makePrivateFolder(folder: string): void {
  * it in .git/info/exclude, because the .gitignore of a clone or a handout goes to students.
  */
 export function keepOutOfGit(path: string): void {
-  const real = realPath(path);
-  const course = courseFolder();
-  if (course !== undefined && isWithin(real, course)) return;
-  const line = course === undefined ? undefined : patternFor(realPath(course), real);
-  ignoreInCourse(real, line === undefined || isCoveredInCourse(line, real) ? [] : [line]);
-  const repository = findRepository(dirname(real));
-  if (repository === undefined || !isExposed(repository, real)) return;
-  const excludeFile = git(repository, "rev-parse", "--git-path", "info/exclude").output;
-  addLines(resolve(repository, excludeFile), [patternFor(repository, real)]);
+  // The path may be a pipe, and a read-only repository can't be committed to.
+  ignoreMachineErrors(() => {
+    const real = realPath(path);
+    if (isWithin(real, projectRoot())) return;
+    const course = courseFolder();
+    if (course !== undefined && isWithin(course, real)) ignoreInCourse(realPath(course), real);
+    const repository = findRepository(dirname(real));
+    if (repository === undefined || !isExposed(repository, real)) return;
+    const excludeFile = git(repository, "rev-parse", "--git-path", "info/exclude").output;
+    addLines(resolve(repository, excludeFile), [patternFor(repository, real)]);
+  });
 }
 
 /** Returns the private files and folders in a folder that is about to be published, as relative paths. */
@@ -74,9 +75,9 @@ export function findPrivateFiles(folder: string): string[] {
 
 function findPrivateFolders(root: string, path: string): string[] {
   const folder = join(root, path);
-  if (!existsSync(folder) || [".git", "node_modules"].includes(basename(path))) return [];
+  if (!existsSync(folder) || [".git", "node_modules", BUILT].includes(basename(path))) return [];
   const isMarked = PRIVATE_MARKERS.some((name) => isFile(join(folder, name)));
-  if (isMarked || readIfFile(join(folder, IGNORE_FILE)) === IGNORE_ALL) return [path || "."];
+  if (isMarked || ignoresItself(folder)) return [path || "."];
   return readdirSync(folder, { withFileTypes: true })
     .filter((entry) => entry.isDirectory())
     .flatMap(({ name }) => findPrivateFolders(root, path === "" ? name : `${path}/${name}`));
@@ -89,17 +90,21 @@ function hasPrivateName(name: string): boolean {
   });
 }
 
-/** Whether the course's .gitignore needs no line for this path. */
-function isCoveredInCourse(line: string, path: string): boolean {
-  if (hasPrivateName(line.split("/")[1]) || readIfFile(join(path, IGNORE_FILE)) === IGNORE_ALL) return true;
-  const repository = findRepository(dirname(path));
-  return repository !== undefined && !isExposed(repository, path);
+function ignoresItself(folder: string): boolean {
+  return readIfFile(join(folder, IGNORE_FILE)) === IGNORE_ALL;
 }
 
-/** If the path is in the running course, completes the course's .gitignore. */
-function ignoreInCourse(path: string, lines: readonly string[]): void {
-  const course = courseFolder();
-  if (course !== undefined && isWithin(course, path)) addLines(join(course, IGNORE_FILE), [...PRIVATE_NAMES, ...lines]);
+/** Adds a path to the course's .gitignore. A file that lacks the usual names also gets what the course already holds. */
+function ignoreInCourse(course: string, path: string): void {
+  const file = join(course, IGNORE_FILE);
+  const isIncomplete = addLines(file, PRIVATE_NAMES);
+  const present = isIncomplete ? findPrivateFolders(course, "").map((each) => join(course, each)) : [];
+  const repository = findRepository(course);
+  for (const each of [path, ...present]) {
+    const [top] = relative(course, each).split(sep);
+    if (top === "" || hasPrivateName(top) || ignoresItself(each)) continue;
+    if (repository === undefined || isExposed(repository, each)) addLines(file, [patternFor(course, each)]);
+  }
 }
 
 /** Returns the .gitignore line that matches exactly this path. */
@@ -108,16 +113,15 @@ function patternFor(root: string, path: string): string {
   return names.map((name) => `/${name.replace(/[\\*?[]| $/g, "\\$&").replace(/[\r\n]/g, "?")}`).join("");
 }
 
-/** Appends the lines that the file lacks. A read-only course or repository can't be committed to, and is left alone. */
-function addLines(file: string, lines: readonly string[]): void {
-  ignoreMachineErrors(() => {
-    const text = readIfFile(file);
-    const present = text.split(/\r?\n/).map((line) => line.replace(/^!/, ""));
-    const missing = lines.filter((line) => !present.includes(line));
-    if (missing.length === 0) return;
-    makeFolder(dirname(file));
-    appendFileSync(file, `${/[^\n]$/.test(text) ? "\n" : ""}${missing.join("\n")}\n`);
-  });
+/** Appends the lines that the file lacks, and returns whether there were any. */
+function addLines(file: string, lines: readonly string[]): boolean {
+  const text = readIfFile(file);
+  const present = text.split(/\r?\n/).map((line) => line.replace(/^!/, ""));
+  const missing = lines.filter((line) => !present.includes(line));
+  if (missing.length === 0) return false;
+  makeFolder(dirname(file));
+  appendFileSync(file, `${/[^\n]$/.test(text) ? "\n" : ""}${missing.join("\n")}\n`);
+  return true;
 }
 
 function readIfFile(file: string): string {
@@ -131,7 +135,7 @@ function findRepository(folder: string): string | undefined {
 
 /** Whether git neither ignores the path nor tracks anything in it. */
 function isExposed(repository: string, path: string): boolean {
-  if (readIfFile(join(path, IGNORE_FILE)) === IGNORE_ALL) return false;
+  if (ignoresItself(path)) return false;
   const inside = relative(repository, path);
   // With --verbose, the exit code is 1 only if no line matches, not even one with `!`.
   if (git(repository, "check-ignore", "--verbose", "--no-index", "--", `./${inside}`).code !== 1) return false;

@@ -5,6 +5,7 @@ import { reportError, watchOutput } from "../../../tester/cli/ending";
 import type { HuntRequest } from "../../../tester/cli/instructor/hunt";
 import { interruptSignal } from "../../../tester/cli/interrupt";
 import { say } from "../../../tester/cli/say";
+import { makePrivateFolder } from "../../../tester/base/private-files";
 import { writeFolder } from "../../../tester/base/written-folder";
 import { EXIT } from "../../../tester/run/outcome";
 import type { Lab } from "../../../tester/course/registry";
@@ -20,6 +21,7 @@ async function run(request: HuntRequest): Promise<number> {
   const hunt = await drawHunt(request, () => bugsOf(lab as Lab, jobs, signal), signal);
   if (hunt === undefined) return EXIT.unknown;
   writeFolder(out, contentsOf(hunt), { force });
+  makePrivateFolder(out);
   const { exercises } = hunt;
   const bugs = counted(new Set(exercises.map(({ bug }) => bug)).size, "bug", "different bugs");
   say(line`${counted(exercises.length, "program")} with ${bugs}: ${shownLine(join(out, "students"))}`);

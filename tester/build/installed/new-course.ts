@@ -1,6 +1,7 @@
 /** Generates the files that `raftlab init` writes into a new course's folder. */
 import { resolve } from "node:path";
 import { BUILT } from "../../base/outputs";
+import { PRIVATE_NAMES } from "../../base/private-files";
 import { formatJsonFile } from "../../base/text/json";
 import { readText } from "../../base/read-text";
 import { SETTINGS_FILE } from "../../base/kit-root";
@@ -12,12 +13,6 @@ const TEMPLATES = {
   "labs/2a/scenarios/leader-away-twice.ts": "example-test.txt",
   "README.md": "README.txt",
 };
-
-/**
- * The .gitignore lines for the salt (the secret behind hidden seeds) and the students' data, under the names that
- * docs/instructors/start.md gives them.
- */
-const PRIVATE = "grades/\n/grades-*/\n/class/\n/class-*/\n/export.csv\n/export-*.csv\n/salt.txt\n";
 
 const SCRIPTS = {
   test: "raftlab test",
@@ -72,7 +67,7 @@ export function generateCourseFiles(kit: string, spec: string, scope: Scope = "a
   return new Map([
     ["package.json", formatJsonFile(manifest)],
     ["tsconfig.json", formatJsonFile(TSCONFIG)],
-    [".gitignore", `node_modules/\n${BUILT}/\n${PRIVATE}`],
+    [".gitignore", `node_modules/\n${BUILT}/\n${PRIVATE_NAMES.join("\n")}\n`],
     [".npmrc", NO_FETCH + (isUrl(spec) ? ALLOW_URLS : "")],
     ...versionFiles(kit),
     ...Object.entries(TEMPLATES).map(([path, name]): [string, string] => [path, readTemplate(name)]),

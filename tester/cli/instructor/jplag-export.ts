@@ -7,6 +7,7 @@ import { listSubmissions } from "../../grade/intake/handed-in";
 import { groupBy } from "../../base/group-by";
 import { kitRoot } from "../../base/kit-root";
 import { inScratchFolder } from "../../base/platform/scratch-folder";
+import { keepOutOfGit, makePrivateFolder } from "../../base/private-files";
 import { line, shown } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import { writeFolder } from "../../base/written-folder";
@@ -69,7 +70,9 @@ export async function jplagExport(submissions: string, out: string, options: { f
   const contents = new Map<string, Buffer>();
   if (languages.has(TYPESCRIPT)) addFiles(contents, BASE, collectSubmission(join(kitRoot(), "starter")).files);
   for (const { name, language, files } of all) addFiles(contents, `${ROOT}${suffixOf(language)}/${name}`, files);
+  keepOutOfGit(submissions);
   writeFolder(out, contents, options);
+  makePrivateFolder(out);
   say(line`${all.length} submissions for JPlag (https://github.com/jplag/JPlag):\n`);
   for (const [language, inLanguage] of languages) printCommand(out, language, suffixOf(language), inLanguage.length);
   return EXIT.pass;

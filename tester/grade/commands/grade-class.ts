@@ -2,11 +2,18 @@
  * `raftlab grade`: grades a class in six stages. It opens the download, builds the ledger (what becomes of each
  * submitted file), plans the work, runs the tests, computes the grades, and writes the outputs.
  */
+import { keepOutOfGit } from "../../base/private-files";
 import { isWithin } from "../../base/real-path";
 import { EXIT, worstExitCode } from "../../run/outcome";
 import { verifySample } from "../class/class-tests";
 
-import { LockedFolder, createOutputFolder, saveFirstOptions, type SubmissionCopies } from "../folder/graded-folder";
+import {
+  LockedFolder,
+  createOutputFolder,
+  revisionOf,
+  saveFirstOptions,
+  type SubmissionCopies,
+} from "../folder/graded-folder";
 import { noListener, type Listener, noteLines, warning } from "../listener";
 import { pickChoices, OptionError } from "../options";
 import type { GradesFile } from "../result";
@@ -53,11 +60,13 @@ export async function gradeClass(
     const { out, forget = [] } = typed;
     const download = openClass(folder, scratch);
     checkOutputFolder(folder, out);
+    keepOutOfGit(folder);
+    const revision = revisionOf(out);
     const log = new NoticeLog(listener, readMemoryFile(out, [...forget, ...Object.keys(pickChoices(typed))])?.remarks);
     const { plan, grading } = planClass(download, typed, scratch, log);
     createOutputFolder(out);
     reportConfinement(typed.confined, log.about("class"));
-    const heldFolder = new LockedFolder(out, listener);
+    const heldFolder = new LockedFolder(out, listener, revision);
     try {
       return await runPlan(plan, grading, heldFolder.copies, { log, signal });
     } finally {

@@ -4,6 +4,7 @@
  */
 import { join, basename } from "node:path";
 import { listFolder } from "../../base/disk";
+import { keepOutOfGit } from "../../base/private-files";
 import { realPath } from "../../base/real-path";
 import { UsageError } from "../../base/usage-error";
 import { writeWholeFile } from "../../base/whole-file";
@@ -22,7 +23,7 @@ import {
   type Shard,
 } from "../students/adjustments/folder-adjustments";
 import { AssignmentCheck, partsIn } from "../folder/one-assignment";
-import { LockedFolder, createOutputFolder, readEarlierGrading } from "../folder/graded-folder";
+import { LockedFolder, createOutputFolder, readEarlierGrading, revisionOf } from "../folder/graded-folder";
 import { readGradesFile, hasGrades, reportGrades } from "../folder/grades-file";
 import { JOURNAL_FILE } from "../folder/outputs";
 import { Publication } from "../class/publication";
@@ -51,6 +52,7 @@ export interface MergeOptions {
 /** Merges `folders` into `options.out`, and returns the exit code. */
 export function mergeFolders(folders: readonly string[], options: MergeOptions, baseListener: Listener): number {
   const { out, env = {}, showHiddenRuns: showHidden = false } = options;
+  const revision = revisionOf(out);
   const past = readEarlierGrading(out, noListener);
   const log = new NoticeLog(baseListener, past.memory?.remarks);
   const listener = log.about("outcome");
@@ -78,8 +80,9 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   // Identify the timelines by the kit that graded the shards, because `merge` may be running a different version.
   const timelines = possibleTimelines(grades, merged.provenance?.kit ?? graderKit(), showHidden);
   const outputs = { ...chooseOutputs(memory, grades, { out, env, showHiddenRuns: showHidden }), book };
+  folders.forEach(keepOutOfGit);
   createOutputFolder(out);
-  const lockedFolder = new LockedFolder(out, listener);
+  const lockedFolder = new LockedFolder(out, listener, revision);
   try {
     // Read the output folder again now that it is locked.
     const lockedState = readEarlierGrading(out, listener);

@@ -2,11 +2,12 @@
  * Opens a grades folder, the output folder of `raftlab grade`: loads what earlier commands saved there, takes the lock,
  * and protects the old copies of the submissions until the new grades are written.
  */
-import { existsSync, lstatSync, readdirSync, readFileSync, renameSync, rmSync } from "node:fs";
+import { existsSync, lstatSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { type RememberedOptions, MEMORY_FILE, readMemoryFile, formatMemoryFile } from "./memory-file";
 import { inferSavedOptions } from "./inferred-memory";
 import {
+  GRADES_FILE,
   readOutputList,
   type WrittenHashes,
   makeSubmissionNameMatcher,
@@ -16,9 +17,13 @@ import {
 } from "./outputs";
 import { FolderLock } from "./folder-lock";
 import type { GradesFile } from "../result";
-import { isFolder } from "../../base/disk";
+import { isFile, isFolder } from "../../base/disk";
 import { MachineFault } from "../../base/fault";
+import { projectRoot } from "../../base/kit-root";
+import { isWithin } from "../../base/real-path";
+import { UsageError } from "../../base/usage-error";
 import { makeFolder } from "../../base/make-folder";
+import { keepOutOfGit, makePrivateFolder } from "../../base/private-files";
 import { withFile } from "../../base/machine-error";
 import { writeUserPath } from "../../base/user-path";
 import { writeWholeFile } from "../../base/whole-file";
@@ -71,11 +76,25 @@ function readPreviousGrades(out: string, hasMemory: boolean, listener: Listener)
   }
 }
 
-/** Creates the grades folder. @throws UsageError if the path is a file, or if the folder can't be created */
+/** Creates the grades folder. @throws UsageError if the path can't be such a folder */
 export function createOutputFolder(out: string): void {
   if (existsSync(out) && !isFolder(out))
     throw new OptionError((nameOf) => `${nameOf("out")} ${out} is a file. Choose an empty or new folder.`);
-  writeUserPath(out, () => makeFolder(out));
+  if (isWithin(out, projectRoot()))
+    throw new OptionError(
+      (nameOf) => `${nameOf("out")} ${out} contains the course and its salt. Give the grades a folder of their own.`,
+    );
+  writeUserPath(out, () => makePrivateFolder(out));
+}
+
+/** Returns a text that changes whenever a command writes options or grades into the folder. */
+export function revisionOf(out: string): string {
+  const files = [MEMORY_FILE, GRADES_FILE].map((name) => join(out, name));
+  return files
+    .filter(isFile)
+    .map((file) => statSync(file))
+    .map(({ ino, size, mtimeMs }) => [ino, size, mtimeMs])
+    .join();
 }
 
 /**
@@ -90,10 +109,16 @@ export class LockedFolder {
   readonly copies: SubmissionCopies;
   private readonly lock: FolderLock;
 
-  /** @throws UsageError if another grader holds the lock */
-  constructor(out: string, listener: Listener) {
+  /**
+   * @param revision the folder's {@link revisionOf} before the command read it, if it did so without the lock
+   * @throws UsageError if another grader holds the lock, or has changed the folder since
+   */
+  constructor(out: string, listener: Listener, revision?: string) {
+    keepOutOfGit(out);
     this.lock = FolderLock.take(join(out, "lock"));
     try {
+      if (revision !== undefined && revision !== revisionOf(out))
+        throw new UsageError(`Another grader has just written into ${out}. Run the command again.`);
       noteLines(this.lock.notice, listener);
       this.copies = new SubmissionCopies(out);
     } catch (error) {

@@ -6,9 +6,9 @@ import { counted } from "../../base/text/counted";
 import { groupBy, indexBy } from "../../base/group-by";
 import { sha256 } from "../../base/platform/sha256";
 import { sumBy } from "../../base/sum";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { rmSync } from "node:fs";
 import { join } from "node:path";
+import { makeScratchFolder } from "../../base/platform/scratch-folder";
 import { buildSync, transformSync, type BuildOptions } from "esbuild";
 import { labName } from "../../report/terminal/test-lines";
 import { HUNT_FILE } from "../../run/gate/compile";
@@ -58,7 +58,7 @@ function compileToLines(program: Pick<BuildOptions, "entryPoints" | "stdin">): s
 function compileSubmissionToLines(sources: Sources): string[] {
   const lookup = createLookup(sources.files);
   const exact = sources.files.map((file) => ({ name: file.name, text: withExactImports(file, lookup) }));
-  const folder = mkdtempSync(join(tmpdir(), "raftlab-hunt-"));
+  const folder = makeScratchFolder();
   try {
     stageFiles(exact, folder);
     return compileToLines({ entryPoints: [join(folder, sources.findByName("raft.ts")!.name)] });

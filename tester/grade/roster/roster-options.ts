@@ -7,6 +7,7 @@ import { Roster, type RosterOptions } from "./roster";
 import { readSpreadsheet } from "./spreadsheet";
 import { RowError, TableError } from "./table/sheet";
 import type { TableSource } from "./table/table";
+import { keepOutOfGit } from "../../base/private-files";
 import { counted } from "../../base/text/counted";
 import { UsageError } from "../../base/usage-error";
 import { type Listener, type Notice, noteSummary, warnOfAll } from "../listener";
@@ -33,6 +34,7 @@ export function readTable<T extends { summary: readonly string[]; cautions?: rea
   kind: string,
   read: (source: TableSource) => T,
 ): { table: T; summary: readonly string[]; cautions: string[] } {
+  keepOutOfGit(file);
   return withTableErrors(file, kind, () => {
     const { source, isEncodingGuessed } = readSpreadsheet(file);
     const table = read(source);
