@@ -43,6 +43,7 @@ export type { GroupSetting } from "./engine/cluster/layout";
 
 // A scenario's actions and demands.
 export type { Counted, Demands } from "./engine/cluster/demands";
+export type { LimitUse } from "./engine/cluster/limit-uses";
 export type { Capture, Cluster, ClusterView, Hold, Redelivery, ScenarioRng, ServerState } from "./engine/cluster/verbs";
 export type { Message, Selector } from "./engine/net/message";
 export { duplicating, even, reliable, reordering, slow, unreliable, type NetworkProfile } from "./engine/net/profile";

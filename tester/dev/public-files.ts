@@ -17,6 +17,7 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
     "cluster/cluster",
     "cluster/disk",
     "cluster/host",
+    "cluster/limit-uses",
     "cluster/marks",
     "cluster/server",
     "net/calls",

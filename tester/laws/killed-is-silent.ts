@@ -1,8 +1,13 @@
-import { nameOf, type NodeId } from "../engine/trace/event";
+import type { LimitUse } from "../engine/cluster/limit-uses";
+import { nameOf, serverOf, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/event";
 import type { Law } from "./law";
 
 /** The time that a server has to stop working after `kill()` (docs/students/interface.md#crash-restart-pause-kill). */
 const GRACE_US = 1_000_000;
+
+function isWork(event: TraceEvent): event is EventOf<"send" | "save" | "apply"> {
+  return event.kind === "send" || event.kind === "save" || event.kind === "apply";
+}
 
 /** A killed server makes no calls, saves nothing and applies nothing. Idle timers are fine. */
 export const killedIsSilent: Law = {
@@ -17,10 +22,10 @@ export const killedIsSilent: Law = {
       const { kind } = event;
       if (kind === "kill") killedAt.set(event.server, event.atUs);
       if (kind === "boot") killedAt.delete(event.server);
-      if (kind !== "send" && kind !== "save" && kind !== "apply") return undefined;
+      if (!isWork(event)) return undefined;
       const at = killedAt.get(event.server);
       if (at === undefined || event.atUs <= at + GRACE_US) return undefined;
-      const did = { send: "sent a message", save: "saved", apply: "applied an entry" }[kind];
+      const did = { send: "sent a message", save: "saved", apply: "applied an entry" }[event.kind];
       return {
         servers: [event.server],
         what: `${nameOf(event.server, servers)} was killed, but it keeps running.`,
@@ -30,3 +35,17 @@ export const killedIsSilent: Law = {
     };
   },
 };
+
+/** Returns how long the killed servers went on working, beside the limit, or nothing if none was killed. */
+export function measureSilence(events: readonly TraceEvent[]): LimitUse[] {
+  const delaysUs = events
+    .filter((event) => event.kind === "kill")
+    .map(({ n, atUs, server }) => {
+      const later = events.slice(n).filter((event) => serverOf(event) === server);
+      const reboot = later.findIndex(({ kind }) => kind === "boot");
+      const last = later.slice(0, reboot < 0 ? undefined : reboot).findLast(isWork);
+      return (last?.atUs ?? atUs) - atUs;
+    });
+  const what = "ms until a killed server is silent";
+  return delaysUs.length === 0 ? [] : [{ what, value: Math.max(...delaysUs) / 1_000, limit: GRACE_US / 1_000 }];
+}

@@ -96,7 +96,7 @@ const ranSchema = z.strictObject({
 
 /** A run, without the fields that its position in the file already implies. */
 const runSchema = outcomeSchema
-  .omit({ logsLines: true, prints: true, lab: true, scenario: true })
+  .omit({ logsLines: true, prints: true, performance: true, lab: true, scenario: true })
   .extend({
     violation: violationSchema.optional(),
     diagnosis: diagnosisSchema.optional(),

@@ -21,8 +21,8 @@ export interface ResultsContext {
 
 type StoredRun = Results["scenarios"][number]["runs"][number];
 
-/** Drops the fields that the run's position in the file implies, and those that only the grader needs. */
-function toStoredRun({ lab, scenario, logsLines, prints, ...run }: RunOutcome): StoredRun {
+/** Drops the fields that the run's position in the file implies, and those that only the grader or a page needs. */
+function toStoredRun({ lab, scenario, logsLines, prints, performance, ...run }: RunOutcome): StoredRun {
   // Drop a passing run's output: it is rarely read, and thousands of runs would fill a disk.
   return run.verdict === "pass" ? { ...run, story: [], logs: [] } : run;
 }

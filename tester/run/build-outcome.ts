@@ -2,6 +2,7 @@
 import { cpuMs } from "../base/platform/cpu-clock";
 import { formatToken, type Scenario } from "../course/scenario";
 import type { ClusterEngine } from "../engine/cluster/cluster";
+import { reliable } from "../engine/net/profile";
 import type { Bootable } from "../engine/runtime/mailbox";
 import { serverOf } from "../engine/trace/event";
 import { withoutTimers } from "../engine/trace/timers";
@@ -9,12 +10,14 @@ import type { Trace } from "../engine/trace/trace";
 import { classifyCheck } from "../laws/check-kinds";
 import { evaluateGoals } from "../laws/goals/goal";
 import { IndexedRun } from "../laws/goals/run-view";
+import { measureSilence } from "../laws/killed-is-silent";
 import type { LawResult } from "../laws/violation";
 import { lawsOf, protocolOf } from "../protocols/protocols";
 import { UNCHECKED } from "../score/families";
 import type { Language } from "../submission/language";
 import { languageOf } from "../submission/languages";
 import type { Simulation, RunOptions } from "./simulation";
+import { measureCosts } from "./costs";
 import { describeLastEvents, formatLastPrints, withoutKitWarnings } from "./last-events";
 import { findStuckClerk } from "./order/stuck-clerk";
 import type { RunOutcome, RunStats } from "./outcome";
@@ -64,6 +67,7 @@ export function buildOutcome(
     // course's original tests don't check.
     ...(trace !== last.trace && { failedFamilies: [UNCHECKED] }),
     stats: statsOf(cluster, last.trace),
+    ...measurePerformance(scenario, last),
     ...goals,
     marks: cluster.marks.all,
     // A storm is a server that stayed busy although it had no commands, which may explain the failure.
@@ -85,6 +89,14 @@ function reportGoals({ goals = [] }: Scenario, played: Simulation): Pick<RunOutc
   const optionalGoals = goals.filter((each) => typeof each !== "string");
   if (optionalGoals.length === 0 || played.violation !== undefined || played.edited.all.length > 0) return {};
   return { goals: evaluateGoals(optionalGoals, new IndexedRun(played.trace.events, played.cluster.marks.all)) };
+}
+
+function measurePerformance({ network }: Scenario, played: Simulation): Pick<RunOutcome, "performance"> {
+  if (played.failure !== undefined || played.edited.all.length > 0) return {};
+  const { cluster, trace } = played;
+  const limits = [...cluster.limitUses.all, ...measureSilence(trace.events)];
+  const isHealthy = network.maxUs === reliable.maxUs && network.name === reliable.name && network.links === undefined;
+  return { performance: { limits, budgets: cluster.budgetPeaks, costs: isHealthy ? measureCosts(trace.events) : [] } };
 }
 
 function languageOfFailure(violation: LawResult | undefined, language?: Language): Pick<RunOutcome, "language"> {

@@ -9,11 +9,14 @@
 import * as z from "zod";
 import { violationSchema } from "../laws/violation";
 import { GOAL_CHARS_MAX, GOALS_MAX } from "../laws/goals/goal";
+import { BUDGETS } from "../engine/cluster/budget";
+import { LIMIT_USES_MAX } from "../engine/cluster/limit-uses";
 import { MARK_CHARS_MAX, MARKS_MAX } from "../engine/cluster/marks";
 import { count, list, text, texts } from "../engine/trace/bounded";
 import { FAILOVERS_MAX, type FailoverSample } from "../engine/trace/failover-sample";
 import { LOCKS_MAX } from "../engine/trace/stalls";
 import { FAMILIES } from "../score/families";
+import { COSTS_MAX } from "./costs";
 import { WARNINGS_MAX } from "./limits";
 
 export { violationSchema } from "../laws/violation";
@@ -47,6 +50,31 @@ const failoversSchema: z.ZodType<FailoverSample> = z.object({
   timers: z.object({ shortestMs: count, longestMs: count, heartbeatMs: count.optional() }).optional(),
 });
 
+export const limitUseSchema = z.object({
+  what: text(200),
+  value: z.number(),
+  limit: z.number(),
+  isLower: z.literal(true).optional(),
+  why: text(200).optional(),
+});
+
+const performanceSchema = z.object({
+  /** The value that came nearest to each limit that the test checked. */
+  limits: list(limitUseSchema, LIMIT_USES_MAX),
+  /** The highest usage of each budget. */
+  budgets: z.object(Object.fromEntries(Object.keys(BUDGETS).map((name) => [name, count.optional()]))),
+  costs: list(
+    z.object({
+      op: text(50).optional(),
+      answerUs: count,
+      everywhereUs: count.optional(),
+      messages: count,
+      saves: count,
+    }),
+    COSTS_MAX,
+  ),
+});
+
 export const outcomeSchema = z.object({
   /** The replay token, `<lab>/<scenario>/<seed>`, followed by `+<edits>` if the schedule was edited. */
   token: z.string(),
@@ -76,7 +104,11 @@ export const outcomeSchema = z.object({
   logs: texts,
   /** If a server exited: the last line that it printed, because it leaves no error and no stack. */
   lastPrint: text().optional(),
+  /** For a student's own scenario: what the scenario itself printed. */
+  printed: texts.optional(),
   stats: statsSchema,
+  /** For the student's page of performance. Only a passing run without edits has it. */
+  performance: performanceSchema.optional(),
   /** For a test that plays many failovers: how long each took, and the timers that the program showed. */
   failovers: failoversSchema.optional(),
   /** Which of the test's goals the seed's own run reached. Only a passing run without edits has them. */

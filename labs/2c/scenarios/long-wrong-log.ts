@@ -54,6 +54,7 @@ export default scenario(
     await demands.agree("set e");
     const tookMs = Math.round(cluster.nowMs - beganAtMs);
     const expected = `${cluster.name(leader)} replaces ${cluster.name(stale)}'s ${ENTRIES} wrong entries within ${REPAIR_WITHIN_MS} ms`;
+    demands.noteLimit({ what: `ms to replace ${ENTRIES} wrong entries`, value: tookMs, limit: REPAIR_WITHIN_MS });
     demands.that(tookMs <= REPAIR_WITHIN_MS, expected, `agreement after ${tookMs} ms`, repairsAreFast);
 
     cluster.become(reliable);

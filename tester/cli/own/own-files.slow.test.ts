@@ -92,6 +92,20 @@ test("a custom demand or law can fail the run", async () => {
 });
 
 test.each([
+  ["pass", ""],
+  ["fail", `demands.that(false, "cake"); console.log("too late");`],
+  ["unknown", `throw new Error("boom");`],
+])("a run that ends in %s has the scenario's prints once", async (verdict, ending) => {
+  const outcome = await outcomeOf(fileWith(`await cluster.sleep(1); console.log("n is", { n: 1 }); ${ending}`));
+  expect(outcome).toMatchObject({ verdict, printed: ["n is { n: 1 }"] });
+});
+
+test("a flood of prints is cut, and says so", async () => {
+  const { printed } = await outcomeOf(fileWith(`for (let i = 0; i < 600; i++) console.log(i);`));
+  expect(printed!.slice(-2)).toEqual(["499", "… and 100 more"]);
+});
+
+test.each([
   [`throw new Error("boom");`, "boom."],
   [`demands.agree("x");`, "Put await before this call"],
   [`cluster.crash(demands.leader());`, "cluster.crash got a promise."],

@@ -45,7 +45,8 @@ export function expectOwnTests(handout: string, cli: string): void {
   const { stdout, status } = node(cli, "test", "mine", "--jobs", "1");
   expect(stdout).toContain("Passed  a follower is away for a while");
   expect(stdout).toContain("Unknown: my-tests/2b/stray.ts:3: ");
-  expect(stdout).toContain("Your scenarios: 1 of 2 passed");
+  expect(stdout).toContain("Your scenarios: 2 of 3 passed");
+  expect(stdout).toMatch(/2b\/my-slow-links\/5 printed:\n  S\d leads term \d+ after \d+ ms\n/);
   expect(stdout).toMatch(/Tests: +2 passed, 2 total/);
   expect(status).toBe(2);
   const none = node(cli, "test", "mine", "--name", "no such test");

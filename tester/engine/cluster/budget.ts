@@ -80,9 +80,14 @@ export interface BusySecond {
 
 export type BudgetName = keyof typeof BUDGETS;
 
+/** The budgets that each server has for itself. */
+type MeteredName = Exclude<BudgetName, "volume">;
+
 /** Counts one server's usage of one budget. */
 class BudgetMeter {
   spent = 0;
+  /** The most that `spent` has been. */
+  peak = 0;
   private readonly limit: number;
 
   constructor(
@@ -101,12 +106,13 @@ class BudgetMeter {
     if (nowUs >= this.budget.secondEndsUs) this.budget.beginSecond(nowUs);
     const before = this.spent;
     this.spent = before + amount;
+    if (this.spent > this.peak) this.peak = this.spent;
     if (this.spent > this.limit && before <= this.limit) this.budget.overrun(this.name);
   }
 }
 
 /** Tracks one server's usage. Events are counted over the whole run, and everything else per second of virtual time. */
-export class Budget implements Record<Exclude<BudgetName, "volume">, BudgetMeter> {
+export class Budget implements Record<MeteredName, BudgetMeter> {
   readonly timers = new BudgetMeter("timers", this);
   readonly calls = new BudgetMeter("calls", this);
   readonly bytes = new BudgetMeter("bytes", this);
@@ -145,4 +151,11 @@ export class Budget implements Record<Exclude<BudgetName, "volume">, BudgetMeter
     const calls = this.calls.spent;
     return calls >= STORM_PER_SECOND ? [{ second: this.secondEndsUs / 1_000_000 - 1, timers, calls }] : [];
   }
+}
+
+/** Returns the highest usage of each budget by any of these nodes. */
+export function peaksOf(budgets: readonly Budget[]): Record<MeteredName, number> {
+  const names = Object.keys(BUDGETS).filter((name) => name !== "volume") as MeteredName[];
+  const peaks = names.map((name) => [name, Math.max(0, ...budgets.map((budget) => budget[name].peak))]);
+  return Object.fromEntries(peaks) as Record<MeteredName, number>;
 }

@@ -104,7 +104,9 @@ export class Clients {
     for (const { id } of awaited) this.assertCanReach(id, members);
     const limitMs = operationWithinMs(cluster, cluster.servers, members);
     const findWaiting = (): Clerk[] => awaited.filter(({ open }) => open !== undefined);
-    if (await cluster.until(() => findWaiting().length === 0, cluster.deadlineMs(limitMs))) return;
+    const sinceMs = cluster.nowMs;
+    if (await cluster.until(() => findWaiting().length === 0, cluster.deadlineMs(limitMs)))
+      return cluster.noteWait("a client has its answer", sinceMs, limitMs);
     const late = findWaiting();
     const expected = `an answer to ${late.map((clerk) => clerk.describeLastOperation(cluster)).join(", ")} within ${limitMs} ms`;
     cluster.unmet("operation", [...late.map(({ id }) => id), ...members], expected, this.demands.standing(members), {
@@ -137,8 +139,9 @@ export class Clients {
   neverWaitedLongerThan(withinMs: number, why: string): void {
     const limitMs = this.cluster.patience * withinMs;
     const longest = [...this.clerks].sort((a, b) => b.longestMs - a.longestMs)[0];
-    if (longest === undefined || longest.longestMs <= limitMs) return;
-    if (this.demands.isWaived("fault", "command", "wait")) return;
+    if (longest === undefined) return;
+    this.demands.noteLimit({ what: "ms for the slowest operation", value: longest.longestMs, limit: limitMs, why });
+    if (longest.longestMs <= limitMs || this.demands.isWaived("fault", "command", "wait")) return;
     const got = `${this.cluster.name(longest.id)} waited ${longest.longestMs.toFixed(0)} ms`;
     this.cluster.unmet(
       "longest-wait",
@@ -154,6 +157,7 @@ export class Clients {
   inSpeed(operations: number, tookMs: number, withinMs: number, why: string): void {
     const limitMs = this.cluster.patience * withinMs;
     const eachMs = tookMs / operations;
+    this.demands.noteLimit({ what: "ms for an operation, on average", value: eachMs, limit: limitMs, why });
     if (eachMs <= limitMs || this.demands.isWaived("fault", "command", "wait")) return;
     const expected = `at most ${limitMs} ms each for ${operations} operations in a row: ${why}`;
     this.cluster.unmet("operation-speed", [], expected, `${eachMs.toFixed(1)} ms each`);

@@ -20,11 +20,13 @@ import { Majority, type Voting } from "../trace/majority";
 import { Voters } from "../trace/voters";
 import type { Recorder } from "../trace/trace";
 import { OVERTIME_FACTOR, REAL_BOOT_MS, REAL_PATIENCE, SLOW_LINKS_PATIENCE, UNAPPLIED_MAX } from "./bounds";
+import type { BudgetName } from "./budget";
 import { Clerk } from "./clerk";
 import type { Differences } from "./protocol-differences";
 import { healthyMajority } from "./healthy-majority";
 import { Host, type Hosting, type HostOptions, type Started } from "./host";
 import { buildGroups, type GroupSetting } from "./layout";
+import { LimitUses } from "./limit-uses";
 import { Marks } from "./marks";
 import type { CrashPlan, Process } from "./process";
 import { Recoveries } from "./recovery";
@@ -130,6 +132,7 @@ export class ClusterEngine implements Cluster {
   readonly rng: Stream;
   /** Counts how often the scenario reached, or missed, the situations that it tried to set up. */
   readonly marks = new Marks();
+  readonly limitUses = new LimitUses();
   /** Undefined if all servers form one cluster of replicas. */
   readonly groups: readonly Group[] | undefined;
   private readonly allVoters: Voters;
@@ -261,6 +264,12 @@ export class ClusterEngine implements Cluster {
     return Math.ceil(this.nowMs + limitMs) * 1_000 < overtimeFromUs ? limitMs : OVERTIME_FACTOR * limitMs;
   }
 
+  /** Notes how long a wait with a time limit took. @param what completes "ms until" */
+  noteWait(what: string, sinceMs: number, limit: number): void {
+    const where = this.isLossy ? ", if messages are lost" : this.network.profile.isSlow ? ", on slow links" : "";
+    this.limitUses.note({ what: `ms until ${what}${where}`, value: this.nowMs - sinceMs, limit });
+  }
+
   /**
    * Suspends the scenario forever, so that another one can take over. Drops its held messages, and the crashes and
    * kills that haven't happened yet.
@@ -312,6 +321,11 @@ export class ClusterEngine implements Cluster {
   /** The size of all saves and requests so far, in a simulated run. */
   get volume(): number {
     return this.host instanceof Host ? this.host.volume : 0;
+  }
+
+  /** The highest usage of each budget so far, in a simulated run. */
+  get budgetPeaks(): Partial<Record<BudgetName, number>> {
+    return this.host instanceof Host ? this.host.budgetPeaks : {};
   }
 
   get nowMs(): number {

@@ -23,6 +23,7 @@ import {
 } from "./bounds";
 import type { ClusterEngine } from "./cluster";
 import type { Started } from "./host";
+import type { LimitUse } from "./limit-uses";
 
 /** The servers that must apply a command before it counts as agreed. */
 type Quorum =
@@ -128,7 +129,9 @@ export class Demands {
       await cluster.waitUpTo(graceMs, () => cluster.claimant(cluster.healthy(this.servers)) !== undefined);
     const members = this.owing();
     const withinMs = this.leaderWithinMs();
+    const sinceMs = cluster.nowMs;
     const found = await cluster.until(() => cluster.claimant(members) !== undefined, cluster.deadlineMs(withinMs));
+    cluster.noteWait("there is a leader", sinceMs, withinMs);
     const ofWhom = members.length < this.voters.committed.size ? ` of ${this.describeMinority(members)}` : "";
     if (!found)
       cluster.unmet(
@@ -150,6 +153,7 @@ export class Demands {
   async calm(forMs: number): Promise<NodeId> {
     const { cluster } = this;
     const firstTerm = cluster.server(await this.leader()).term;
+    const sinceUs = cluster.nowUs;
     await cluster.sleep(SETTLE_MS);
     const members = this.owing();
     const leader = await this.leader();
@@ -165,8 +169,17 @@ export class Demands {
       const expected = `all servers to be in term ${term} (${cluster.name(leader)}'s term) within ${SETTLE_MS} ms of the election`;
       cluster.unmet("same-term", inOtherTerm(), expected, this.describeTerms(members));
     }
+    if (term === firstTerm && cluster.differences.ownTerms === undefined) this.noteSettling(members, sinceUs);
     await this.keeps(leader, forMs);
     return leader;
+  }
+
+  /** Notes how long after `sinceUs` the last of these servers changed its term or role. */
+  private noteSettling(members: readonly NodeId[], sinceUs: number): void {
+    const voters = this.votersAmong(members);
+    const last = this.cluster.events?.findLast((event) => event.kind === "state" && voters.includes(event.server));
+    const value = Math.max(0, (last?.atUs ?? 0) - sinceUs) / 1_000;
+    this.noteLimit({ what: "ms until all servers are in the leader's term", value, limit: SETTLE_MS });
   }
 
   /** Requires the leader to stay in its term for `forMs`, because no server has a reason to start an election. */
@@ -249,7 +262,8 @@ export class Demands {
         : `all healthy ${this.voters.mayChange ? "voters" : "servers"} apply`;
     cluster.step(`submit ${JSON.stringify(label)} and wait until ${whoApplies} it`);
     const limitMs = this.agreeWithinMs(members);
-    const endsAtMs = cluster.nowMs + cluster.deadlineMs(limitMs);
+    const sinceMs = cluster.nowMs;
+    const endsAtMs = sinceMs + cluster.deadlineMs(limitMs);
     // Use whole microseconds. A remainder that rounded to zero would make the loop spin without advancing the clock.
     const leftUs = (): number => Math.round((endsAtMs - cluster.nowMs) * 1_000);
     const attempts: Started[] = [];
@@ -272,7 +286,9 @@ export class Demands {
         findAgreedAttempt() !== undefined || this.mustRetry(members, leader, term, attempt);
       await cluster.waitUpTo(leftUs() / 1_000, isWaitOver);
       const found = findAgreedAttempt();
-      if (found !== undefined) return found.index;
+      if (found === undefined) continue;
+      cluster.noteWait("the servers agree on a command", sinceMs, limitMs);
+      return found.index;
     }
     const { voters, needed } = this.findRequiredAppliers(members, options);
     return this.failAgreement(voters, command, needed, attempts, limitMs);
@@ -442,21 +458,31 @@ export class Demands {
   }
 
   /**
+   * Shows a value beside its limit on the student's page of performance, and requires nothing. Use it with `that`. The
+   * other demands show their own values.
+   */
+  noteLimit(use: LimitUse): void {
+    this.cluster.limitUses.note(use);
+  }
+
+  /**
    * Requires `count` to be at most `limit`. The message says `what` was counted, and `why` the limit applies.
    *
    * @param law the law that should report the failure. The `unmet` event carries its name.
    */
   atMost(limit: number, count: number, what: string | Counted, why: string, law?: { name: string }): void {
-    if (count <= limit || this.isWaived("fault", "command", "wait")) return;
     const { text, ...measure } = toCounted(what);
+    this.noteLimit({ what: text, value: count, limit, why });
+    if (count <= limit || this.isWaived("fault", "command", "wait")) return;
     const more = { law: law?.name, traffic: { ...measure, bound: "upper" } } as const;
     this.cluster.unmet("traffic", [], `at most ${limit} ${text}: ${why}`, `${count} ${text}`, more);
   }
 
   /** Requires `count` to be at least `limit`. The message says `what` was counted, and `why` the limit applies. */
   atLeast(limit: number, count: number, what: string | Counted, why: string): void {
-    if (count >= limit || this.isWaived("fault", "command", "wait")) return;
     const { text, ...measure } = toCounted(what);
+    this.noteLimit({ what: text, value: count, limit, why, isLower: true });
+    if (count >= limit || this.isWaived("fault", "command", "wait")) return;
     const more = { traffic: { ...measure, bound: "lower" } } as const;
     this.cluster.unmet("traffic", [], `at least ${limit} ${text}: ${why}`, `${count} ${text}`, more);
   }
@@ -497,7 +523,10 @@ export class Demands {
     expected: string,
   ): void {
     const sizeOf = (id: NodeId): number => this.savedBytes(id, selectPart);
-    const large = this.votersAmong(this.owing()).filter((id) => sizeOf(id) > limitBytes);
+    const voters = this.votersAmong(this.owing());
+    const what = demand === "state-size" ? "bytes of saved state, without the snapshot" : "bytes in a snapshot";
+    this.noteLimit({ what, value: Math.max(0, ...voters.map(sizeOf)), limit: limitBytes });
+    const large = voters.filter((id) => sizeOf(id) > limitBytes);
     const got = large.map((id) => `${this.cluster.name(id)} has ${sizeOf(id)} bytes`).join(", ");
     if (large.length > 0 && !this.isWaived("fault", "command", "wait"))
       this.cluster.unmet(demand, large, expected, got);

@@ -56,7 +56,10 @@ export class Groups {
       const limitMs = 2 * Math.max(...by.map((name) => this.computeOperationLimitMs(name, clerks)));
       const before = steps();
       const hasProgressed = (): boolean => steps() !== before || waiting().length === 0;
-      if (await this.cluster.until(hasProgressed, this.cluster.deadlineMs(limitMs))) continue;
+      const sinceMs = this.cluster.nowMs;
+      const isInTime = await this.cluster.until(hasProgressed, this.cluster.deadlineMs(limitMs));
+      this.cluster.noteWait("a client makes progress", sinceMs, limitMs);
+      if (isInTime) continue;
       const late = waiting();
       const expected = `an answer to ${late.map((clerk) => clerk.describeLastOperation(this.cluster)).join(", ")} within ${limitMs} ms`;
       this.cluster.unmet(

@@ -23,7 +23,7 @@ import { buildCallEvent } from "../trace/method-calls";
 import type { ClerkRequest } from "../trace/operations";
 import type { MethodCall } from "../trace/replica-methods";
 import type { Recorder } from "../trace/trace";
-import { Budget, BUDGETS } from "./budget";
+import { Budget, BUDGETS, peaksOf, type BudgetName } from "./budget";
 import { encodeAnswer, buildOperationEvent } from "./clerk";
 import { Process, type Started } from "./process";
 import type { DurableState } from "./durable-state";
@@ -91,7 +91,16 @@ interface OpenOperation {
  */
 export type Hosting = Omit<
   Host,
-  "incarnation" | "request" | "settle" | "held" | "process" | "stalls" | "volume" | "resumeInputs" | "fireOverdue"
+  | "incarnation"
+  | "request"
+  | "settle"
+  | "held"
+  | "process"
+  | "stalls"
+  | "volume"
+  | "budgetPeaks"
+  | "resumeInputs"
+  | "fireOverdue"
 >;
 
 /** The start of the error message for an effect that no code can cause through the interface. */
@@ -160,6 +169,10 @@ export class Host implements Nodes {
   stop(): void {
     this.stopped = true;
     this.options.sim.stop();
+  }
+
+  get budgetPeaks(): Record<BudgetName, number> {
+    return { ...peaksOf(this.budgets), volume: this.volume };
   }
 
   /**

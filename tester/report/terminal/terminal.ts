@@ -24,6 +24,7 @@ import { isStepListRun, describeSkippedSteps } from "../narrative/listed-run";
 import { describeTest } from "../test-note";
 import { gapReminder, notStartedText, type ReachedGap } from "./not-started";
 import { createPaint } from "./paint";
+import { renderScenarioOutput } from "./scenario-output";
 import { collectServerOutput } from "./server-logs";
 import { renderProblems, renderWarnings } from "../problems";
 import { renderSuiteWarnings, describeUntriedLocks } from "../run-warnings";
@@ -93,6 +94,8 @@ export class TerminalReport {
   private first: ExplainedResult | undefined;
   /** The tokens of the failures that were printed. */
   private readonly printedTokens = new Set<string | undefined>();
+  /** The tokens of the runs whose scenario's prints were shown. */
+  private readonly tokensWithOutput = new Set<string>();
   /** The number of lab parts that passed. Each uses one row of the screen. */
   private partsPassed = 0;
   /** The rows that a small terminal has for the summary, below the first failure's diagnosis and code. */
@@ -134,13 +137,26 @@ export class TerminalReport {
 
   /** Prints a failure without waiting for its test to finish, and treats it as the first failure to fix. */
   early(failure: ExplainedResult): void {
-    if (this.first === undefined) this.printFirst(failure);
+    if (this.first !== undefined) return;
+    this.printScenarioOutput(failure);
+    this.printFirst(failure);
+  }
+
+  /** Prints what a student's own scenario has printed, once for each run. */
+  private printScenarioOutput({ runs }: ScenarioResult): void {
+    for (const { token, printed } of runs) {
+      if (printed === undefined || this.tokensWithOutput.has(token)) continue;
+      this.tokensWithOutput.add(token);
+      this.labOfLastTable = undefined;
+      this.paragraph(renderScenarioOutput(token, printed, this.options.paint));
+    }
   }
 
   /** Receives one result. Results must arrive in the order of the tests. */
   result(result: ExplainedResult): void {
     if (result.lab !== this.partResults[0]?.lab) this.closePart();
     this.partResults.push(result);
+    if (!this.isOnlyCounting) this.printScenarioOutput(result);
     if (result.verdict === "pass" && !this.isBrief) this.reportPass(result);
     this.printFirstIfKnown(this.options.printsAll === true);
     if (result.verdict === "fail" && this.options.printsAll && !this.hasPrinted(result)) this.reportFailure(result);

@@ -12,9 +12,10 @@ import { sha256 } from "../../base/platform/sha256";
 import { addOwnTest } from "../../course/own-scenario";
 import { inheritedFields } from "../../course/registry";
 import type { OwnScript, Scenario, ScenarioContext } from "../../course/scenario";
-import type { ClusterEngine } from "../../engine/cluster/cluster";
+import { engineOf } from "../../engine/cluster/cluster";
 import type { RunReply, RunRequest } from "../child/child-messages";
 import { makeUnfinishedOutcome } from "../child/runaway";
+import type { RunOutcome } from "../outcome";
 import { withArgumentChecks } from "./checked-context";
 import { evaluateScenario, toCodeMistake, ENDLESS_LOOP_MESSAGE } from "./script";
 
@@ -23,17 +24,33 @@ const SCENARIO_MAX_MINUTES = 5;
 const WAITS_AT_ONCE_MAX = 10_000;
 const ENDLESS = `The scenario hasn't finished after ${SCENARIO_MAX_MINUTES} minutes of virtual time, which is the limit.`;
 
+/** The most prints of one run that the terminal shows. The timeline has all. */
+const PRINTS_MAX = 500;
+
+interface OwnTestListener {
+  /** Receives what the scenario throws, unless edits have removed parts of it. */
+  onError(thrown: unknown): void;
+  /** Called whenever the scenario starts, with the list that will collect its prints. */
+  onStart(printed: readonly string[]): void;
+}
+
 /**
- * Plays the scenario. Each console print becomes a phase (`cluster.step`), so that it appears in the failure and on the
- * timeline.
+ * Plays the scenario. Each console print is added to `printed`. It also becomes a phase (`cluster.step`), so that it
+ * appears on the timeline.
  */
-async function play(script: OwnScript, context: ScenarioContext): Promise<void> {
-  const { cluster } = context;
-  const print = (...values: unknown[]): void => cluster.step(format(...values));
+async function play(script: OwnScript, context: ScenarioContext, printed: string[]): Promise<void> {
+  const cluster = engineOf(context.cluster);
+  const print = (...values: unknown[]): void => {
+    const text = format(...values);
+    const before = cluster.events?.at(-1);
+    cluster.step(text);
+    // A scenario goes on briefly after its run has failed. The trace takes nothing from then on, and neither does this.
+    if (cluster.events?.at(-1) !== before) printed.push(text);
+  };
   // The error is recreated at each wait, so that its stack points to the most recent wait.
   let endless = new Error(ENDLESS);
   const timeout = new Promise((_, reject) => {
-    (cluster as ClusterEngine).sim.after(SCENARIO_MAX_MINUTES * 60_000_000, () => reject(endless));
+    cluster.sim.after(SCENARIO_MAX_MINUTES * 60_000_000, () => reject(endless));
   });
   const { body } = evaluateScenario(script, { nowUs: () => cluster.nowUs, print });
   let instant = { atUs: -1, waits: 0 };
@@ -48,10 +65,9 @@ async function play(script: OwnScript, context: ScenarioContext): Promise<void> 
 /**
  * Loads a student's test, registers it under its name, and returns it.
  *
- * @param onError receives what the scenario throws, unless edits have removed parts of it
  * @throws UsageError if the file is invalid
  */
-export function loadOwnTest(lab: string, name: string, script: OwnScript, onError?: (thrown: unknown) => void) {
+export function loadOwnTest(lab: string, name: string, script: OwnScript, listener?: OwnTestListener) {
   try {
     const definition: Partial<Scenario> = evaluateScenario(script, { nowUs: () => 0, print: () => undefined });
     const inherited = inheritedFields(lab, name);
@@ -59,11 +75,14 @@ export function loadOwnTest(lab: string, name: string, script: OwnScript, onErro
       throw new Error(
         `A scenario of Lab ${lab.toUpperCase()} needs the "groups" setting. See docs/students/own-tests.md.`,
       );
-    const body: Scenario["body"] = (context) =>
-      play(script, context).catch((thrown: unknown) => {
-        if (!(context.cluster as ClusterEngine).edits.changesScenario) onError?.(thrown);
+    const body: Scenario["body"] = (context) => {
+      const printed: string[] = [];
+      listener?.onStart(printed);
+      return play(script, context, printed).catch((thrown: unknown) => {
+        if (!engineOf(context.cluster).edits.changesScenario) listener?.onError(thrown);
         throw toCodeMistake(thrown, script);
       });
+    };
     const laws = [...(inherited.laws ?? []), ...(definition.laws ?? [])];
     // No audits or walks are added, because the author's own laws may hold only in the scenario as written.
     const overrides = { laws, abilities: undefined, points: 0, body, script };
@@ -87,15 +106,25 @@ export async function handleOwnRequest(
   // Also catch exceptions from promises that the scenario doesn't await.
   process.on("uncaughtException", onError);
   let reply: RunReply | undefined;
+  // A failed run is played again to confirm it, so only the last play's prints count.
+  let printed: readonly string[] = [];
   try {
-    loadOwnTest(request.lab, request.scenario, script, onError);
+    loadOwnTest(request.lab, request.scenario, script, { onError, onStart: (list) => (printed = list) });
     reply = await perform();
   } catch (thrown) {
     onError(thrown);
   }
   await new Promise((resolve) => setImmediate(resolve));
   process.off("uncaughtException", onError);
-  if (reply !== undefined && (mistakes.length === 0 || reply.outcome.verdict !== "pass")) return reply;
+  if (reply !== undefined && (mistakes.length === 0 || reply.outcome.verdict !== "pass"))
+    return { ...reply, outcome: withPrints(reply.outcome, printed) };
   const { message: reason } = toCodeMistake(mistakes[0], script);
-  return { outcome: { ...makeUnfinishedOutcome(request, "unknown"), traceHash: sha256([]), reason } };
+  const outcome = { ...makeUnfinishedOutcome(request, "unknown"), traceHash: sha256([]), reason };
+  return { outcome: withPrints(outcome, printed) };
+}
+
+function withPrints(outcome: RunOutcome, all: readonly string[]): RunOutcome {
+  if (all.length === 0) return outcome;
+  const rest = all.length > PRINTS_MAX ? [`… and ${all.length - PRINTS_MAX} more`] : [];
+  return { ...outcome, printed: [...all.slice(0, PRINTS_MAX), ...rest] };
 }
