@@ -13,6 +13,7 @@ const FOLDER = "tester/build/handout/installer";
 const UPDATER = [
   "base",
   "changes",
+  "checkout",
   "commits",
   "course",
   "files",
@@ -26,7 +27,7 @@ const UPDATER = [
 /** The scripts that lie next to each other in the package. */
 const SCRIPTS = [
   "tester/build/packages.cjs",
-  ...[...UPDATER, "install", "jest-preset", "unpack"].map((name) => `${FOLDER}/${name}.cjs`),
+  ...[...UPDATER, "install", "jest-preset", "lock", "stop", "unpack"].map((name) => `${FOLDER}/${name}.cjs`),
 ];
 
 /** Makes git ignore the unpacked files. */

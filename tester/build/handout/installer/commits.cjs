@@ -2,7 +2,8 @@
 const { copyFileSync, existsSync, lstatSync, readFileSync, statSync, utimesSync } = require("node:fs");
 const { join } = require("node:path");
 const { listFiles, OWN_FOLDERS, RECORD, SUMS, Sums } = require("./files.cjs");
-const { gitFile, gitWith, HANDOUT, inScratchFolder, objectId, run, Stop, tryGit, git } = require("./git.cjs");
+const { gitFile, gitWith, HANDOUT, inScratchFolder, objectId, run, tryGit, git } = require("./git.cjs");
+const { Stop } = require("./stop.cjs");
 
 /** @param {string} path in the handout @returns {boolean} */
 function exists(path) {
@@ -43,6 +44,11 @@ function storeWork(theirs) {
   });
 }
 
+/** @param {string} path @returns {Stop} */
+function inTheWay(path) {
+  return new Stop(`Your ${path} is in the way of the course's files.\nMove it, and run make update again.`);
+}
+
 /** @param {string} tree @param {Map<string, string | undefined>} changes @returns {string} a tree @throws {Stop} */
 function changeTree(tree, changes) {
   const deleted = `0 ${"0".repeat(tree.length)}`;
@@ -57,7 +63,7 @@ function changeTree(tree, changes) {
   const after = listFiles(changed);
   const dropped = [...listFiles(tree).keys()].find((path) => !after.has(path) && !changes.has(path));
   if (dropped === undefined) return changed;
-  throw new Stop(`Your ${dropped} is in the way of the course's files.\nMove it, and run make update again.`);
+  throw inTheWay(dropped);
 }
 
 /** git refuses to commit until it has been told a name. */
@@ -95,4 +101,4 @@ class Committer {
   }
 }
 
-module.exports = { changeTree, Committer, exists, storeWork };
+module.exports = { changeTree, Committer, exists, inTheWay, storeWork };

@@ -1,6 +1,7 @@
 /** Finds the course's repository, and fetches its latest release. */
 const { listFiles, SUMS } = require("./files.cjs");
-const { git, objectId, run, Stop, tryGit } = require("./git.cjs");
+const { git, gitBytes, gitWith, inScratchFolder, objectId, run, tryGit } = require("./git.cjs");
+const { Stop } = require("./stop.cjs");
 
 /** The usual name for the original repository in a fork. */
 const UPSTREAM = "upstream";
@@ -42,6 +43,23 @@ function fetchRef(source, ref) {
 }
 
 /**
+ * git can't fetch between a SHA-1 and a SHA-256 repository, so this converts the course's history. A commit gets the
+ * same id each time.
+ *
+ * @param {string} source @param {string} id the course's own id of a commit @returns {string} her id of it
+ */
+function importCommit(source, id) {
+  const ref = "refs/raftlab/course";
+  const input = inScratchFolder((clone) => {
+    git("clone", "--quiet", "--bare", "--", urlOf(source), clone);
+    git(`--git-dir=${clone}`, "update-ref", ref, id);
+    return gitBytes(`--git-dir=${clone}`, "fast-export", "--reencode=yes", "--use-done-feature", ref);
+  });
+  gitWith({ input }, "fast-import", "--quiet", "--force", "--done");
+  return git("rev-parse", ref);
+}
+
+/**
  * Fetches the default branch. A repository whose branch was renamed may have none, so a likely branch stands in.
  *
  * @param {string} source @param {string} branch hers @returns {string | undefined} the commit @throws {Stop}
@@ -56,6 +74,9 @@ function fetchDefaultBranch(source, branch) {
   const likely = ["HEAD", ...[branch, "main", "master"].map((name) => `refs/heads/${name}`)];
   const ref = refs.length === 1 ? refs[0] : likely.find((each) => refs.includes(each));
   if (ref === undefined) return undefined;
+  const lines = stdout.toString().split("\n");
+  const [id] = lines.find((line) => line.endsWith(`\t${ref}`)).split("\t");
+  if (id.length !== gitWith({ input: "" }, "hash-object", "--stdin").length) return importCommit(source, id);
   git("fetch", "--quiet", "--no-tags", "--", source, ref);
   return git("rev-parse", "FETCH_HEAD");
 }

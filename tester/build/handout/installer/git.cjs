@@ -1,13 +1,11 @@
 /** Runs git in the handout. */
 const { spawnSync } = require("node:child_process");
 const { mkdtempSync, rmSync } = require("node:fs");
-const { tmpdir } = require("node:os");
 const { join, resolve } = require("node:path");
+const { lockFolder } = require("./lock.cjs");
+const { Stop } = require("./stop.cjs");
 
 const HANDOUT = join(__dirname, "..", "..");
-
-/** A reason to stop, in a sentence for the student. */
-class Stop extends Error {}
 
 /** @typedef {{ input?: string | Buffer; index?: string }} GitOptions `index` is a file that replaces her own index */
 
@@ -19,6 +17,8 @@ function run(args, { input, index } = {}) {
   const env = { ...process.env, ...(index && { GIT_INDEX_FILE: index }) };
   const result = spawnSync("git", args, { cwd: HANDOUT, env, input, maxBuffer: Infinity });
   if (result.error?.code === "ENOENT") throw new Stop("git isn't installed.");
+  // Callers take a failure for an answer, such as "there is no such commit".
+  if (result.signal !== null) throw new Stop(`git was stopped by ${result.signal}. Run make update again.`);
   return result;
 }
 
@@ -74,9 +74,14 @@ function gitFile(name) {
   return resolve(HANDOUT, git("rev-parse", "--git-path", name));
 }
 
-/** @template T @param {(folder: string) => T} use @returns {T} */
+/**
+ * The folder is on the handout's disk, so files can be renamed into place. After a kill, it goes with the update's
+ * lock.
+ *
+ * @template T @param {(folder: string) => T} use @returns {T}
+ */
 function inScratchFolder(use) {
-  const folder = mkdtempSync(join(tmpdir(), "raftlab-update-"));
+  const folder = mkdtempSync(join(lockFolder("update"), "scratch-"));
   try {
     return use(folder);
   } finally {
@@ -96,6 +101,5 @@ module.exports = {
   listConflicts,
   objectId,
   run,
-  Stop,
   tryGit,
 };

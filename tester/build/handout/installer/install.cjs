@@ -1,8 +1,10 @@
 /** Installs what a handout lacks: its packages, the link to this folder, and the tester. `make packages` runs it. */
 const { existsSync, readFileSync } = require("node:fs");
 const { join } = require("node:path");
+const { lockFolder, withLock } = require("./lock.cjs");
 // A handout has a copy of tester/build/packages.cjs in this folder.
 const { hasAllPackages, npm } = require("./packages.cjs");
+const { attempt } = require("./stop.cjs");
 const unpack = require("./unpack.cjs");
 
 const HANDOUT = join(__dirname, "..", "..");
@@ -33,18 +35,22 @@ function canRunTester() {
 
 /** @param {() => boolean} isComplete @returns {boolean} false if npm failed, in which case it has printed the reason */
 function installPackages(isComplete) {
-  if (isComplete()) return true;
-  console.error("Installing the packages in package-lock.json ...");
-  // Neither rewrites the lock file, which git would count as her change.
-  const command = existsSync(join(HANDOUT, "node_modules")) ? "install --no-save" : "ci";
-  return (npm(HANDOUT, command, { isQuiet: true }) && isComplete()) || npm(HANDOUT, REPAIR);
+  if (!existsSync(lockFolder("install")) && isComplete()) return true;
+  return withLock("install", (killedAtMs) => {
+    // npm takes a package that it has half written for a whole one, so it must start over after a kill.
+    const isSound = killedAtMs === undefined && existsSync(join(HANDOUT, "node_modules"));
+    if (isSound && isComplete()) return true;
+    console.error("Installing the packages in package-lock.json ...");
+    // Neither rewrites the lock file, which git would count as her change.
+    const command = isSound ? "install --no-save" : "ci";
+    return (npm(HANDOUT, command, { isQuiet: true }) && isComplete()) || npm(HANDOUT, REPAIR);
+  });
 }
 
 /** @returns {boolean} whether the tester can start. If not, the reason has been printed. */
-function installTester() {
-  return installPackages(canRunTester) && unpack();
+function installTester(isComplete = canRunTester) {
+  return attempt(() => installPackages(isComplete) && unpack());
 }
 
 module.exports = { installTester };
-if (require.main === module)
-  process.exitCode = installPackages(() => canRunTester() && hasAllPackages(HANDOUT)) && unpack() ? 0 : 1;
+if (require.main === module) process.exitCode = installTester(() => canRunTester() && hasAllPackages(HANDOUT)) ? 0 : 1;

@@ -1,13 +1,14 @@
 /** Checks that the student's repository is ready for an update, and says what to do if it isn't. */
-const { existsSync, readFileSync, realpathSync } = require("node:fs");
-const { join } = require("node:path");
-const { git, gitFile, HANDOUT, objectId, Stop, tryGit } = require("./git.cjs");
+const { existsSync, readdirSync, readFileSync, realpathSync, rmSync, statSync } = require("node:fs");
+const { join, resolve } = require("node:path");
+const { git, gitFile, HANDOUT, objectId, tryGit } = require("./git.cjs");
+const { Stop } = require("./stop.cjs");
 const { isMergeOfReleases, listOwnConflicts } = require("./two-releases.cjs");
 
 /** The updater of 0.11 gives its merges this message. */
 const OLD_MERGE = "Merge the course's release";
 
-/** git's commands that can stop halfway, by the file that they leave. */
+/** git's commands that can stop halfway, by the folder or the ref that they leave. */
 const UNFINISHED = {
   "rebase-apply/applying": "am",
   "rebase-apply": "rebase",
@@ -16,6 +17,23 @@ const UNFINISHED = {
   CHERRY_PICK_HEAD: "cherry-pick",
   REVERT_HEAD: "revert",
 };
+
+/** How far the age of a lock that a killed update's git left can be from that update's last sign of life. */
+const LOCK_AGE_MS = { before: 10_000, after: 2_000 };
+
+/** @param {string} name @returns {boolean} whether that folder or ref exists. With reftable, a ref isn't a file. */
+function isLeft(name) {
+  return name.endsWith("_HEAD") ? objectId(name) !== undefined : existsSync(gitFile(name));
+}
+
+/** A git that is killed leaves its lock files, which stop every later command. @param {number} killedAtMs */
+function removeGitLocks(killedAtMs) {
+  const folder = resolve(HANDOUT, git("rev-parse", "--git-common-dir"));
+  for (const name of readdirSync(folder, { recursive: true }).filter((each) => each.endsWith(".lock"))) {
+    const laterMs = statSync(join(folder, name), { throwIfNoEntry: false })?.mtimeMs - killedAtMs;
+    if (laterMs > -LOCK_AGE_MS.before && laterMs < LOCK_AGE_MS.after) rmSync(join(folder, name), { force: true });
+  }
+}
 
 /** @throws {Stop} */
 function checkFolder() {
@@ -48,7 +66,7 @@ function describeUndo(command) {
 /** @throws {Stop} */
 function checkNothingIsUnfinished() {
   if (canFinishMerge()) return;
-  const [, command] = Object.entries(UNFINISHED).find(([file]) => !isInOldMerge() && existsSync(gitFile(file))) ?? [];
+  const [, command] = Object.entries(UNFINISHED).find(([file]) => !isInOldMerge() && isLeft(file)) ?? [];
   // Only a merge can be finished without resolving the course's files, so git status must list the other conflicts.
   const conflicts = command === undefined || command === "merge" ? listOwnConflicts() : [];
   if (command === undefined && conflicts.length === 0) return;
@@ -65,9 +83,10 @@ function unusedBranch(number = 1) {
   return objectId(`refs/heads/${name}`) === undefined ? name : unusedBranch(number + 1);
 }
 
-/** @returns {string} the current branch @throws {Stop} */
-function checkRepository() {
+/** @param {number | undefined} killedAtMs of the last update @returns {string} the current branch @throws {Stop} */
+function checkRepository(killedAtMs) {
   checkFolder();
+  if (killedAtMs !== undefined) removeGitLocks(killedAtMs);
   checkNothingIsUnfinished();
   const branch = tryGit("symbolic-ref", "HEAD")?.replace("refs/heads/", "");
   if (branch !== undefined) return branch;

@@ -2,6 +2,7 @@
  * Finishes a merge whose conflicts are only between two releases, as when partners have updated in different weeks.
  * The student can't choose between those files, and needn't: the update that follows replaces them.
  */
+const { checkOut } = require("./checkout.cjs");
 const { changeTree, Committer, storeWork } = require("./commits.cjs");
 const { isTester, listFiles, readVersion, SUMS, Sums } = require("./files.cjs");
 const { git, listConflicts, objectId } = require("./git.cjs");
@@ -38,9 +39,7 @@ function finishMergeOfReleases() {
   const merge = committer.commit(all, "Merge two releases of the course", "HEAD", "MERGE_HEAD");
   const tree = changeTree(all, new Map(listConflicts().map((path) => [path, ours.get(path)])));
   const resolved = committer.commit(tree, "Resolve the conflicts in the course's files", merge);
-  git("reset", "--quiet", merge, "--");
-  git("add", "--update");
-  git("reset", "--quiet", "--keep", resolved, "--");
+  checkOut(merge, resolved);
   console.log("Finished your merge, whose conflicts were only in the course's files.");
   // The reset has moved the edits that git set aside for the merge to the stash.
   if (hasAutostash) git("stash", "pop", "--quiet");

@@ -5,7 +5,16 @@
  * npm links to this folder, and doesn't install the tarball itself. So the tarball's checksum is in no lock file, and
  * npm's cache can't supply an older tester. Every command, jest and npm's hooks run this first.
  */
-const { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } = require("node:fs");
+const {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} = require("node:fs");
 const { dirname, join } = require("node:path");
 
 /** Lists the unpacked files, and identifies their tarball by its trailer. */
@@ -48,6 +57,22 @@ function extractFiles(tarball) {
   return files.filter(({ path }) => path !== LAUNCHER);
 }
 
+/**
+ * git tracks this folder's package.json, and Node starts none of these scripts if that is cut short.
+ *
+ * @param {string} file @param {Uint8Array} data
+ */
+function writeWhole(file, data) {
+  const draft = join(__dirname, `unpacking-${process.pid}`);
+  mkdirSync(dirname(file), { recursive: true });
+  try {
+    writeFileSync(draft, data);
+    renameSync(draft, file);
+  } finally {
+    rmSync(draft, { force: true });
+  }
+}
+
 /** @returns {boolean} false if there is no tarball, in which case that has been printed */
 function unpack() {
   const path = findTarball(__dirname);
@@ -62,10 +87,8 @@ function unpack() {
   const files = extractFiles(tarball);
   const paths = files.map((file) => file.path);
   for (const old of before.files) if (!paths.includes(old)) rmSync(join(__dirname, old), { force: true });
-  for (const file of files) {
-    mkdirSync(dirname(join(__dirname, file.path)), { recursive: true });
-    writeFileSync(join(__dirname, file.path), file.data);
-  }
+  rmSync(RECORD, { force: true });
+  for (const file of files) writeWhole(join(__dirname, file.path), file.data);
   // The record comes last, so that an interrupted run is repeated.
   writeFileSync(RECORD, JSON.stringify({ trailer, files: paths }));
   return true;

@@ -6,16 +6,19 @@
  * result as a commit, and only then moves her branch there.
  */
 const { spawnSync } = require("node:child_process");
-const { readFileSync, rmSync, statSync, writeFileSync } = require("node:fs");
+const { readFileSync, rmSync, statSync } = require("node:fs");
 const { join } = require("node:path");
 const { findBase } = require("./base.cjs");
 const { listChanges } = require("./changes.cjs");
+const { checkOut } = require("./checkout.cjs");
 const { changeTree, Committer, exists, storeWork } = require("./commits.cjs");
 const { fetchCourse, NAME_THE_COURSE, rememberCourse } = require("./course.cjs");
 const { listFiles, LOCK, MANIFEST, readVersion, RECORD, storeVersion, SUMS } = require("./files.cjs");
-const { git, gitEntries, HANDOUT, isAncestor, objectId, Stop, tryGit } = require("./git.cjs");
+const { git, gitEntries, HANDOUT, isAncestor, objectId, tryGit } = require("./git.cjs");
+const { withLock } = require("./lock.cjs");
 const { npm } = require("./packages.cjs");
 const { canFinishMerge, checkRepository } = require("./repository.cjs");
+const { attempt, Stop } = require("./stop.cjs");
 const { finishMergeOfReleases } = require("./two-releases.cjs");
 
 /** @typedef {import("./base.cjs").Base} Base */
@@ -55,17 +58,12 @@ function readOwn(path) {
   return statSync(file, { throwIfNoEntry: false })?.isFile() ? readFileSync(file) : undefined;
 }
 
-/** @param {string} path @param {Buffer} bytes @returns {string} the path of the new file */
-function writeBeside(path, bytes) {
-  const beside = `${path}.new`;
-  if (!exists(beside)) writeFileSync(join(HANDOUT, beside), bytes);
-  return readOwn(beside)?.equals(bytes) ? beside : writeBeside(beside, bytes);
-}
-
-/** @param {string} path @param {Course} course */
+/** @param {string} path @param {Course} course @returns {{ path: string; beside: string; bytes: Buffer }} */
 function offerCourseVersion(path, course) {
-  const beside = writeBeside(path, readVersion(course.files.get(path)) ?? Buffer.alloc(0));
-  console.log(`You and the course have both changed ${path}.\nYours stays, and the course's is ${beside}.`);
+  const bytes = readVersion(course.files.get(path)) ?? Buffer.alloc(0);
+  let beside = `${path}.new`;
+  while (exists(beside) && !readOwn(beside)?.equals(bytes)) beside += ".new";
+  return { path, beside, bytes };
 }
 
 /** Deletes each NAME.new that an earlier update left, if NAME has just become equal to it. @param {Changes} changes */
@@ -110,8 +108,11 @@ function checkSameCourse(mine, base, course) {
  * @returns {boolean} false if nothing is new
  */
 function bringRelease(work, base, course, branch) {
-  const { changes, conflicts } = listChanges(listFiles(work.all), base, course);
-  if (changes.size === 0 && conflicts.length === 0 && objectId("MERGE_HEAD") === undefined) return false;
+  const mine = listFiles(work.all);
+  const { changes, conflicts } = listChanges(mine, base, course);
+  // An update that was interrupted at its last step has brought the files, but hasn't committed them.
+  const isUncommitted = !base.isAhead && listFiles(objectId("HEAD") ?? work.all).get(SUMS) !== mine.get(SUMS);
+  if (changes.size + conflicts.length === 0 && !isUncommitted && objectId("MERGE_HEAD") === undefined) return false;
 
   const committer = new Committer();
   const head = objectId("HEAD");
@@ -122,21 +123,21 @@ function bringRelease(work, base, course, branch) {
   const updated = commitUpdate(committer, saved, changes, course, { isMerge });
   git("reset", "--quiet", saved, "--");
   if (saved !== head) console.log("Committed your changes first.");
-  // Otherwise git would refuse to replace a file that differs only in its line endings.
-  git("add", "--update");
-  git("reset", "--quiet", "--keep", updated, "--");
+  const offers = conflicts.map((path) => offerCourseVersion(path, course));
+  checkOut(saved, updated, new Map(offers.map(({ beside, bytes }) => [beside, bytes])));
 
   removeCopies(changes);
-  for (const path of conflicts) offerCourseVersion(path, course);
+  for (const { path, beside } of offers)
+    console.log(`You and the course have both changed ${path}.\nYours stays, and the course's is ${beside}.`);
   if (!isComplete && !course.isNamed)
     console.log("If you share this repository, those may be a partner's changes. Then run:\n  git pull --no-rebase");
   if (changes.get(LOCK) !== undefined) lockOwnPackages(committer, course);
   return true;
 }
 
-/** @param {string} from a URL, or "" @throws {Stop} */
-function update(from) {
-  const branch = checkRepository();
+/** @param {string} from a URL, or "" @param {number | undefined} killedAtMs of the last update @throws {Stop} */
+function update(from, killedAtMs) {
+  const branch = checkRepository(killedAtMs);
   const course = fetchCourse(from, branch);
   if (canFinishMerge()) finishMergeOfReleases();
   const work = storeWork(course.files);
@@ -154,13 +155,13 @@ function update(from) {
     console.log(`If that is your own fork or copy, ${NAME_THE_COURSE}`);
 }
 
-try {
+/** @returns {boolean} whether the tester is installed @throws {Stop} */
+function updateAndInstall() {
   // With npm in place of make, she may write the URL alone, as `FROM=URL`, or into the environment.
-  update((process.argv[2] ?? process.env.FROM ?? "").replace(/^FROM=/, ""));
+  const from = (process.argv[2] ?? process.env.FROM ?? "").replace(/^FROM=/, "");
+  withLock("update", (killedAtMs) => update(from, killedAtMs));
   // The release may have a newer installer, so start another process.
-  process.exitCode = spawnSync(process.execPath, [join(__dirname, "install.cjs")], { stdio: "inherit" }).status ?? 1;
-} catch (error) {
-  if (!(error instanceof Stop)) throw error;
-  console.error(`raftlab: ${error.message}`);
-  process.exitCode = 1;
+  return spawnSync(process.execPath, [join(__dirname, "install.cjs")], { stdio: "inherit" }).status === 0;
 }
+
+process.exitCode = attempt(updateAndInstall) ? 0 : 1;
