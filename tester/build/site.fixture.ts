@@ -68,7 +68,7 @@ export const edit = (text: string) => open({ "raft.ts": text });
 
 export async function open(files: Record<string, string>): Promise<void> {
   const kept = JSON.stringify(JSON.stringify(files));
-  await page.evaluate(`localStorage.setItem("raftlab.submission", ${kept})`);
+  await page.evaluate(`localStorage.clear(), localStorage.setItem("raftlab.submission", ${kept})`);
   await page.reload();
   await isReady();
 }
@@ -77,9 +77,7 @@ export async function open(files: Record<string, string>): Promise<void> {
 export async function upload(text: string): Promise<void> {
   page.once("dialog", (dialog) => void dialog.accept());
   await page.setInputFiles("#upload", { name: "raft.ts", mimeType: "text/plain", buffer: Buffer.from(text) });
-  await page.waitForFunction(
-    `JSON.parse(localStorage.getItem("raftlab.submission"))?.["raft.ts"] === ${JSON.stringify(text)}`,
-  );
+  await page.waitForFunction(`localStorage.getItem("raftlab.submission:raft.ts") === ${JSON.stringify(text)}`);
 }
 
 export async function run(name: string, seeds: string): Promise<string> {

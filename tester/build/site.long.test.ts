@@ -119,10 +119,15 @@ describePlayground(() => {
     await edit("// my own");
     const folder = folders.add(TALKATIVE);
     const { stdout } = await raftlab(["link", "2a/initial-election/2", "--impl", folder, "--site", served.address]);
+    const stored = await page.evaluate("JSON.stringify(localStorage)");
+    await page.goto(stdout.trim().slice(0, -200));
+    await page.waitForSelector("#state >> text=This link is incomplete");
     await page.goto(stdout.trim());
     await isReady();
     await page.waitForSelector("#run:enabled");
     expect(await page.innerText("#link")).toContain("2a/initial-election/2");
+    await page.selectOption("#lab", "2b");
+    expect(await page.evaluate("JSON.stringify(localStorage)")).toBe(stored);
     await page.click("#linked a");
     await isReady();
     expect(await page.innerText(".cm-content")).toBe("// my own");

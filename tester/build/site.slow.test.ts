@@ -1,3 +1,4 @@
+import { strFromU8, strToU8, unzipSync, zipSync } from "fflate";
 import { readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -50,6 +51,12 @@ const FIGURE_8 = [
   ["S0 Crash", "S4 Restart", "S4 Fire its timer", "+100 ms", "S4 Fire its timer"],
 ].flat();
 
+async function downloadedFiles(): Promise<Record<string, string>> {
+  const [download] = await Promise.all([page.waitForEvent("download"), page.click("#download")]);
+  const files = Object.entries(unzipSync(readFileSync(await download.path())));
+  return Object.fromEntries(files.map(([name, bytes]) => [name, strFromU8(bytes)]));
+}
+
 describePlayground(() => {
   test("the starter says what to write first, and that location opens in the editor", async () => {
     await isReady();
@@ -67,6 +74,7 @@ describePlayground(() => {
     const loaded = requests.filter((url) => /^http/.test(url)).map(sentBytes);
     expect(loaded.reduce((sum, each) => sum + each)).toBeLessThan(LOAD_MAX);
     requests.length = 0;
+    expect(await page.textContent("#readme")).not.toContain("make watch");
     expect(await run("initial-election", "1")).toContain("you still have to write the constructor of Raft");
     await page.click("#report button");
     expect(await page.innerText(".cm-activeLine")).toContain(`todo("2a", "the constructor of Raft")`);
@@ -193,6 +201,10 @@ describePlayground(() => {
     await page.locator(".cm-content").press("Control+z");
     await page.reload();
     await page.waitForSelector(`#token >> text=${before}`);
+    await page.selectOption("#servers", "3");
+    await page.waitForSelector("#set-aside >> text=Undo brings back your earlier one");
+    await driver.press("Undo");
+    expect([await page.innerText("#token"), await page.inputValue("#servers")]).toEqual([before, "5"]);
     await page.selectOption("#lab", "2a");
   });
 
@@ -210,6 +222,27 @@ describePlayground(() => {
     expect(await page.innerText("#files")).not.toContain("log.ts");
     await page.setInputFiles("#upload", file);
     await page.waitForSelector("#files >> text=log.ts");
+  });
+
+  test("a zip comes back whole, and Undo brings back what it replaced, also after a reload", async () => {
+    const mine = await downloadedFiles();
+    const files = {
+      "raft.ts": "// backup",
+      "util/spare.ts": "// spare",
+      "notes.md": "é\r\n",
+      "raft.test.ts": "// test",
+    };
+    const zip = zipSync(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, strToU8(text)])));
+    const asked = page.waitForEvent("dialog");
+    await page.setInputFiles("#upload", { name: "old.zip", mimeType: "application/zip", buffer: Buffer.from(zip) });
+    expect((await asked).message()).toMatch(/^This replaces your raft\.ts\. /);
+    await page.waitForSelector("#files >> text=notes.md");
+    await page.reload();
+    await isReady();
+    expect(await downloadedFiles()).toEqual({ ...mine, ...files });
+    expect(await graveFaults(page)).toEqual([]);
+    await page.click("#undo-files");
+    expect(await downloadedFiles()).toEqual(mine);
   });
 
   test("the handbook's search finds sections, and it links back to the playground", async () => {

@@ -27,6 +27,7 @@ import { collectReadings } from "./handout/readings";
 import { selectStarterFiles } from "./handout/starter";
 import { renderHandbookPages, renderEmbeddedPage, writeHandbook, type HandbookPage } from "./handbook";
 import { LICENSES, Licenses } from "./licenses";
+import { readmesForPlayground } from "./site-readmes";
 import { siteFolder } from "./site-folder";
 import { compressFile, prepareSiteParts } from "./site-parts";
 import { withoutNode } from "./without-node";
@@ -69,7 +70,7 @@ function listStarterSources(release: Release, folder: string, labs: readonly str
 export function collectSiteData(release: Release, readings: FolderContents): Kit {
   const { root } = release;
   const names = [...new Set([...defaultLabs(), ...labNames()])].filter((lab) => release.labs.includes(lab));
-  const pages = renderHandbookPages(readings);
+  const pages = renderHandbookPages(readmesForPlayground(readings));
   const readmeOf = (lab: string): HandbookPage => pages.find(({ path }) => path === `labs/${lab}/README.md`)!;
   const labs = names.map((lab) => ({
     lab,

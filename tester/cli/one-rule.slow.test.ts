@@ -10,6 +10,7 @@ import { formatProblem } from "../submission/compiler/problem";
 import { findTypeErrors } from "../submission/type-check/type-errors";
 import { compile, interfaceOf } from "../run/gate/compile";
 import { MemoryTree } from "../submission/memory-tree";
+import { takeFiles } from "../submission/take";
 import { resolveSubmission } from "./submission";
 
 const scratch = mkdtempSync(join(tmpdir(), "one-rule-"));
@@ -91,7 +92,7 @@ test.each(Object.keys(TAKEN))(
     expect(tested).toMatchObject({ ok: true, program: { script: expect.stringContaining("4711") } });
     expect(await compile(candidate.impl, "raft")).toEqual(tested);
     expect(await compile(new MemoryTree(opened.files), "raft")).toEqual(tested);
-    expect(readStagedFiles(candidate).map((file) => file.name)).toEqual(Object.keys(opened.files));
+    expect(readStagedFiles(candidate)).toEqual(takeFiles(new MemoryTree(opened.files)).files);
     const { diagnostics, contract, warnings } = findTypeErrors(impl, "raft", interfaceOf().replica, kitRoot());
     expect([...diagnostics, ...contract].map(formatProblem)).toEqual([]);
     expect(warnings).toHaveLength(name === "another letter case" ? 2 : 0);

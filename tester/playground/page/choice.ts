@@ -5,7 +5,7 @@ import { parseByHandSize } from "../../course/hand-rules";
 import type { Kit, ListedLab } from "../kit";
 import type { TestRequest } from "../messages";
 import { parseSeedsField } from "../seeds";
-import { storeInGroup, loadGroup } from "./storage";
+import type { StoredGroup } from "./storage";
 
 export class TestChoice {
   private readonly lab = find<HTMLSelectElement>("lab");
@@ -17,10 +17,11 @@ export class TestChoice {
   /** @param onLabChange is called with the initial lab part, and again whenever the lab part changes */
   constructor(
     private readonly labs: Kit["labs"],
+    stored: StoredGroup,
     private readonly onLabChange: (lab: ListedLab) => void,
   ) {
     this.lab.replaceChildren(...labs.map(({ lab, title }) => new Option(`${lab.toUpperCase()}: ${title}`, lab)));
-    const { lab, test, seeds = "quick" } = loadGroup("choice");
+    const { lab, test, seeds = "quick" } = stored.load();
     if (!this.set(lab, test, seeds)) this.set(labs[0].lab, "", "quick");
     this.lab.addEventListener("change", () => this.set(this.lab.value, "", "quick"));
     this.test.addEventListener("change", () => {
@@ -30,7 +31,7 @@ export class TestChoice {
     });
     this.seeds.addEventListener("input", () => this.seeds.setCustomValidity(""));
     find("choice").addEventListener("change", () =>
-      storeInGroup("choice", { lab: this.lab.value, test: this.test.value, seeds: this.seeds.value }),
+      stored.store({ lab: this.lab.value, test: this.test.value, seeds: this.seeds.value }),
     );
   }
 

@@ -6,6 +6,7 @@ import { EditorState, StateEffect, StateField } from "@codemirror/state";
 import { Decoration, keymap } from "@codemirror/view";
 import { classHighlighter } from "@lezer/highlight";
 import { basicSetup, EditorView } from "codemirror";
+import { isCode } from "../file-names";
 import { languageHelp, type AskLanguage } from "./language-help";
 
 /**
@@ -108,7 +109,9 @@ export class Editor {
       if (update.docChanged) this.onChange(name, update.state.doc.toString());
     });
     const label = EditorView.contentAttributes.of({ "aria-label": `Code in ${name}`, tabindex: "0" });
-    const language = [javascript({ typescript: true }), syntaxHighlighting(classHighlighter)];
+    const language = isCode(name)
+      ? [javascript({ typescript: true }), syntaxHighlighting(classHighlighter), languageHelp(name, this.ask)]
+      : [];
     const isDark = EditorView.darkTheme.of(matchMedia("(prefers-color-scheme: dark)").matches);
     const keys = keymap.of([{ key: "Tab", run: acceptCompletion }]);
     return EditorState.create({
@@ -123,7 +126,6 @@ export class Editor {
         label,
         listener,
         isDark,
-        languageHelp(name, this.ask),
       ],
     });
   }

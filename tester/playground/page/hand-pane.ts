@@ -2,6 +2,7 @@
  * The playground's Cluster tab, an animated picture of a cluster. It plays a recorded demo (a scene), or lets the user
  * drive their own servers by hand: each move, such as a crash or a cut link, reruns their code with all moves so far.
  */
+import { counted } from "../../base/text/counted";
 import { allowedMoves, parseByHandSize } from "../../course/hand-rules";
 import { BY_HAND_MAX_US, parseMoves } from "../../engine/trace/moves";
 import { RunAnimation } from "../../report/cluster-view/run-animation";
@@ -19,6 +20,7 @@ import type { DriveRequest, DriveResult } from "../messages";
 import type { DemoScene } from "../scenes/scene";
 import { HandRecord } from "./hand-record";
 import { OperationForm, type TypedOperation } from "./operation-form";
+import type { RunHistory } from "./run-history";
 import { isSameCode, saveAs, type EditorFiles } from "./zip";
 
 /** Figure 8 of the Raft paper needs five servers. */
@@ -33,9 +35,9 @@ export interface PageServices {
   explain(token: string): void;
   /** Opens a source location such as `raft.ts:69` in the editor. */
   openPlace(place: string): void;
-  /** Stores the token of the run on the screen, so that it outlasts a reload. */
-  remember(token: string | undefined): void;
 }
+
+type RunSetting = Pick<DriveRequest, "lab" | "servers" | "seed">;
 
 interface CurrentRun {
   request: DriveRequest;
@@ -59,7 +61,6 @@ export class HandPane {
   private lab!: ListedLab;
   /** The hand-driven run on the screen. It is undefined while a recorded scene is shown. */
   private current: CurrentRun | undefined;
-  private readonly undoStack: { drive: Drive; atUs: number }[] = [];
   /**
    * The task queue. Each task starts after the previous one finishes, so it sees the run that the previous task
    * produced.
@@ -71,6 +72,7 @@ export class HandPane {
 
   constructor(
     private readonly scenes: readonly DemoScene[],
+    private readonly history: RunHistory,
     private readonly services: PageServices,
   ) {
     this.view = new ClusterViewer(find("picture"), RunAnimation.of(scenes[0].events), {
@@ -86,7 +88,7 @@ export class HandPane {
     this.showScene();
   }
 
-  /** Switches to a lab part, and discards the run and the messages of the previous one. */
+  /** Switches to a lab part, and hides the run and the messages of the previous one. */
   setLab(lab: ListedLab): void {
     if (this.current !== undefined) this.showScene();
     this.record.say("");
@@ -103,14 +105,14 @@ export class HandPane {
    * nothing but its moves, which follow `+u`.
    */
   open(token: string): boolean {
-    const [, lab, name = "", seed, text] = /^([^/]+)\/([^/]+)\/(\d+)\+u([^,]+)$/.exec(token) ?? [];
-    const servers = parseByHandSize(name) ?? 0;
-    const moves = text === undefined ? undefined : parseMoves(text);
-    if (moves === undefined || lab !== this.lab.lab || !this.lab.hand.sizes.includes(servers)) return false;
-    this.servers.value = String(servers);
-    this.seed.value = seed;
-    this.begin(Drive.of(allowedMoves(moves, this.lab.hand, servers)), false);
-    return true;
+    const run = this.parse(token);
+    if (run !== undefined) this.begin(run.drive, run.setting);
+    return run !== undefined;
+  }
+
+  /** Shows the run that was on the screen before a reload. */
+  resume(): void {
+    this.open(this.history.latest ?? "");
   }
 
   /** Clears the messages about an earlier version of the code. The picture of an outdated run stays. */
@@ -128,12 +130,24 @@ export class HandPane {
     this.view.pause();
   }
 
+  private parse(token: string): { drive: Drive; setting: RunSetting } | undefined {
+    const [, lab, name = "", seed, text] = /^([^/]+)\/([^/]+)\/(\d+)\+u([^,]+)$/.exec(token) ?? [];
+    const servers = parseByHandSize(name) ?? 0;
+    const moves = text === undefined ? undefined : parseMoves(text);
+    if (moves === undefined || lab !== this.lab.lab || !this.lab.hand.sizes.includes(servers)) return undefined;
+    return {
+      drive: Drive.of(allowedMoves(moves, this.lab.hand, servers)),
+      setting: { lab, servers, seed: Number(seed) },
+    };
+  }
+
   private addListeners(): void {
     onClick("drive", () => this.begin(new Drive()));
     onClick("afresh", () => this.begin(new Drive()));
     onClick("recording", () =>
       this.enqueue(async () => {
-        this.services.remember(undefined);
+        this.setAside(this.current);
+        this.history.latest = undefined;
         this.showScene();
       }),
     );
@@ -232,29 +246,40 @@ export class HandPane {
   }
 
   /**
-   * Starts a new run with the form's servers and seed, and clears the undo history.
+   * Starts a new run, by default with the form's servers and seed. Undo brings back the one that it replaces.
    *
-   * @param plays whether to play from the start, or else to wait at the last move
+   * @param setting a token's. Such a run waits at its last move, and any other plays from the start.
    */
-  private begin(drive: Drive, plays = true): void {
-    if (!this.seed.reportValidity()) return;
+  private begin(drive: Drive, setting?: RunSetting): void {
+    if (setting === undefined && !this.seed.reportValidity()) return;
+    const chosen = setting ?? { lab: this.lab.lab, servers: Number(this.servers.value), seed: Number(this.seed.value) };
     this.view.pause();
     this.record.say("Compiling your code…");
     this.enqueue(async () => {
-      const setting = { lab: this.lab.lab, servers: Number(this.servers.value), seed: Number(this.seed.value) };
-      if (!(await this.runTo(drive, drive.timed.at(-1)?.atUs ?? 0, setting))) return;
-      this.undoStack.length = 0;
-      find("undo").ariaDisabled = "true";
-      if (plays && !reducedMotion.matches) this.view.play();
+      const replaced = this.current;
+      const { latest } = this.history;
+      if (!(await this.runTo(drive, lastMoveUs(drive), chosen))) return;
+      const { token } = this.current!.outcome;
+      if (replaced?.outcome.token !== token) this.setAside(replaced);
+      this.offerUndo({ isNewRun: token !== latest });
+      if (setting === undefined && !reducedMotion.matches) this.view.play();
     });
   }
 
+  private setAside(run: CurrentRun | undefined): void {
+    if (run !== undefined && run.drive.timed.length > 0) this.history.setAside({ token: run.outcome.token });
+  }
+
+  private offerUndo({ isNewRun = false } = {}): void {
+    const { top } = this.history.earlierIn(this.lab.lab);
+    const moves = isNewRun ? (this.parse(top?.token ?? "")?.drive.timed.length ?? 0) : 0;
+    find("undo").ariaDisabled = String(top === undefined);
+    find("set-aside").textContent =
+      moves === 0 ? "" : `This is a new run. Undo brings back your earlier one, with its ${counted(moves, "move")}.`;
+  }
+
   /** Runs the current code and pauses the picture at `atUs`. Returns false if there is no run to show. */
-  private async runTo(
-    drive: Drive,
-    atUs: number,
-    setting: Pick<DriveRequest, "lab" | "servers" | "seed"> = this.current!.request,
-  ): Promise<boolean> {
+  private async runTo(drive: Drive, atUs: number, setting: RunSetting = this.current!.request): Promise<boolean> {
     const request = { ...setting, files: this.services.files(), moves: drive.moves };
     const result = await this.services.run(request);
     // The user has switched to another lab part in the meantime.
@@ -272,8 +297,14 @@ export class HandPane {
       return false;
     }
     const animation = RunAnimation.of(events, states);
+    // The latest run may be another lab part's or another tab's, or may not have opened.
+    const { latest } = this.history;
+    if (latest !== undefined && ![outcome.token, this.current?.outcome.token].includes(latest))
+      this.history.setAside({ token: latest });
     this.current = { request, drive, outcome, offers: new Offers(this.lab.hand, drive, animation) };
-    this.services.remember(drive.timed.length === 0 ? undefined : outcome.token);
+    this.history.latest = drive.timed.length === 0 ? undefined : outcome.token;
+    this.servers.value = String(request.servers);
+    this.seed.value = String(request.seed);
     this.record.show(drive, outcome, request.files, animation.name);
     // Reaching a `todo` isn't a violation, so the picture doesn't mark it as one.
     const violations = violation === undefined || violation.todo !== undefined ? [] : [violation];
@@ -293,19 +324,23 @@ export class HandPane {
     this.enqueueForRun(async (current) => {
       if (this.cannotMove) return;
       const { drive } = current;
-      const before = { drive, atUs: this.cursorMoment.atUs };
+      const before = { token: current.outcome.token, atUs: this.cursorMoment.atUs };
       const atUs = drive.timeForMove(this.animation.events, this.view.player.cursor.place, before.atUs);
       if (!(await this.runTo(drive.with(atUs, movesAt(atUs, current)), atUs))) return;
-      this.undoStack.push(before);
-      find("undo").ariaDisabled = "false";
+      this.history.setAside(before);
+      this.offerUndo();
     });
   }
 
   private undo(): void {
     this.enqueueForRun(async () => {
-      const before = this.undoStack.at(-1);
-      if (before !== undefined && (await this.runTo(before.drive, before.atUs))) this.undoStack.pop();
-      find("undo").ariaDisabled = String(this.undoStack.length === 0);
+      const earlier = this.history.earlierIn(this.lab.lab);
+      const { token = "", atUs } = earlier.top ?? {};
+      const run = this.parse(token);
+      earlier.pop();
+      if (run !== undefined && !(await this.runTo(run.drive, atUs ?? lastMoveUs(run.drive), run.setting)))
+        earlier.push({ token, atUs });
+      this.offerUndo();
     });
   }
 
@@ -367,4 +402,8 @@ export class HandPane {
     saveAs(path.slice(path.lastIndexOf("/") + 1), new Blob([text], { type: "application/octet-stream" }));
     this.record.showSaved(path, result.outcome);
   }
+}
+
+function lastMoveUs({ timed }: Drive): number {
+  return timed.at(-1)?.atUs ?? 0;
 }

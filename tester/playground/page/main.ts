@@ -14,9 +14,10 @@ import { HandPane } from "./hand-pane";
 import type { AskLanguage } from "./language-help";
 import type { LanguageWorker } from "./language-worker";
 import { ResultsPane } from "./results";
+import { RunHistory } from "./run-history";
 import { SidePane } from "./side-pane";
 import { loadAssets, loadKit, loadLanguage, loadWasm } from "./site-files";
-import { storeInGroup, loadGroup } from "./storage";
+import { StoredGroup } from "./storage";
 import { SuiteWorker } from "./suite-worker";
 import { Workspace } from "./workspace";
 import { isSameCode } from "./zip";
@@ -51,17 +52,17 @@ class Playground {
     private readonly language: Promise<LanguageWorker>,
   ) {
     const ask: AskLanguage = async (method, ...args) =>
-      (await language).ask(this.toSubmission(this.workspace.files), method, ...args);
+      (await language).ask(this.toSubmission(this.workspace.code), method, ...args);
     this.workspace = new Workspace(kit, linked?.files, ask, () => this.codeChanged());
-    this.hand = new HandPane(kit.scenes, {
-      files: () => this.workspace.files,
+    // A page that was opened from a link stores nothing, because its code and its run are somebody else's.
+    const stored = new StoredGroup(linked === undefined ? "choice" : undefined);
+    this.hand = new HandPane(kit.scenes, new RunHistory(stored), {
+      files: () => this.workspace.code,
       run: (request) => this.suite!.drive(request),
       explain: (token) => this.replay(token),
       openPlace: (place) => this.openPlace(place),
-      // A page that was opened from a link stores no token, because its code isn't the user's stored code.
-      remember: (token) => void (linked ?? storeInGroup("choice", { hand: token })),
     });
-    this.choice = new TestChoice(kit.labs, (lab) => {
+    this.choice = new TestChoice(kit.labs, stored, (lab) => {
       this.discardResults();
       this.workspace.setLab(lab);
       this.hand.setLab(lab);
@@ -85,7 +86,7 @@ class Playground {
     this.setRunning(false, "Ready");
     document.body.dataset["ready"] = "true";
     find<HTMLButtonElement>("drive").disabled = false;
-    if (this.linked === undefined) this.hand.open(loadGroup("choice")["hand"] ?? "");
+    if (this.linked === undefined) this.hand.resume();
     else if (!this.drive(this.linked.token)) this.replay(this.linked.token);
   }
 
@@ -120,7 +121,7 @@ class Playground {
     this.discardResults();
     find("results").hidden = false;
     this.setRunning(true, "Compiling");
-    this.request = { files: this.workspace.files, columns: this.results.notes.columns, ...chosen };
+    this.request = { files: this.workspace.code, columns: this.results.notes.columns, ...chosen };
     this.suite?.test(this.request);
   }
 
@@ -140,7 +141,7 @@ class Playground {
   /** Leaves the results on the screen while the user edits the code, but marks them as outdated. */
   private codeChanged(): void {
     this.hand.codeChanged();
-    find("outdated").hidden = this.request === undefined || isSameCode(this.request.files, this.workspace.files);
+    find("outdated").hidden = this.request === undefined || isSameCode(this.request.files, this.workspace.code);
   }
 
   private handleMessage(message: FromSuite): void {
@@ -171,7 +172,7 @@ class Playground {
     const { files } = this.request;
     this.results.mark(name);
     this.side.draw(page, { token, files });
-    if (isSameCode(files, this.workspace.files)) this.workspace.mark(site);
+    if (isSameCode(files, this.workspace.code)) this.workspace.mark(site);
     else if (token !== this.token) this.workspace.mark(undefined);
     this.token = token;
   }
@@ -217,14 +218,15 @@ function showStatus(text: string): void {
 async function begin(): Promise<void> {
   if (location.protocol === "file:")
     return showStatus("The playground needs a web server, and can't run from a file. Open it at its http:// address.");
-  // Start with the largest download.
-  const esbuild = loadWasm("esbuild.wasm");
-  const kit = await loadKit();
-  const linked = parseFragment(location.hash);
-  if (linked === undefined && location.hash.startsWith("#run=")) throw new Error("the link is incomplete");
   // Opening another playground link in this tab changes only the URL's fragment, so the browser wouldn't reload the
   // page.
   addEventListener("hashchange", () => location.reload());
+  const linked = parseFragment(location.hash);
+  if (linked === undefined && location.hash.startsWith("#run="))
+    return showStatus("This link is incomplete. Copy all of it, and open it again.");
+  // Start with the largest download.
+  const esbuild = loadWasm("esbuild.wasm");
+  const kit = await loadKit();
   const assets = loadAssets(kit, esbuild);
   const playground = new Playground(kit, linked, loadLanguage(assets));
   playground.start(await assets);

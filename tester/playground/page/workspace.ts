@@ -2,31 +2,36 @@
  * Manages the submission's files in the playground: their tabs, the editor, and saving them in the browser's local
  * storage.
  */
+import { few } from "../../base/text/few";
 import { find, onClick } from "../../report/element";
-import { foldName } from "../../submission/file-name";
-import { whyInvalidName } from "../../submission/take";
 import { readChosenFiles } from "../chosen-files";
+import { isCode, nameAmong, spellLike, whyNotNew } from "../file-names";
 import { gapsIn } from "../gaps";
 import type { Kit, ListedLab } from "../kit";
 import type { MarkedLine } from "../messages";
 import { Editor } from "./editor";
+import { FileSet, type Direction, type FileChanges } from "./file-set";
 import type { AskLanguage } from "./language-help";
-import { storeInGroup, loadGroup, type StorageGroup } from "./storage";
 import { Tabs } from "./tabs";
 import { download, type EditorFiles } from "./zip";
 
+const DIRECTIONS: readonly Direction[] = ["undo", "redo"];
+
+/** The most files that the bar above the editor names. A question names them all. */
+const NAMED_MAX = 4;
+
 export class Workspace {
-  files: EditorFiles = {};
   lab!: ListedLab;
+  private files: EditorFiles = {};
   private readonly editor: Editor;
-  /** The files that the browser refused to store. */
-  private readonly unsaved = new Map<StorageGroup, EditorFiles>();
+  /** Each set of files that has been open, by its first files. */
+  private readonly sets = new Map<EditorFiles, FileSet>();
   private readonly tabs = new Tabs(find("files"), (name) => this.open(name));
   private readonly example = find<HTMLSelectElement>("example");
 
   /**
    * @param linked the files in the page's URL, if any
-   * @param onChange is called whenever `files` may have changed
+   * @param onChange is called whenever `code` may have changed
    */
   constructor(
     private readonly kit: Kit,
@@ -34,11 +39,16 @@ export class Workspace {
     ask: AskLanguage,
     private readonly onChange: () => void,
   ) {
-    this.editor = new Editor(find("editor"), ask, (name, text) => this.change({ [name]: text }));
+    this.editor = new Editor(find("editor"), ask, (name, text) => this.edit(name, text));
     this.example.append(...Object.keys(kit.examples).map((name) => new Option(name)));
     find("examples").hidden = this.example.length === 1 || linked !== undefined;
     find("linked").hidden = linked === undefined;
     this.addListeners();
+  }
+
+  /** The files that the tester and a link get. Notes stay in the editor. */
+  get code(): EditorFiles {
+    return Object.fromEntries(Object.entries(this.files).filter(([name]) => isCode(name)));
   }
 
   /** Opens a lab part's submission at the part's first `todo`. Each protocol has a separate submission. */
@@ -59,7 +69,7 @@ export class Workspace {
     const isShown = (each: string): boolean =>
       each === name || !each.includes("/") || !(each in this.starter) || this.lab.files.includes(each);
     this.tabs.show(Object.keys(this.files).filter(isShown), name);
-    find("remove").hidden = name in this.starter;
+    find("remove").hidden = name in this.set.first;
     this.editor.open(name, this.files[name], line);
   }
 
@@ -75,16 +85,17 @@ export class Workspace {
     return this.kit.starters[this.lab.starter];
   }
 
-  private get group(): StorageGroup {
-    return this.lab.starter === "" ? "submission" : `submission.${this.lab.starter}`;
+  /** The files on the screen. The code from a link or an example is never stored, so it can't replace the user's. */
+  private get set(): FileSet {
+    const external = this.linked ?? this.kit.examples[this.example.value];
+    const first = external ?? this.starter;
+    const name = this.lab.starter === "" ? "submission" : `submission.${this.lab.starter}`;
+    if (!this.sets.has(first)) this.sets.set(first, new FileSet(first, external === undefined ? name : undefined));
+    return this.sets.get(first)!;
   }
 
-  /**
-   * The code from a link or an example, if the editor is showing either. This code never overwrites the user's stored
-   * code.
-   */
-  private get externalFiles(): EditorFiles | undefined {
-    return this.linked ?? this.kit.examples[this.example.value];
+  private get isAtRisk(): boolean {
+    return [...this.sets.values()].some(({ isAtRisk }) => isAtRisk);
   }
 
   private addListeners(): void {
@@ -100,75 +111,80 @@ export class Workspace {
     onClick("remove", () => {
       if (confirm(`Delete ${this.editor.name}?`)) this.replace({ [this.editor.name]: undefined });
     });
+    for (const direction of DIRECTIONS) onClick(`${direction}-files`, () => this.step(direction));
     this.example.addEventListener("change", () => {
       this.editor.forget();
       this.load();
     });
     // Reload the files when another tab changes them, or when the user navigates back to this page.
-    for (const event of ["storage", "pageshow"])
-      addEventListener(event, () => {
-        // `unkept` is the warning that the browser refused to store a change.
-        if (this.externalFiles === undefined && find("unkept").hidden) this.load();
-      });
+    for (const event of ["storage", "pageshow"]) addEventListener(event, () => this.load());
+    addEventListener("beforeunload", (event) => {
+      if (this.isAtRisk) event.preventDefault();
+    });
   }
 
   private load(): void {
-    this.files = this.externalFiles ?? { ...this.starter, ...loadGroup(this.group), ...this.unsaved.get(this.group) };
-    this.show();
-    this.onChange();
-  }
-
-  private show(): void {
+    this.files = this.set.load();
     this.open(this.editor.name in this.files ? this.editor.name : Object.keys(this.files)[0]);
+    for (const direction of DIRECTIONS) {
+      const names = few(this.set.namesFor(direction), NAMED_MAX);
+      find(`${direction}-files`).hidden = names.length === 0;
+      find(`${direction}-names`).textContent = names.join(", ");
+    }
+    this.changed();
   }
 
-  /** Updates and stores files. `undefined` removes a file. */
-  private change(changes: Partial<EditorFiles>): void {
-    const texts = Object.entries({ ...this.files, ...changes }).filter(([, text]) => text !== undefined);
-    this.files = Object.fromEntries(texts) as EditorFiles;
-    if (this.externalFiles === undefined && !storeInGroup(this.group, changes)) this.rememberUnsaved();
+  private changed(): void {
+    find("unkept").hidden = !this.isAtRisk;
     this.onChange();
   }
 
-  private rememberUnsaved(): void {
-    this.unsaved.set(this.group, this.files);
-    find("unkept").hidden = false;
+  private edit(name: string, text: string): void {
+    this.files = { ...this.files, [name]: text };
+    this.set.edit({ [name]: text });
+    this.changed();
   }
 
-  private replace(changes: Partial<EditorFiles>): void {
-    this.change(changes);
-    this.show();
+  private replace(changes: FileChanges): void {
+    this.set.replace(changes);
+    this.load();
+  }
+
+  private step(direction: Direction): void {
+    this.set.step(direction);
+    this.load();
+  }
+
+  /** Returns the names of the files that would lose something that the user has written. */
+  private listReplacedBy(files: EditorFiles): string {
+    const isLost = (name: string): boolean =>
+      ![undefined, files[name], this.set.first[name]].includes(this.files[name]);
+    return Object.keys(files).filter(isLost).join(", ");
   }
 
   private startOver(): void {
-    const first = this.externalFiles ?? this.starter;
-    if (this.externalFiles !== undefined || confirm(`Replace your ${namesOf(first)} with the starter code?`))
-      this.replace(first);
+    const replaced = this.listReplacedBy(this.set.first);
+    if (replaced !== "" && confirm(`Start over in ${replaced}? You can undo this.`)) this.replace(this.set.first);
   }
 
   private add(): void {
-    const name = prompt("Name of the new file, such as log.ts or util/log.ts:")?.trim();
-    if (name === undefined) return;
-    const why = whyInvalidName(name);
+    const typed = prompt("Name of the new file, such as log.ts or util/log.ts:")?.trim();
+    if (typed === undefined) return;
+    const name = spellLike(Object.keys(this.files), typed);
+    const why = whyNotNew(this.files, name, this.lab);
     if (why !== undefined) return alert(`Can't create ${name}: ${why}.`);
-    this.change({ [name]: this.files[name] ?? "" });
+    if (!(name in this.files)) this.edit(name, "");
     this.open(name, 1);
   }
 
   private async openUploads(chosen: readonly File[]): Promise<void> {
     const read = chosen.map(async (file) => ({ name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) }));
-    const { files, notes } = readChosenFiles(await Promise.all(read), this.lab);
-    const question = `Open ${namesOf(files)}? This replaces any files with the same names.`;
-    if (namesOf(files) === "") alert(notes.join("\n"));
-    else if (confirm([...notes, question].join("\n"))) this.replace(this.withKnownNames(files));
-  }
-
-  /** Renames an incoming `Raft.ts` to `raft.ts` if that file exists, because file names may not differ only in case. */
-  private withKnownNames(files: EditorFiles): EditorFiles {
-    const known = (name: string): string =>
-      Object.keys(this.files).find((own) => foldName(own) === foldName(name)) ?? name;
-    return Object.fromEntries(Object.entries(files).map(([name, text]) => [known(name), text]));
+    const opened = readChosenFiles(await Promise.all(read), this.lab);
+    const names = Object.keys(opened.files);
+    if (names.length === 0) return alert(opened.notes.join("\n"));
+    const { files, notes } = nameAmong(Object.keys(this.files), opened.files);
+    const replaced = this.listReplacedBy(files);
+    const loss = replaced === "" ? [] : [`This replaces your ${replaced}. You can undo that.`];
+    if (confirm([...loss, ...opened.notes, ...notes, `Open ${names.join(", ")}?`].join("\n"))) this.replace(files);
   }
 }
-
-const namesOf = (files: EditorFiles): string => Object.keys(files).join(", ");

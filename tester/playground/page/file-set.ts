@@ -1,0 +1,71 @@
+/** One set of files in the editor, such as the user's Raft or an example, and the replacements that can be undone. */
+import { StoredGroup } from "./storage";
+import { StoredStack } from "./stored-stack";
+import type { EditorFiles } from "./zip";
+
+/** New texts by name. `undefined` removes a file. */
+export type FileChanges = Partial<EditorFiles>;
+
+/** Texts that were replaced. `null` stands for a file that didn't exist. */
+type Replaced = Record<string, string | null>;
+
+export type Direction = "undo" | "redo";
+
+export class FileSet {
+  private readonly changed: StoredGroup;
+  private readonly stacks: Record<Direction, StoredStack<Replaced>>;
+
+  /**
+   * @param first the files before any change
+   * @param name its name in the browser's storage, or undefined if the changes last only as long as the tab
+   */
+  constructor(
+    readonly first: EditorFiles,
+    name?: string,
+  ) {
+    this.changed = new StoredGroup(name);
+    const history = new StoredGroup(name && `history.${name}`);
+    this.stacks = { undo: new StoredStack(history, "undo"), redo: new StoredStack(history, "redo") };
+  }
+
+  /** Whether the browser has refused to store some of the user's work. */
+  get isAtRisk(): boolean {
+    return this.changed.hasRefused;
+  }
+
+  load(): EditorFiles {
+    return { ...this.first, ...this.changed.load() };
+  }
+
+  /** Stores what the user has typed, which the editor itself can undo. */
+  edit(changes: FileChanges): void {
+    this.changed.store(changes);
+  }
+
+  replace(changes: FileChanges): void {
+    const replaced = this.exchange(changes);
+    if (Object.keys(replaced).length === 0) return;
+    this.stacks.undo.push(replaced);
+    this.stacks.redo.clear();
+  }
+
+  /** Returns the names of the files that an undo or a redo would change. */
+  namesFor(direction: Direction): string[] {
+    return Object.keys(this.stacks[direction].top ?? {});
+  }
+
+  /** Undoes or redoes a replacement. The opposite step brings back the files as they are now, with any later edits. */
+  step(direction: Direction): void {
+    const texts = Object.entries(this.stacks[direction].top ?? {}).map(([name, text]) => [name, text ?? undefined]);
+    const replaced = this.exchange(Object.fromEntries(texts) as FileChanges);
+    this.stacks[direction].pop();
+    if (Object.keys(replaced).length > 0) this.stacks[direction === "undo" ? "redo" : "undo"].push(replaced);
+  }
+
+  private exchange(changes: FileChanges): Replaced {
+    const files = this.load();
+    const differing = Object.entries(changes).filter(([name, text]) => files[name] !== text);
+    this.changed.store(Object.fromEntries(differing));
+    return Object.fromEntries(differing.map(([name]) => [name, files[name] ?? null]));
+  }
+}
