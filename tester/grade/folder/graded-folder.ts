@@ -15,7 +15,7 @@ import {
   type IsOfSubmission,
   type Backup,
 } from "./outputs";
-import { FolderLock } from "./folder-lock";
+import { FolderLock } from "../../base/folder-lock";
 import type { GradesFile } from "../result";
 import { isFile, isFolder } from "../../base/disk";
 import { MachineFault } from "../../base/fault";

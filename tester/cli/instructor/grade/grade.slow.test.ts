@@ -2,7 +2,7 @@
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { hostname, tmpdir } from "node:os";
 import { join } from "node:path";
-import { FolderLock } from "../../../grade/folder/folder-lock";
+import { FolderLock } from "../../../base/folder-lock";
 import { newSalt } from "../../../grade/salt";
 import { killedAfter, raftlab, type Printed } from "../../command.fixture";
 import { badSubmission } from "../../../run/bad-submissions.fixture";
@@ -153,7 +153,7 @@ test("--only rejects an unknown submission, and a second grader on a locked fold
   lock.release();
   expect(locked.code).toBe(1);
   expect(locked.stderr).toMatch(
-    /\nraftlab: Process \d+ on \S+ has been grading into this folder since \S+ \(it holds /,
+    /\nraftlab: Process \d+ on \S+ has been writing into this folder since \S+ \(it holds /,
   );
   expect(locked.stderr).toContain(`Process ${process.pid} on ${hostname()} `);
   expect(locked.stderr).toContain(` (it holds ${file}): wait for it to finish, or stop it.\n`);

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { hostname, tmpdir } from "node:os";
 import { join } from "node:path";
 import { FolderLock } from "./folder-lock";
-import { UsageError } from "../../base/usage-error";
+import { UsageError } from "./usage-error";
 
 let file: string;
 beforeEach(() => (file = join(mkdtempSync(join(tmpdir(), "lock-")), "lock")));
@@ -15,7 +15,7 @@ test("the lock has one holder at a time, and the message says who holds it, wher
   expect(Math.abs(Date.parse(since) - nowMs)).toBeLessThan(600_000);
   expect(() => FolderLock.take(file)).toThrow(
     new UsageError(
-      `Process ${process.pid} on ${hostname()} has been grading into this folder since ${since} (it holds ${file}): wait for it to finish, or stop it.`,
+      `Process ${process.pid} on ${hostname()} has been writing into this folder since ${since} (it holds ${file}): wait for it to finish, or stop it.`,
     ),
   );
   lock.release();
@@ -40,7 +40,7 @@ test("a held lock is reported even if its holder can't be identified", () => {
   const lock = FolderLock.take(file);
   writeFileSync(file, "");
   expect(() => FolderLock.take(file)).toThrow(
-    `Another grader is writing into this folder (it holds ${file}): wait for it`,
+    `Another command is writing into this folder (it holds ${file}): wait for it`,
   );
   lock.release();
 });

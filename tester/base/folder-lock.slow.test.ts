@@ -4,8 +4,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buildSync } from "esbuild";
-import { BUILT } from "../../base/outputs";
-import { sampleOf } from "../../dev/sample.fixture";
+import { BUILT } from "./outputs";
+import { sampleOf } from "../dev/sample.fixture";
 
 let file: string;
 beforeEach(() => (file = join(mkdtempSync(join(tmpdir(), "lock-")), "lock")));
@@ -46,7 +46,7 @@ async function endAll(racers: ChildProcess[]): Promise<void> {
 
 /** Builds the program in a folder from which it can load its dependencies. */
 function builtRacer(): string {
-  const outfile = join(__dirname, "..", "..", "..", BUILT, "lock-racer.js");
+  const outfile = join(__dirname, "..", "..", BUILT, "lock-racer.js");
   buildSync({
     stdin: { contents: RACER, loader: "ts", resolveDir: __dirname },
     outfile,

@@ -1,11 +1,11 @@
-/** Locks a grading's output folder, so that two graders can't write into it at once. */
+/** Locks an output folder, so that two commands can't write into it at once. */
 import { closeSync, fstatSync, ftruncateSync, openSync, readFileSync, rmSync, statSync, writeSync } from "node:fs";
 import { hostname } from "node:os";
 import { resolve } from "node:path";
 import * as z from "zod";
-import { tryParseJson } from "../../base/text/json";
-import { ignoreMachineErrors, withFile } from "../../base/machine-error";
-import { UsageError } from "../../base/usage-error";
+import { tryParseJson } from "./text/json";
+import { ignoreMachineErrors, withFile } from "./machine-error";
+import { UsageError } from "./usage-error";
 
 /** The lock's holder, as recorded in the lock file. */
 const holderSchema = z.object({
@@ -25,17 +25,17 @@ const LOCK_OFFSET = 2 ** 30;
  */
 const TRIES_MAX = 100;
 /**
- * An operating system lock on a grades folder. Only one process can hold it, and it is released even if that process
+ * An operating system lock on a folder. Only one process can hold it, and it is released even if that process
  * crashes. The file's contents only tell users who the holder is.
  *
  * We don't use proper-lockfile. It replaces a stale lock in two steps, so two processes can hold it, and a killed
- * grader blocks the next for seconds.
+ * command blocks the next for seconds.
  */
 export class FolderLock {
   private constructor(
     private readonly file: string,
     private readonly descriptor: number,
-    /** A warning if locking isn't available, in which case nothing prevents a second grader from using the folder. */
+    /** A warning if locking isn't available, in which case nothing prevents a second command from using the folder. */
     readonly notice?: string,
   ) {}
 
@@ -79,7 +79,7 @@ function tryLock(descriptor: number): boolean | string {
     return tryLock(descriptor, LOCK_OFFSET, 1);
   } catch (error) {
     const { code = "no such library" } = error as { code?: string };
-    return `The grades folder can't be locked on this machine (${code}). Make sure that no other grader writes to it.`;
+    return `The output folder can't be locked on this machine (${code}). Make sure that no other command writes to it.`;
   }
 }
 
@@ -104,7 +104,7 @@ function describeHolder(file: string): string {
   const holder = holderSchema.safeParse(tryParseJson(ignoreMachineErrors(() => readFileSync(file, "utf8")) ?? "")).data;
   const who =
     holder === undefined
-      ? "Another grader is writing into this folder"
-      : `Process ${holder.pid} on ${holder.host} has been grading into this folder since ${holder.since}`;
+      ? "Another command is writing into this folder"
+      : `Process ${holder.pid} on ${holder.host} has been writing into this folder since ${holder.since}`;
   return `${who} (it holds ${resolve(file)}): wait for it to finish, or stop it.`;
 }
