@@ -337,7 +337,6 @@ function addShrinkCommand(raftlab: Command): void {
     .hook("preAction", defaultToLastFailure)
     .addHelpText("after", LAST_FAILURE)
     .option("--budget <seconds>", "how long to search, in CPU seconds of a typical machine", String(SHRINK_BUDGET_S))
-    .option(jobsFlag("runs")[0], "has no effect: the search plays one run at a time")
     .option(...RESULT_FILE)
     .addHelpText("after", SHRINK_EXIT_CODES)
     .action(exitsWith(() => load.shrink().shrink));

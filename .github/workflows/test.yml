@@ -37,7 +37,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          # One suite compares the types with those of earlier releases.
+          # One suite compares the types with those of the last release.
           fetch-depth: 0
       - uses: ./.github/actions/install-tools
       - run: make build

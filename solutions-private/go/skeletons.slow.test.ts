@@ -136,7 +136,7 @@ withGo("a leftover CondInstallSnapshot is called only if the submitted tester ca
   expect(await failures(writeEdition(2025, newFolder(), [refuses, tester]), tests)).toHaveLength(1);
 });
 
-withGo("with the defaults of 0.6, the course's Save replaces one that a student has changed", async () => {
+withGo("the course's Save replaces one that a student has changed", async () => {
   const persister = `package raft
     type Persister struct{ raftstate, snapshot []byte }
     func MakePersister() *Persister { return &Persister{} }

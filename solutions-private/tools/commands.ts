@@ -16,10 +16,6 @@ export function say(...lines: readonly string[]): void {
   process.stdout.write(`${lines.join("\n")}\n`);
 }
 
-export function sayReplaced(old: string, nearest: string): void {
-  process.stderr.write(`${old} has been removed. Running ${nearest} instead.\n`);
-}
-
 export function run(program: string, args: readonly string[], variables: Variables = {}): number {
   const env = { ...process.env, ...variables };
   const { status, error } = spawnSync(program, args, { cwd: kitRoot(), env, stdio: "inherit" });

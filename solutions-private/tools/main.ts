@@ -16,7 +16,7 @@ import { compareWith, measureWeights } from "./bank/series";
 import { TRIAL_NAMES, tryCommand, type TrialName } from "./bank/try-command";
 import { countWork } from "./budgets/work";
 import { writeClassTo } from "./classroom/classroom";
-import { buildAndRun, raftlab, RESULTS, run, runSuites, say, sayReplaced } from "./commands";
+import { buildAndRun, RESULTS, run, say } from "./commands";
 import { demo } from "./demo/main";
 import { compareEngines, hashedRuns } from "./engines";
 import { measureFrames } from "./frames/main";
@@ -284,36 +284,6 @@ function addWriters(tools: Command): void {
   tools.command("reading").description("regenerate the manual's example failures").action(exitWith(writeReading));
 }
 
-/** Adds hidden aliases for tools from earlier releases. Each runs the closest current equivalent. */
-function addOldNames(tools: Command): void {
-  const old = (name: string): Command => tools.command(name, { hidden: true });
-  const replaced = (name: string, nearest: string, tool: () => number | Promise<number>): Command =>
-    old(name).action(
-      exitWith(() => {
-        sayReplaced(`The tool "${name}"`, nearest);
-        return tool();
-      }),
-    );
-  replaced("pictures", 'the tool "reading"', writeReading);
-  replaced("recording", 'the tool "scenes"', writeScenes);
-  replaced("bench-site", "the playground's tests", () => runSuites("build/site\\.slow"));
-  old("seeds")
-    .allowUnknownOption()
-    .allowExcessArguments()
-    .action(() => say('There is nothing to choose: a test runs until it reaches its goals. See the tool "goals".'));
-  old("test-costs")
-    .argument("[labs...]")
-    .action(() => say("There is nothing to measure: a student's tests run in the order of their lab part."));
-  old("diagnosis")
-    .description("an old name of `raftlab mutants --diagnose`")
-    .option("--sample <n>", "failing mutants")
-    .action(
-      exitWith(({ sample }: { sample?: string }) =>
-        raftlab("mutants", "--diagnose", ...(sample ? ["--sample", sample] : [])),
-      ),
-    );
-}
-
 const tools = new Command("npm run tools --")
   .description("Tools for maintainers of the kit. `raftlab mutants` runs the bank itself.")
   .helpCommand(false)
@@ -325,7 +295,6 @@ addMutate(tools);
 addFrames(tools);
 addTrials(tools);
 addWriters(tools);
-addOldNames(tools);
 for (const [name, method] of Object.entries(METHODS))
   tools.commands.find((command) => command.name() === name)!.addHelpText("after", method);
 const words = process.argv.slice(2);

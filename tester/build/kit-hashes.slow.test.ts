@@ -116,11 +116,6 @@ test("a scenario changes its lab part's hashes, and a hidden test changes only t
   expect(await listChangedHashes()).toEqual(["kit", "2a graded"]);
 });
 
-test("a test with 0 points changes its lab part's grading hash", async () => {
-  edit("raftlab.config.ts", /^export const tests.*= \{/m, '$& "2b/basic-agreement": { points: 0 },');
-  expect(await listChangedHashes()).toEqual(["kit", "2b graded"]);
-});
-
 test("child.js bundles only the folders that affect verdicts, which excludes explain/", () => {
   const rooms = [
     ...readBuiltFile("child.js")

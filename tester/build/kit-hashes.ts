@@ -7,7 +7,7 @@
  * - the code that a run, the compiler or the type check uses, in the modules from api.ts to load-course.ts
  * - the versions of the packages that this code imports, such as the type checker
  * - the types that a submission is checked against, and the kit's files in other languages
- * - the settings `bounds`, `raft`, `scope`, `continuations` and `defaults`
+ * - the settings `bounds`, `raft`, `scope` and `continuations`
  *
  * Comments, formatting, types and paths don't affect a hash, except for the file name of a test or law that a course
  * has added. So a lab part's hash without hidden tests is the same in the kit's checkout, a course's folder and a
@@ -183,16 +183,6 @@ function listSeedCounts(kit: string, parts: readonly LabFiles[], tests: VerdictS
 }
 
 /**
- * Returns a lab part's tests that the settings give 0 points. They count for the hash because, under older defaults,
- * other tests then take over their audits (extra runs with injected faults).
- */
-function zeroPointTests(lab: string, tests: VerdictSettings["tests"] = {}): string[] {
-  return Object.keys(tests)
-    .filter((test) => test.startsWith(`${lab}/`) && tests[test]?.points === 0)
-    .sort();
-}
-
-/**
  * Returns the hashes of the kit and of each lab part. A part's `open` hash covers what students get, and its `graded`
  * hash adds the hidden tests.
  *
@@ -213,7 +203,7 @@ export async function hashKit(kit: string, parts: readonly LabFiles[] = findLabs
       lab,
       {
         open: hashOf(engine, lab, partHashes[i][0]),
-        graded: hashOf(engine, lab, ...partHashes[i], ...zeroPointTests(lab, tests)),
+        graded: hashOf(engine, lab, ...partHashes[i]),
       },
     ]),
   );

@@ -5,17 +5,13 @@ const { isStale } = require("./build-stamp.cjs");
 
 const KIT = join(__dirname, "..", "..");
 
-/** Version 0.7 installed only some packages at first, and left this file to say so. */
-const PARTIAL_INSTALL = join(KIT, "node_modules", ".raftlab-first");
-
 /**
  * Whether the build's packages are installed, here or in a folder above. A grader may have left out the others.
  *
  * @returns {boolean}
  */
 function canBuild() {
-  const hasTsNode = require.resolve.paths("ts-node").some((folder) => existsSync(join(folder, "ts-node")));
-  return hasTsNode && !existsSync(PARTIAL_INSTALL);
+  return require.resolve.paths("ts-node").some((folder) => existsSync(join(folder, "ts-node")));
 }
 
 /** @param {string[]} outputs @returns {boolean} whether the build succeeded */

@@ -22,8 +22,6 @@ const ofParts = [...parts, ...parts.map((part) => part.replace(/-?.$/, ""))].fla
   `watch-${part}`,
 ]);
 const targets = [...makefiles.matchAll(/^([a-z0-9 -]+):/gm)].flatMap(([, names]) => names.split(" ")).concat(ofParts);
-/** Only the changelog may mention these. */
-const oldTargets = readFileSync(join(root, "tester/old-targets.mk"), "utf8").match(/(?<=^old\.)[\w-]+/gm)!;
 
 describe.each(pagesOf(root))("%s", (page) => {
   const text = readFileSync(join(root, page), "utf8");
@@ -31,8 +29,7 @@ describe.each(pagesOf(root))("%s", (page) => {
   test("names only make targets and npm scripts that exist", () => {
     const made = [...text.matchAll(/(?:^|`)make ([a-z][a-z0-9-]*)/gm)].map(([, name]) => name);
     const run = [...text.matchAll(/npm run (?:--silent )?([a-z][a-z0-9:-]*)/g)].map(([, name]) => name);
-    const known = page === "CHANGELOG.md" ? [...targets, ...oldTargets] : targets;
-    expect(made.filter((name) => !known.includes(name))).toEqual([]);
+    expect(made.filter((name) => !targets.includes(name))).toEqual([]);
     expect(run.filter((name) => !scripts.includes(name))).toEqual([]);
   });
 });

@@ -207,7 +207,6 @@ const TABLE = {
     help: `also write OUT/<format>, separated by commas: ${FORMAT_NAMES.join(", ")}`,
     text: plain.transform((typed) => typed.split(",").map(parseFormatName)),
   },
-  // It changes a total only with defaults before 0.6.
   hiddenTests: {
     argument: "when",
     help: `${HIDDEN_TESTS_HELP} (default: visible)`,

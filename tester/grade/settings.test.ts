@@ -27,8 +27,6 @@ test.each([
   ],
   [{ ...SETTINGS, raft: "raft-by-fours" }, /^raft: /],
   [{ ...SETTINGS, scope: "mit" }, /^scope: .*go-labs/],
-  [{ ...SETTINGS, defaults: 0.4 }, /^defaults: must be a release .* in quotes: "0.3", /],
-  [{ ...SETTINGS, defaults: "9.9" }, /^defaults: must be a release that this raftlab knows/],
   [{ ...SETTINGS, continuations: "no" }, /^continuations: /],
   [{ ...SETTINGS, playground: "raft.example.edu" }, /^playground: .*https:/],
   [{ ...SETTINGS, bounds: { ...bounds, leaderWithinMs: { is: 0, because: "now" } } }, /^bounds\.leaderWithinMs\.is: /],

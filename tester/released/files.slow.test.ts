@@ -264,7 +264,7 @@ describe("an early build of version 0.5", () => {
     );
   });
 
-  test("a course keeps its defaults", () => {
+  test("a course's settings open", () => {
     const course = folderWith(JSON.parse(readSample("0.5-early/course.json")) as Record<string, string>);
     const settings = loadCourseSource(
       folderWith({ [SETTINGS_FILE]: generateCompleteSettings(kitRoot(), course) }),

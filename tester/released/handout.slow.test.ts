@@ -8,7 +8,7 @@ import handout11 from "./files/0.11/handout.json";
 import handout12 from "./files/0.12/handout.json";
 
 const HANDOUTS = [
-  ["0.10", handout10, commandsBelow("Update an older handout", read(kitRoot(), "docs/instructors/older-releases.md"))],
+  ["0.10", handout10, commandsBelow("Update an older handout", read(kitRoot(), "CHANGELOG.md"))],
   ["0.11", handout11, "make update"],
   ["0.12", handout12, "make update"],
 ] as const;

@@ -112,7 +112,7 @@ describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals, wal
     expect(readFileSync(at("merged/ledger.csv"), "utf8")).toBe(readSample("shard-1/ledger.csv"));
   });
 
-  test("a course keeps its defaults, and its test still runs", async () => {
+  test("a course's settings open, and its test still runs", async () => {
     const course = folderWith(jsonOf<Record<string, string>>("course.json"));
     const settings = loadCourseSource(
       folderWith({ [SETTINGS_FILE]: generateCompleteSettings(kitRoot(), course) }),

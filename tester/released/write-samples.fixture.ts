@@ -88,7 +88,7 @@ function writeStudentFiles(): void {
   raftlab(`hint ${FAILURE} ${impl}`);
   cpSync(join(kit, "hints.json"), join(out, "hints.json"));
   raftlab(`fixed ${FAILURE} ${impl} --jobs 1 --json ${out}/fixed.json`);
-  raftlab(`shrink ${FAILURE} ${impl} --jobs 1 --json ${out}/shrink.json`);
+  raftlab(`shrink ${FAILURE} ${impl} --json ${out}/shrink.json`);
   raftlab(`search 2a/initial-election ${impl} --jobs 1 --minutes 1 --json ${out}/search.json`);
   for (const [name, token] of Object.entries(AUDITS))
     raftlab(`replay ${token} --impl ${WORK}/class/bob --trace ${out}/trace-${name}.jsonl --json ${out}/${name}.json`);

@@ -121,7 +121,7 @@ test("the token of a walk that catches a stale read replays and shrinks", async 
 });
 
 test.each([1, 2, 7])(
-  "the walks catch a clerk that fails only with %i servers, unless the defaults are older",
+  "the walks catch a clerk that fails only with %i servers",
   async (size) => {
     const change = {
       find: "tries = 1; ; tries++",

@@ -6,7 +6,7 @@ import { kitRoot } from "../../../tester/base/kit-root";
 import { UsageError } from "../../../tester/base/usage-error";
 import { COMMITS } from "../../../tester/released/commits";
 import { EXIT } from "../../../tester/run/outcome";
-import { say, sayReplaced } from "../commands";
+import { say } from "../commands";
 import { finished } from "../timer";
 import { type Bench, type Figure } from "./figure";
 import { floodingProgram } from "./flood";
@@ -31,9 +31,6 @@ const ROWS = {
 };
 type RowName = keyof typeof ROWS;
 
-/** Maps the row names of earlier versions to their closest current equivalents. */
-const OLD_ROWS: Readonly<Record<string, RowName>> = { clone: "lab", seed: "lab", watch: "failure" };
-
 export interface WaitingOptions extends Omit<Bench, "kits" | "scratch"> {
   /** A built checkout of the older commit, to use instead of a new clone. */
   old?: string;
@@ -54,10 +51,7 @@ async function olderKit(scratch: string): Promise<string> {
 
 function rowNamed(name: string): RowName {
   if (Object.hasOwn(ROWS, name)) return name as RowName;
-  if (!Object.hasOwn(OLD_ROWS, name))
-    throw new UsageError(`There is no row "${name}". The rows are ${Object.keys(ROWS).join(", ")}.`);
-  sayReplaced(`The row "${name}"`, `the row "${OLD_ROWS[name]}"`);
-  return OLD_ROWS[name];
+  throw new UsageError(`There is no row "${name}". The rows are ${Object.keys(ROWS).join(", ")}.`);
 }
 
 /** Prints each row when it is done. */

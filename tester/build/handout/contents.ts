@@ -22,7 +22,7 @@ import type { HandoutForm } from "./earlier";
 import { collectInstallerFiles } from "./installer";
 import { generateManifests } from "./manifest";
 import { firstLab, collectReadings, generateReadme } from "./readings";
-import { FORWARDER, FILES_WITH_CLI_PATH, FILES_WITH_TESTER_PATHS, COPIED_FILES, withInstalledPaths } from "./selection";
+import { FILES_WITH_CLI_PATH, FILES_WITH_TESTER_PATHS, COPIED_FILES, withInstalledPaths } from "./selection";
 import { selectStarterFiles } from "./starter";
 import { buildTesterPackage } from "./tester-package";
 
@@ -85,7 +85,7 @@ function labSources({ root, texts }: Release): string[] {
 function testerSourcesOf({ root, texts }: Release): HandoutFile[] {
   const programs = outputsOf("package").filter((name) => OUTPUTS[name].runner !== "build");
   const sources = collectImportClosure(root, [...programs.map((name) => OUTPUTS[name].entry), ...DECLARATIONS], texts);
-  return [...readFiles(root, [...sources, ...insideFiles(root), LAUNCHER, FORWARDER]), ...texts];
+  return [...readFiles(root, [...sources, ...insideFiles(root), LAUNCHER]), ...texts];
 }
 
 function contentsOf(files: readonly HandoutFile[]): Map<string, Buffer> {

@@ -11,7 +11,7 @@ import { labScripts, LAUNCHER } from "../lab-scripts";
 import { deriveLock } from "../lock-part";
 import { kitLock, kitManifest, versionsOf, type KitManifest } from "../runtime-lock";
 import type { HandoutForm } from "./earlier";
-import { DESCRIPTION, FORWARDER, INSTALLED } from "./selection";
+import { DESCRIPTION, INSTALLED } from "./selection";
 import type { TesterPackage } from "./tester-package";
 
 type HandoutScripts = Record<string, string>;
@@ -52,23 +52,6 @@ export function scriptsOf(kit: KitManifest): HandoutScripts {
   };
 }
 
-/**
- * Returns the scripts that older handouts had, when they built the tester from its sources. A handout that includes the
- * sources still provides them, so that existing habits and scripts work.
- */
-function oldScriptsOf(kit: KitManifest): HandoutScripts {
-  const build = `node ${FORWARDER}`;
-  const builds = ["build", "build:host", "build:inside", "build:page"];
-  const hooks = ["prepare", "precheck", "preexplorer", "prelab", "pretest"];
-  return {
-    types: TYPES,
-    lab: kit.scripts["jest:labs"],
-    "jest:labs": kit.scripts["jest:labs"],
-    "jest:kit": "raftlab doctor",
-    ...Object.fromEntries([...builds, ...hooks].map((name) => [name, build])),
-  };
-}
-
 /** Sorts the keys as npm does, so that `npm install` moves no entry. */
 function inNpmOrder<T>(record: Readonly<Record<string, T>>): Record<string, T> {
   return Object.fromEntries(Object.entries(record).sort(([a], [b]) => a.localeCompare(b, "en")));
@@ -90,7 +73,7 @@ export function generateManifests(
     ...identity,
     private: true,
     description: DESCRIPTION,
-    scripts: { ...scriptsOf(kit), ...(!form.packed && oldScriptsOf(kit)) },
+    scripts: scriptsOf(kit),
     ...needs,
     overrides: kit.overrides,
     jest: JEST_CONFIG,

@@ -32,12 +32,6 @@ export const FILES_WITH_TESTER_PATHS = [
 /** The files that mention the path of the built command. */
 export const FILES_WITH_CLI_PATH = [".vscode/launch.json", "docs/students/debugging.md"] as const;
 
-/**
- * A handout that includes the tester's sources also has this script. It makes the built files' paths of older handouts
- * forward to the installed tester.
- */
-export const FORWARDER = "tester/build/handout/forward.cjs";
-
 export const DESCRIPTION = "Labs on replication, with a tester that runs your code in virtual time";
 
 /** npm's link to the tester, for `npx raftlab`. Nothing else uses it, because it may be a copy, or an older tester. */

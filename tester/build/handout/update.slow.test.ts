@@ -136,6 +136,6 @@ test("the manual's command updates a handout that has no installer yet", () => {
   const older = commit(writeHandout(labsUpTo("2a")));
   const desk = commit(folderWith(MINE, cloneOf(older)));
   release("2b", older);
-  type(desk, commandsBelow("Update an older handout", read(kitRoot(), "docs/instructors/older-releases.md")));
+  type(desk, commandsBelow("Update an older handout", read(kitRoot(), "CHANGELOG.md")));
   expectUpdated(desk, older);
 });

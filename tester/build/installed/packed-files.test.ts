@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { builtPath, OUTPUTS } from "../../base/outputs";
 import { folderWith } from "../course-sources/course.fixture";
-import { FORWARDER, FILES_WITH_TESTER_PATHS, COPIED_FILES } from "../handout/selection";
+import { FILES_WITH_TESTER_PATHS, COPIED_FILES } from "../handout/selection";
 import { LAUNCHER } from "../lab-scripts";
 import { kitManifest } from "../runtime-lock";
 import { collectImportClosure, packagesIn } from "../sources";
@@ -33,7 +33,7 @@ test("its only submissions are the starters", () => {
 
 test("it includes the files needed to build a handout", () => {
   const isPacked = (path: string) => packed.some((file) => file === path || file.startsWith(`${path}/`));
-  expect([...COPIED_FILES, ...FILES_WITH_TESTER_PATHS, FORWARDER].filter((path) => !isPacked(path))).toEqual([
+  expect([...COPIED_FILES, ...FILES_WITH_TESTER_PATHS].filter((path) => !isPacked(path))).toEqual([
     ".gitignore",
     ".npmrc",
   ]);

@@ -184,13 +184,3 @@ test("replay and shrink default to the last failure and its folder, and only scr
   expect((await run("shrink", "--budget", "1")).stdout).toMatch(/make replay TOKEN=2a\/lone-server\/1\S* IMPL=idle/);
 });
 
-test("with the sources, the commands in the Makefiles of released handouts still work", async () => {
-  install(out);
-  const { scripts } = JSON.parse(readHandoutFile("package.json")) as { scripts: Record<string, string> };
-  expect(await runNode(scripts.build.split(" ").slice(1), { cwd: out })).toMatchObject({ code: 0 });
-  for (const words of [".raftlab/front.js 2a", ".raftlab/cli.js test 2a --variables"]) {
-    const args = ["--require=./.raftlab/cached-start.js", ...words.split(" ")];
-    const { stdout, code } = await runNode(args, { cwd: out, env: { TEST: "initial", SEED: "1" } });
-    expect([stdout, code]).toEqual([expect.stringContaining(NOT_STARTED), 1]);
-  }
-});

@@ -322,7 +322,7 @@ function addHandoutCommand(raftlab: Command): void {
       "--labs <labs>",
       "only these lab parts, such as 2a,2b, plus those already in the folder (default: all but electives whose voters change)",
     )
-    .option("--packed", "ship only the tester's npm package (the default for a new handout, since 0.5)")
+    .option("--packed", "ship only the tester's npm package (the default for a new handout)")
     .option("--no-packed", "also ship the tester's sources, to read")
     .option("--hints", "enable `raftlab hint`, even if the earlier handout disables it")
     .option("--no-hints", "disable `raftlab hint`")

@@ -79,7 +79,7 @@ test("checkHistory judges a file or bytes, and gradeClass returns the grades tha
       .map(([type, f, value]) => JSON.stringify({ process: 0, type, f, value })).join("\\n"));
     const verdicts = [history(1), history(2), folder + "/notes.txt"].map((each) => checkHistory(each).verdict);
     gradeClass(folder + "/class", { out: folder + "/grades", labs: ["2a/lone-server"], seeds: 1, sandbox: "none", jobs: 1,
-      formats: ["junit,autolab"], due: new Date(0) })
+      formats: ["junit", "autolab"], due: new Date(0) })
       .then((grades) => console.log(JSON.stringify({ verdicts, grades })));`;
   const folder = folderWith({ "notes.txt": "hello", "class/ada/raft.ts": LEADS, "class/bob/notes.txt": "" });
   expect(await printedBy("grade.cjs", script, folder)).toMatchObject({

@@ -44,8 +44,7 @@ const CLASS_OPTIONS: Readonly<Record<Exclude<keyof ClassOptions, keyof Rules>, F
 function gradeOptions(options: ClassOptions): GradeOptions {
   const { out, salt, due, formats } = options;
   const { jobs = chooseJobs(undefined), sandbox = "auto", timeoutSeconds = 900 } = options;
-  // Version 0.3 also accepted several comma-separated formats in one string.
-  const format = formats?.flatMap((each) => each.split(",")).map(parseFormatName);
+  const format = formats?.map(parseFormatName);
   const deadline = typeof due === "object" ? due.toISOString() : due;
   const timeZone = options.timeZone === undefined ? undefined : parseTimeZone(options.timeZone);
   const choices = pickChoices({ ...options, due: deadline, timeZone, format });

@@ -56,7 +56,7 @@ function jestArguments(files: readonly string[], { name, first }: OwnTestOptions
   if (folder === undefined || !existsSync(join(root, JEST_CONFIG)))
     throw new UsageError(`${files[0]} needs jest and ${JEST_CONFIG}. In a handout, run npm ci to install jest.`);
   const pattern = name === undefined ? [] : [`--testNamePattern=${name.replace(/[^\w ]/g, "\\$&")}`];
-  // Jest silently skips a named file that its configuration doesn't cover, and an older handout's omits starter/.
+  // Jest silently skips a named file that its configuration doesn't cover.
   const roots = new Set(files.map((file) => `--roots=<rootDir>/${file.split("/")[0]}`));
   const options = [
     "--config",

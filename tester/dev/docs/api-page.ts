@@ -160,9 +160,7 @@ function renderListing(title: string, entries: readonly ApiEntry[]): string[] {
   return [`## ${title}`, `\`\`\`ts\n${declarations.join("\n\n")}\n\`\`\``];
 }
 
-export function renderApiPage(all: readonly ApiEntry[]): string {
-  const deprecated = all.filter(({ comment }) => comment.includes("@deprecated"));
-  const entries = all.filter((entry) => !deprecated.includes(entry));
+export function renderApiPage(entries: readonly ApiEntry[]): string {
   const section = (title: string, some: readonly ApiEntry[]): string[] => [
     `## ${title}`,
     ...some.flatMap(({ name, comment, code }) => [`### ${name}`, comment, `\`\`\`ts\n${code}\n\`\`\``]),
@@ -172,7 +170,6 @@ export function renderApiPage(all: readonly ApiEntry[]): string {
     "# The API: raftlab/kit",
     "`make docs` generates this page from the code, and a test compares the two, so every API change appears here.\n" +
       "Start with [a test](a-test.md), [a law](a-law.md) or [a lab part](a-lab.md).",
-    `These [old names](../instructors/older-releases.md#old-names) still work: ${deprecated.map(({ name }) => `\`${name}\``).join(", ")}.`,
     "<!-- prettier-ignore-start -->",
     ...section(
       "Functions",

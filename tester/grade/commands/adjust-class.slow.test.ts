@@ -71,7 +71,7 @@ test("a total settles an open submission until it is removed, and other pages an
 test.each([
   ["0.5", "1.8"],
   ["0.7", "18"],
-])("a gradebook is scaled as in release %s, whatever the course's defaults are now", (release, points) => {
+])("a gradebook is scaled as in release %s, until it is graded again", (release, points) => {
   const out = copyOf(`${release}/graded`);
   const course = folderWith({ "book.csv": "Student,SIS Login ID,Raft (41)\nPoints Possible,,50\nAda Lee,ada,\n" });
   adjust(out, { gradebook: join(course, "book.csv") });

@@ -50,12 +50,6 @@ test("a command that JSON can't carry is a type error", () => {
   expect(problems.map((each) => parseInt(each, 10))).toEqual(values.map((_, i) => i + 1));
 });
 
-test("a program that relies on the member types of version 0.4 compiles", () => {
-  const code = `if (typeof json === "object" && json !== null && !Array.isArray(json) && typeof json.all === "object" && json.all)
-    for (const each of Object.values(json.all)) raft.start(each);`;
-  expect(problemsOf(code)).toEqual([]);
-});
-
 test.each(["", "node:"])(
   "the modules have types with the prefix '%s', and an unawaited timer gets a warning",
   (prefix) => {

@@ -10,7 +10,6 @@ import { Sources } from "../sources";
 import { entriesOf, withoutMissingClasses, type ReplicaClass, type RoleInterface } from "../../engine/runtime/entries";
 import { findCallWarnings } from "./call-warnings";
 import { listRequiredExports, interfacesSource, type RequiredClass, type RequiredExport } from "./demands";
-import { changeDeclarations, EARLIER_DECLARATIONS } from "./earlier-declarations";
 import { COMPILER_OPTIONS } from "./lib";
 import { isMissingAwait, MISSING_AWAIT } from "./missing-await";
 import type { Problem } from "../compiler/problem";
@@ -254,26 +253,14 @@ export function findTypeErrors(
   const roots = [...entries, requiredClassesFile, INTERFACES_FILE, join(kit, "tester", "realm", "globals.d.ts")];
   const options = optionsFor(kit);
   const host = createRestrictedHost(options, sources, kit, interfacesSource(role));
-  const check = (more: readonly string[] = []): TypeErrors =>
-    collectErrors(ts.createProgram([...roots, ...more], options, host), sources, role, replica, requiredClassesFile);
   // Ambient files declare global types without being imported, so they must be added as roots.
-  const found = check(sources.files.filter(isAmbient).map(({ name }) => OWN_FOLDER + name));
-  if (problemsIn(found).length === 0) return found;
-  // A program that was valid under an earlier version of the kit must stay valid, so retry with that version's
-  // declarations.
-  for (const { mayHelp, declare } of EARLIER_DECLARATIONS) {
-    if (!mayHelp(problemsIn(found), sources.files)) continue;
-    changeDeclarations(host, declare);
-    const earlier = check();
-    if (problemsIn(earlier).length === 0) return earlier;
-  }
+  const ambient = sources.files.filter(isAmbient).map(({ name }) => OWN_FOLDER + name);
+  const program = ts.createProgram([...roots, ...ambient], options, host);
+  const found = collectErrors(program, sources, role, replica, requiredClassesFile);
+  if (found.diagnostics.length === 0) return found;
   // If the errors come from untyped JavaScript, replace them with one message that says so.
   const javaScript = withJavaScriptFirst(found.diagnostics, sources.files);
   return javaScript === undefined ? found : { diagnostics: javaScript, contract: [], warnings: [] };
-}
-
-function problemsIn({ diagnostics, contract }: TypeErrors): Problem[] {
-  return [...diagnostics, ...contract];
 }
 
 /** Returns the name that a required file has in the submission, which may differ in case. */

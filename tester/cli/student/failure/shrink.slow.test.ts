@@ -28,7 +28,7 @@ async function runShrink(
   const folder = mkdtempSync(join(tmpdir(), "shrunk-"));
   const file = join(folder, "shrunk.json");
   try {
-    const { stdout, code } = await raftlab(["shrink", token, "--impl", impl, "--jobs", "2", "--json", file]);
+    const { stdout, code } = await raftlab(["shrink", token, "--impl", impl, "--json", file]);
     return { stdout, code, json: JSON.parse(readFileSync(file, "utf8")) as ShrinkJson };
   } finally {
     rmSync(folder, { recursive: true });
