@@ -33,8 +33,8 @@ catch it at the quick tier. A suite checks that a test's points are within 2 of
 the computed value.
 
 That suite skips Labs 1 and 4 to 6, whose points are chosen by judgment. It
-also skips a lab part's \`additions\`, which take their points from a few other
-tests, so that the rest keep theirs.`,
+also lists a few tests that have no credit, and the tests that gave them their
+points.`,
 
   goals: `
 Runs the tests as a grade with a salt does. Each correct program must reach

@@ -160,8 +160,7 @@ const FIELDS: Readonly<Record<keyof LabDefinition, FieldRule>> = {
 export function lab(definition: LabDefinition): LabPart {
   const owner = typeof definition?.title === "string" ? `the lab "${definition.title}"` : "a lab";
   checkDefinition(owner, definition, FIELDS);
-  const { scenarios = {}, laws = [], protocol = "raft", gaps = [] } = definition;
-  const { targetCpuMs = 150, teaches = {}, steps = [] } = definition;
+  const { scenarios = {}, steps = [] } = definition;
   checkChangingVoters(owner, definition);
   checkFollowUps(owner, definition);
   checkSteps(owner, steps);
@@ -172,10 +171,21 @@ export function lab(definition: LabDefinition): LabPart {
   }
   const tests = Object.keys(scenarios);
   checkScopes(owner, definition.scopes ?? {}, tests);
-  const { walks = {}, dependsOn = [] } = definition;
-  const unlistedInSteps = unlistedTestsOf(steps, tests);
-  const filled = { scenarios, laws, protocol, gaps, targetCpuMs, teaches, walks, dependsOn };
-  return { ...definition, ...filled, unlistedInSteps, role };
+  return {
+    ...definition,
+    ...filledFields(definition),
+    scenarios,
+    unlistedInSteps: unlistedTestsOf(steps, tests),
+    role,
+  };
+}
+
+type FilledFields = Pick<LabPart, "laws" | "protocol" | "gaps" | "targetCpuMs" | "teaches" | "walks" | "dependsOn">;
+
+function filledFields(definition: LabDefinition): FilledFields {
+  const { laws = [], protocol = "raft", gaps = [], targetCpuMs = 150 } = definition;
+  const { teaches = {}, walks = {}, dependsOn = [] } = definition;
+  return { laws, protocol, gaps, targetCpuMs, teaches, walks, dependsOn };
 }
 
 /** The tester can't see the changes that a service submits, and audits assume that all servers vote. */

@@ -80,9 +80,13 @@ const AS_IN_THE_KIT = {
   compilerOptions: { ...AS_IN_A_COURSE.compilerOptions, target: "ES2023", types: ["node", "jest"] },
 };
 
+/** The changelog's step for the example test of 0.3 and 0.4. */
+const upgrade = (text: string) => text.replace("promises:", "faults:");
+
 test("the files of released courses", () => {
   for (const [version, files] of Object.entries(COURSES))
-    for (const [path, text] of Object.entries(files)) if (path.endsWith(".ts")) write(join(version, path), text);
+    for (const [path, text] of Object.entries(files))
+      if (path.endsWith(".ts")) write(join(version, path), upgrade(text));
   expectToCompile(AS_IN_A_COURSE);
 });
 

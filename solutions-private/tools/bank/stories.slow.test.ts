@@ -101,7 +101,7 @@ test.each<[string[], string, Changed, string]>([
     ["caught-up", "old-requests", "silence"],
     "5a/delete",
     KEEPS_LOST_SHARDS,
-    "a-group-answers-only-for-the-shards-that-it-serves",
+    "a-group-refuses-old-numbers-and-only-those",
   ],
 ])("%j after %s exposes a bug that the test misses", async (names, test, source, law) => {
   const { play } = await passing(source, test);

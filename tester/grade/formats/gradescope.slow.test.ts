@@ -23,7 +23,11 @@ const HIDDEN = { visibility: "after_due_date" as const };
 
 test.each([
   ["gradescope.json", MIXED_GRADE, { executionSeconds: 61.4 }],
-  ["gradescope-hidden.json", withoutHiddenRuns(MIXED_GRADE), { hidden: HIDDEN }],
+  [
+    "gradescope-hidden.json",
+    { ...withoutHiddenRuns(MIXED_GRADE), preview: withoutHiddenRuns(MIXED_GRADE).labs },
+    { hidden: HIDDEN },
+  ],
   ["gradescope-unjudged.json", UNJUDGED_GRADE, {}],
 ])("%s", (file, grade, options) => {
   const text = formatGradescope(grade, options);
@@ -68,7 +72,8 @@ test("every grade matches the schema, and its tests add up to its score", () => 
 });
 
 test("output visible to students reveals nothing about hidden seeds while they are hidden", () => {
-  const grade = gradeWith([labWith([testWith(), { ...THREW_TEST, seedsRun: 4, seedsPassed: 3 }])]);
+  const preview = [labWith([testWith(), testWith({ scenario: THREW_TEST.scenario })])];
+  const grade = gradeWith([labWith([testWith(), { ...THREW_TEST, seedsRun: 4, seedsPassed: 3 }])], { preview });
   const { score, tests, output } = JSON.parse(formatGradescope(grade, { hidden: HIDDEN }));
   const seen = tests.filter(({ visibility }: { visibility: string }) => visibility === "visible");
   expect(seen.map(({ status }: { status: string }) => status)).toEqual(["passed", "passed"]);

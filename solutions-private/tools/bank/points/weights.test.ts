@@ -1,20 +1,24 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../../../tester/base/kit-root";
-import { currentCourse } from "../../../../tester/course/course";
-import { defaultLabs } from "../../../../tester/course/registry";
+import { sumBy } from "../../../../tester/base/sum";
+import { fullName } from "../../../../tester/course/choose-tests";
+import { defaultLabs, scenariosOf } from "../../../../tester/course/registry";
 import type { Matrix, MutantRow } from "../matrix/matrix";
 import { creditsOf, creditsSchema, pointsByRule, SLACK, weightsText } from "./weights";
 
 const file = join(kitRoot(), "solutions-private", "evidence", "credits.json");
 const { credits } = creditsSchema.parse(JSON.parse(readFileSync(file, "utf8")));
-// A test that a release's defaults add takes its points from a few others, so that the rest keep theirs.
-const tests = defaultLabs().flatMap((lab) =>
-  Object.entries(currentCourse().parts[lab].scenarios).map(([name, { points }]) => ({
-    name: `${lab}/${name}`,
-    points,
-  })),
-);
+/** The tests whose points are set by judgment, and the points that each took from other tests. */
+const TAKEN: Record<string, Record<string, number>> = {
+  "2a/absent-followers": { "2a/two-servers": 1, "2a/four-servers": 2 },
+  "2c/long-wrong-log": { "2c/vote-outlives-crash": 1, "2c/random-faults": 1 },
+};
+const takenFrom = (name: string) => sumBy(Object.values(TAKEN), (donors) => donors[name] ?? 0);
+const tests = defaultLabs()
+  .flatMap(scenariosOf)
+  .map((test) => ({ name: fullName(test), points: test.points + takenFrom(fullName(test)) }))
+  .filter(({ name }) => !(name in TAKEN));
 
 const column = (lab: string, scenario: string) => ({ lab, scenario }) as Matrix["scenarios"][number];
 const row = (lab: string, ...caughtBy: string[]): MutantRow =>
