@@ -94,7 +94,7 @@ function ignoresItself(folder: string): boolean {
   return readIfFile(join(folder, IGNORE_FILE)) === IGNORE_ALL;
 }
 
-/** Adds a path to the course's .gitignore. A file that lacks the usual names also gets what the course already holds. */
+/** Adds a path to the course's .gitignore. If that lacks the usual names, also adds the folders that are there. */
 function ignoreInCourse(course: string, path: string): void {
   const file = join(course, IGNORE_FILE);
   const isIncomplete = addLines(file, PRIVATE_NAMES);

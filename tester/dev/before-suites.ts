@@ -5,6 +5,8 @@ export default function beforeSuites(): void {
   process.env[THROW_HIDDEN_ERRORS] = "1";
   // Otherwise a replay in one suite would change what `raftlab test` shows in another.
   process.env.RAFTLAB_SKIP_KEPT_RUNS = "1";
+  // Public seeds make a grading repeatable, and keep it from creating a salt in the checkout.
+  process.env.RAFTLAB_SALT = "none";
   // The tests use only loopback, and loading extra certificates would add 150 ms to every process that they start.
   delete process.env.NODE_EXTRA_CA_CERTS;
   // Some tests run make, which must not act as a sub-make of the one that started jest.

@@ -164,6 +164,7 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
     "class/resolve-options",
     "class/result-files",
     "commands/*",
+    "course-salt",
     "execute/control",
     "execute/grader-kit",
     "execute/journal",

@@ -22,6 +22,7 @@ import * as z from "zod";
 import { loadEsm } from "./docs/esm.fixture";
 import { sampleOf } from "./sample.fixture";
 import { kitRoot } from "../base/kit-root";
+import { newSalt } from "../grade/salt";
 import { badSubmission } from "../run/bad-submissions.fixture";
 
 const readRecipe = (file: string): string =>
@@ -360,6 +361,8 @@ describe("on platforms that grade one submission", () => {
     const job = place("autolab");
     writeFileSync(join(job, "Makefile"), script("autolab-Makefile"));
     writeFileSync(join(job, "handin.zip"), zipSync({ "raft.ts": raft }));
+    writeFileSync(join(job, "salt.txt"), newSalt());
+    await runIn(job, "tar", ["-cf", "autograde.tar", "salt.txt"], {});
     const { stdout } = await runIn(job, "make", [], {});
     expect(JSON.parse(stdout.trimEnd().split("\n").at(-1)!)).toEqual({ scores: { "2a": expect.any(Number) } });
   });

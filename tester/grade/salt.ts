@@ -1,5 +1,6 @@
 /** The salt of a class: the secret from which hidden seeds are derived. */
 import { createHmac, randomBytes, scryptSync } from "node:crypto";
+import { getOrInsert } from "../base/get-or-insert";
 import { sha256 } from "../base/platform/sha256";
 import { UsageError } from "../base/usage-error";
 import type { Listener } from "./listener";
@@ -62,10 +63,6 @@ export function fingerprintOf(key: Buffer): string {
   return createHmac("sha256", key).update("fingerprint").digest("hex").slice(0, 16);
 }
 
-/** The warning for a grading in which no seed is hidden. */
-export const NO_SALT =
-  "This grading has no salt, so students know its seeds, and can tune their code to them. To hide the seeds, create a salt with raftlab salt, and pass it in RAFTLAB_SALT.";
-
 const WARNINGS: Readonly<Record<Weakness, string>> = {
   guessable:
     "Warning: students could guess this salt, and from it the hidden seeds. For the next assignment, generate one with raftlab salt.",
@@ -73,20 +70,31 @@ const WARNINGS: Readonly<Record<Weakness, string>> = {
     "Warning: this salt looks like one from raftlab salt, but its checksum is wrong. A typo would give different hidden seeds.",
 };
 
-/**
- * Derives the key for a salt, which takes a third of a second, and warns if the salt is weak.
- *
- * @throws UsageError if the salt is empty
- */
-export function loadSalt(text: string | undefined, listener: Listener): Pick<SeedPlan, "key" | "phrase"> {
-  if (text === undefined) return {};
+/** The keys that this process has derived, by salt. */
+const keys = new Map<string, Buffer>();
+
+/** Derives the key for a salt, which takes a third of a second the first time. @throws UsageError if it is empty */
+function keyOf(text: string): { key: Buffer; phrase?: string } {
   // An editor or an email may add a newline or change the case, so undo both. The salt's checksum catches other
   // changes.
   const plain = text.trim().toLowerCase();
-  if (isSalt(plain)) return { key: deriveSaltKey(plain) };
   if (plain === "")
-    throw new UsageError("The salt is empty, perhaps because a variable isn't set. Generate one with raftlab salt.");
-  const weakness = weaknessOf(text);
+    throw new UsageError("The salt is empty, perhaps because a variable isn't set. Pass the text of salt.txt.");
+  const secret = isSalt(plain) ? plain : text;
+  const key = getOrInsert(keys, secret, () => deriveSaltKey(secret));
+  return isSalt(plain) ? { key } : { key, phrase: text };
+}
+
+/** @throws UsageError if the salt is empty */
+export function fingerprintOfSalt(text: string): string {
+  return fingerprintOf(keyOf(text).key);
+}
+
+/** Returns what the seeds are derived from, and warns if the salt is weak. @throws UsageError if it is empty */
+export function loadSalt(text: string | undefined, listener: Listener): Pick<SeedPlan, "key" | "phrase"> {
+  if (text === undefined) return {};
+  const loaded = keyOf(text);
+  const weakness = loaded.phrase === undefined ? undefined : weaknessOf(text);
   if (weakness !== undefined) listener.note(WARNINGS[weakness]);
-  return { key: deriveSaltKey(text), phrase: text };
+  return loaded;
 }

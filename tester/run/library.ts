@@ -65,7 +65,7 @@ export interface ClassOptions {
   labs?: readonly string[];
   /** The number of seeds per test. Defaults to the grade tier's count. */
   seeds?: number;
-  /** The secret that generates the hidden seeds. */
+  /** The secret that generates the hidden seeds, or `"none"` for the public seeds. Defaults to the course's salt. */
   salt?: string;
   /** With `fraction`, a test earns points in proportion to the seeds that pass. With the scale, it always does. */
   credit?: "all" | "fraction";

@@ -2,7 +2,8 @@
 # It contains your hidden tests, so keep it private. The kit's .dockerignore keeps the solutions out.
 #
 # In the kit's folder: docker build --file docs/instructors/recipes/Dockerfile --tag raftlab .
-# Grade a class: docker run --rm --network none --volume "$PWD/..:/work" raftlab grade /work/class --out /work/grades
+# Grade a class: RAFTLAB_SALT=$(cat salt.txt) docker run --rm --network none --env RAFTLAB_SALT \
+#   --volume "$PWD/..:/work" raftlab grade /work/class --out /work/grades
 FROM node:24-bookworm-slim
 
 RUN apt-get update \
@@ -25,5 +26,7 @@ RUN npm ci --no-audit --no-fund
 # An image that can't grade fails here. This also compiles the kit's own Go code.
 RUN node .raftlab/cli.js doctor
 
+# A salt that the grader created would vanish with the container. With an empty one, it stops and asks for yours.
+ENV RAFTLAB_SALT=""
 ENTRYPOINT ["node", "/kit/.raftlab/cli.js"]
 CMD ["--help"]

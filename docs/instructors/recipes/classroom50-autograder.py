@@ -13,7 +13,7 @@ import sys
 
 kit = os.environ.get("KIT", "/kit")
 # The whole job has 15 minutes.
-options = ["--labs", "2a", "--timeout", "720", "--write", "classroom50=result.json"]
+options = ["--labs", "2a", "--salt", "none", "--timeout", "720", "--write", "classroom50=result.json"]
 
 # Classroom 50 takes the commit's date as the time of the submission, and has no late penalty of its own.
 committed = subprocess.getoutput("git -c safe.directory='*' log -1 --no-show-signature --format=%cI")

@@ -1,7 +1,7 @@
 # Grades a class in parallel, with one runner for each number in the matrix.
 #
 # Save it as .github/workflows/grade.yml in a private repository that has the kit in kit/ and the submissions in class/.
-# Store the output of `raftlab salt` in the repository's secret RAFTLAB_SALT.
+# Store the text of the course's salt.txt in the repository's secret RAFTLAB_SALT.
 name: grade
 
 on: workflow_dispatch

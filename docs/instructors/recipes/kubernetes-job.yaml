@@ -1,7 +1,7 @@
 # Grades a class with an Indexed Job, on a volume that all pods can write to (ReadWriteMany). The volume must contain
 # kit/ (run `npm ci` there) and class/ (one folder per submission). The job creates shards/.
 #
-#   kubectl create secret generic raftlab --from-literal=salt=...
+#   kubectl create secret generic raftlab --from-file=salt=COURSE/salt.txt
 #   kubectl apply -f kubernetes-job.yaml
 #   kubectl wait --for=condition=complete --timeout=8h job/raftlab
 #

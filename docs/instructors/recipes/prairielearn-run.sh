@@ -5,7 +5,7 @@ set -euo pipefail
 
 grade="${GRADE_ROOT:-/grade}"
 kit="${KIT:-/kit}"
-options=(--labs 2a --timeout 540)
+options=(--labs 2a --salt none --timeout 540)
 
 whole_kit="$grade/serverFilesCourse/raftlab/kit.zip"
 results="$grade/results/results.json"

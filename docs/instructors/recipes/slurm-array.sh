@@ -2,7 +2,7 @@
 #
 # Grades a class with a Slurm array. Run it in a folder that contains kit/ and class/, and that all nodes share:
 #
-#   export RAFTLAB_SALT=...
+#   export RAFTLAB_SALT=$(cat COURSE/salt.txt)
 #   sbatch slurm-array.sh
 #
 # To resume an interrupted task: sbatch --array=3 slurm-array.sh

@@ -16,7 +16,8 @@ import { sheetOf } from "../../../tester/grade/sheet";
 const FOLDER = `${BUILT}/demo`;
 const CLASS = `${FOLDER}/class`;
 const GRADES = `${FOLDER}/grades`;
-const OPTIONS = ["--out", GRADES, "--labs", DEMO_LAB, "--seeds", "1"];
+/** The public seeds give everybody the failure that the README shows. */
+const OPTIONS = ["--out", GRADES, "--labs", DEMO_LAB, "--seeds", "1", "--salt", "none"];
 
 function writeClass(): void {
   rmSync(FOLDER, { recursive: true, force: true });
@@ -29,9 +30,7 @@ function writeClass(): void {
 
 function gradeClass(): number {
   say("", `$ npx raftlab grade ${CLASS} \\`, `    ${OPTIONS.join(" ")}`);
-  // Unset the course's salt: with hidden seeds, the student's page wouldn't show the failure.
-  const variables = { RAFTLAB_SALT: undefined };
-  return run(process.execPath, [builtFilePath("cli.js"), "grade", CLASS, ...OPTIONS], variables);
+  return run(process.execPath, [builtFilePath("cli.js"), "grade", CLASS, ...OPTIONS]);
 }
 
 function printPoints(grades: readonly Grade[]): void {

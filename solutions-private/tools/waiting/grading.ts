@@ -21,6 +21,9 @@ interface Grading {
   points: string;
 }
 
+/** Both kits must run the same seeds, so neither may use a salt of its own. */
+const SALT = ["--salt", "d9847a84236632fd4009feea77a7c10ab940f21e"];
+
 async function graded(
   { scratch, seeds }: Bench,
   kit: string,
@@ -28,7 +31,7 @@ async function graded(
   out = mkdtempSync(join(scratch, "grades-")),
 ): Promise<Grading> {
   const options = ["--out", out, "--labs", PARTS.join(), ...(seeds === undefined ? [] : ["--seeds", seeds])];
-  const { s, cpuS, exitCode, text } = await timeCommand(raftlab("grade", folder, ...options), kit);
+  const { s, cpuS, exitCode, text } = await timeCommand(raftlab("grade", folder, ...SALT, ...options), kit);
   if (exitCode !== 0) throw new Error(`raftlab grade printed in ${kit}:\n${text}`);
   const { grades } = JSON.parse(readFileSync(join(out, "grades.json"), "utf8")) as GradesFile;
   return { s, cpuS, out, points: grades.map((grade) => sheetOf(grade).earned).join(", ") };
@@ -43,7 +46,7 @@ export function runsCpuS(out: string): number {
 async function warmUp({ kits, scratch }: Bench, folder: string): Promise<void> {
   await inBoth(kits, (kit) => {
     const out = mkdtempSync(join(scratch, "grades-"));
-    return finished(raftlab("grade", folder, "--out", out, "--labs", "2a/initial-election"), kit);
+    return finished(raftlab("grade", folder, ...SALT, "--out", out, "--labs", "2a/initial-election"), kit);
   });
 }
 

@@ -25,7 +25,8 @@ async function baselineRate(script: string, impl: string, kit: string): Promise<
 export async function* turnsASecond({ kits: [, kit], scratch, ...bench }: Bench): AsyncGenerator<Figure> {
   const impl = written(scratch, bench.impl ?? REFERENCE);
   const out = mkdtempSync(join(scratch, "grades-"));
-  await finished(raftlab("grade", dirname(impl), "--out", out, "--labs", LAB_2.join(), "--jobs", "1"), kit);
+  const options = ["--out", out, "--labs", LAB_2.join(), "--jobs", "1", "--salt", "none"];
+  await finished(raftlab("grade", dirname(impl), ...options), kit);
   const work = [];
   for (const lab of LAB_2) work.push(await workOf(impl, lab));
   const own = sumBy(work, ({ turns }) => turns) / runsCpuS(out);

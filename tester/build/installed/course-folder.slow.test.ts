@@ -40,6 +40,7 @@ const readText = (...path: string[]): string => readFileSync(join(...path), "utf
 function shell(cwd: string, command: string, more: NodeJS.ProcessEnv = {}): string {
   const env = {
     ...process.env,
+    RAFTLAB_SALT: undefined,
     ...more,
     NODE_OPTIONS: "--max-semi-space-size=64",
     npm_config_offline: "true",

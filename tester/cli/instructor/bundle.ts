@@ -3,10 +3,12 @@
  * writes the grading rules into the bundle as arguments of `raftlab grade-one`, and warns about rules that the platform
  * can't apply.
  */
-import { readFileSync } from "node:fs";
+import { chmodSync, readFileSync } from "node:fs";
 import { counted } from "../../base/text/counted";
 import { isFile } from "../../base/disk";
 import { kitRoot } from "../../base/kit-root";
+import { ignoreMachineErrors } from "../../base/machine-error";
+import { keepOutOfGit } from "../../base/private-files";
 import { line, shown, shownLine } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import { BUNDLED_NODE } from "../../build/gradescope/node";
@@ -21,7 +23,7 @@ import { argumentsOf, pickChoices, optionsWithTrait, type Choices, type ChoiceTe
 import { deadlineInWords, lateRuleFrom, pinDeadline } from "../../grade/rules";
 import { machineZoneName, zoneNamed } from "../../grade/time/zone";
 import { reportList } from "../../grade/listener";
-import { NO_SALT } from "../../grade/salt";
+import { findOrCreateSalt, NO_SALT } from "../../grade/course-salt";
 import { buildPlanFromOptions, loadSubstituteReplica, noteUnusedCredit } from "../../grade/class/plan-options";
 import { testsOf } from "../../grade/result";
 import { writeUserFile } from "../../grade/class/result-files";
@@ -113,16 +115,18 @@ export async function bundle(platform: string, zip: string, rawOptions: RawBundl
   throw new UsageError(`There is no bundle for "${platform}". Use gradescope, classroom50 or prairielearn.`);
 }
 
+const PUBLIC_SEEDS = line`raftlab grade gives the same scores only with --salt none.`;
+
 /**
  * Plans a bundle that is a Docker image with its own compilers. Such a bundle can't hold a secret, so `--salt` and
  * `--replica` are refused. @throws UsageError
  */
 function planImageBundle(options: BundleFlags, refusal: (option: string) => string): GradingPlan {
-  const secret = (["salt", "replica"] as const).find((name) => options[name] !== undefined);
+  const secret = (["salt", "replica"] as const).find((name) => (options[name] ?? NO_SALT) !== NO_SALT);
   if (secret !== undefined) throw new UsageError(refusal(secret));
   for (const { id, name } of LANGUAGES)
     if (options[id] !== undefined) throw new UsageError(`--${id} is for Gradescope. This image already has ${name}.`);
-  return buildPlanFromOptions(options, printer);
+  return buildPlanFromOptions({ ...options, salt: undefined }, printer);
 }
 
 async function bundleForPrairieLearn(zip: string, options: BundleFlags): Promise<number> {
@@ -134,21 +138,17 @@ async function bundleForPrairieLearn(zip: string, options: BundleFlags): Promise
   ];
   writeBundle(zip, createZip(await buildPrairieLearnFiles(buildRelease(kitRoot(), labs), args)));
   say(line`${shownLine(zip)}: labs ${shown(labs.join(", "))}, with no hidden seeds.`);
+  say(PUBLIC_SEEDS);
   say(line`Unzip it, run docker build in image/, and publish the image on Docker Hub.`);
   say(line`Copy serverFilesCourse/ into your course, and keep it private: it has any hidden tests.`);
   say(line`The question is info.json and question.html. Enter your image's name in info.json.`);
-  warnSaltIsUnused();
   return EXIT.pass;
-}
-
-function warnSaltIsUnused(): void {
-  if (process.env.RAFTLAB_SALT !== undefined)
-    printer.note("This bundle can't carry your salt, so its scores may differ from those of raftlab grade.");
 }
 
 /** Writes the zip. If it replaces an earlier bundle, warns about that bundle's options that the new one lacks. */
 function writeBundle(zip: string, bytes: Uint8Array): void {
   const dropped = isFile(zip) ? droppedOptions(readFileSync(zip), bytes) : [];
+  keepOutOfGit(zip);
   writeUserFile(zip, bytes);
   reportList(
     printer.note,
@@ -168,8 +168,8 @@ async function bundleForClassroom50(zip: string, options: BundleFlags): Promise<
   const args = buildGraderArgs(publicOptions, PLATFORMS.classroom50);
   writeBundle(zip, createZip(await buildClassroom50Files(buildRelease(kitRoot(), labs), args)));
   say(line`${shownLine(zip)}: labs ${shown(labs.join(", "))}, with no hidden seeds or hidden tests.`);
+  say(PUBLIC_SEEDS);
   if (hidden > 0) say(line`Left out: ${counted(hidden, "hidden test")}, so scores differ from those of raftlab grade.`);
-  warnSaltIsUnused();
   if (options.sandbox === "strict") say(line`The container must be allowed to run bubblewrap, or nobody gets a grade.`);
   say(line`Unzip it, and run docker build in that folder.`);
   return EXIT.pass;
@@ -186,7 +186,7 @@ function publicTestNames({ lab, tests }: LabPlan): string[] {
 }
 
 function bundleForGradescope(zip: string, options: BundleFlags): number {
-  const salt = options.salt ?? process.env.RAFTLAB_SALT;
+  const salt = findOrCreateSalt(options.salt, printer);
   const plan = buildPlanFromOptions({ ...options, salt }, printer);
   const hasHiddenTests = testsOf(plan).some(({ isHidden }) => isHidden);
   const args = buildGradescopeArgs(options, salt !== undefined, hasHiddenTests);
@@ -199,7 +199,8 @@ function bundleForGradescope(zip: string, options: BundleFlags): number {
     );
   const bytes = buildGradescopeBundle(kitRoot(), { args, salt, compilers: options, replica });
   writeBundle(zip, bytes);
-  if (salt === undefined) printer.note(NO_SALT);
+  // Other users of this machine must not read the salt.
+  if (salt !== undefined && isFile(zip)) ignoreMachineErrors(() => chmodSync(zip, 0o600));
   const hidden = line`${salt === undefined ? "" : ", with hidden seeds"}${hasHiddenTests ? ", with hidden tests" : ""}`;
   const size = Math.round(bytes.length / 1_024);
   say(
@@ -209,7 +210,7 @@ function bundleForGradescope(zip: string, options: BundleFlags): number {
 }
 
 /** Returns the arguments of a bundle's `raftlab grade-one`. Invalid options fail here rather than on the platform. */
-function buildGraderArgs(options: BundleFlags, platform: Platform): string[] {
+function buildGraderArgs(options: BundleFlags, platform: Platform, { isSalted } = { isSalted: false }): string[] {
   const { sandbox, memory } = options;
   const seconds = parseTimeoutSeconds(options.timeout);
   checkSandboxKind(sandbox);
@@ -219,7 +220,8 @@ function buildGraderArgs(options: BundleFlags, platform: Platform): string[] {
       `${platform.title} allows a job at most ${platform.secondsMax} s, so --timeout must be less than that.`,
     );
   const limits = ["--sandbox", sandbox, ...(memory === undefined ? [] : ["--memory", String(parseMemory(memory))])];
-  return [...buildRuleArguments(options, platform), ...limits, "--timeout", String(seconds)];
+  const seeds = isSalted ? ["--salt-file", "-"] : ["--salt", NO_SALT];
+  return [...buildRuleArguments(options, platform), ...seeds, ...limits, "--timeout", String(seconds)];
 }
 
 function buildGradescopeArgs(options: BundleFlags, isSalted: boolean, hasHiddenTests: boolean): string[] {
@@ -227,11 +229,11 @@ function buildGradescopeArgs(options: BundleFlags, isSalted: boolean, hasHiddenT
   const hasSecrets = isSalted || hasHiddenTests;
   // Gradescope provides half a core, and 768 MB for the parent and child processes together.
   const limited = { memory: "512", ...options };
-  const secrets = [
-    ...(isSalted ? ["--salt-file", "-"] : []),
-    "--hidden-tests",
-    hiddenTests,
-    ...(showHiddenRuns ? ["--show-hidden-runs"] : []),
+  const secrets = ["--hidden-tests", hiddenTests, ...(showHiddenRuns ? ["--show-hidden-runs"] : [])];
+  return [
+    ...buildGraderArgs(limited, PLATFORMS.gradescope, { isSalted }),
+    "--jobs",
+    "1",
+    ...(hasSecrets ? secrets : []),
   ];
-  return [...buildGraderArgs(limited, PLATFORMS.gradescope), "--jobs", "1", ...(hasSecrets ? secrets : [])];
 }

@@ -10,6 +10,7 @@ import type { Roster } from "../../grade/roster/roster";
 import { loadRoster } from "../../grade/roster/roster-options";
 import { isNoTeam, teamKey } from "../../grade/roster/table/person";
 import type { UnreadColumn } from "../../grade/roster/table/times";
+import { findOrCreateSalt } from "../../grade/course-salt";
 import { loadSalt } from "../../grade/salt";
 import { studentKey, type Student } from "../../grade/student";
 import { dialects as all } from "../../protocols/protocols";
@@ -46,8 +47,8 @@ function withoutSign(text: string): string {
 
 export function dialects({ roster: file, salt, among }: DialectsOptions): number {
   const chosen = among === undefined ? all : among.split(",").map((name) => dialectNamed(name.trim()));
-  const { key } = loadSalt(salt ?? process.env.RAFTLAB_SALT, printer);
-  if (key === undefined) throw new UsageError("Assigning dialects requires --salt. Create a salt with raftlab salt.");
+  const { key } = loadSalt(findOrCreateSalt(salt, printer), printer);
+  if (key === undefined) throw new UsageError("The salt picks the dialects, so it can't be none.");
   const roster = loadRoster(file, {}, printer)!;
   const { students } = roster;
   const copiedColumns = [...teamColumnsOf(roster), ...roster.unreadTimes];

@@ -4,6 +4,7 @@
  */
 import { Roster } from "../../grade/roster/roster";
 import { loadRoster } from "../../grade/roster/roster-options";
+import { findOrCreateSalt } from "../../grade/course-salt";
 import { loadSalt } from "../../grade/salt";
 import { studentKey, type Student } from "../../grade/student";
 import { defaultProtocol } from "../../course/registry";
@@ -44,9 +45,8 @@ export async function hunt(out: string, options: HuntOptions): Promise<number> {
   if (defaultProtocol() !== "raft")
     throw new UsageError(`A hunt supports only standard Raft, but raftlab.config.ts sets ${defaultProtocol()}.`);
   const students = studentsFrom(options);
-  const { key } = loadSalt(options.salt ?? process.env.RAFTLAB_SALT, printer);
-  if (key === undefined)
-    throw new UsageError("A hunt needs --salt to pick the programs. Create a salt with raftlab salt.");
+  const { key } = loadSalt(findOrCreateSalt(options.salt, printer), printer);
+  if (key === undefined) throw new UsageError("The salt picks the programs, so it can't be none.");
   // Picking the programs takes a while, so check the folder first.
   checkFolderIsUsable(out, options);
   const request: HuntRequest = {

@@ -16,10 +16,7 @@ import {
   OPTIONS,
   type ChoiceName,
 } from "../../grade/options";
-import { newSalt } from "../../grade/salt";
 import { ACCESS_TOKEN } from "../../base/access-token";
-import { shown } from "../../base/text/shown";
-import { say } from "../say";
 
 /* oxlint-disable typescript/no-require-imports -- lazily, see above; import() would be asynchronous ESM */
 const load = {
@@ -33,6 +30,7 @@ const load = {
   handout: () => require("./handout") as typeof import("./handout"),
   dialects: () => require("./dialects") as typeof import("./dialects"),
   init: () => require("./init") as typeof import("./init"),
+  salt: () => require("./salt") as typeof import("./salt"),
   site: () => require("./site") as typeof import("./site"),
   hunt: () => require("./hunt") as typeof import("./hunt"),
   jplagExport: () => require("./jplag-export") as typeof import("./jplag-export"),
@@ -73,7 +71,7 @@ See docs/instructors/dialects-and-hunts.md.`;
 
 const SALT: Flag = [
   "--salt <text>",
-  "secret from raftlab salt that generates the hidden seeds (default: $RAFTLAB_SALT)",
+  "secret that generates the hidden seeds, or none for the seeds that students know (default: $RAFTLAB_SALT, or the course's salt.txt)",
 ];
 
 function addMutantsCommand(raftlab: Command): void {
@@ -290,7 +288,8 @@ function addSaltCommand(raftlab: Command): void {
   raftlab
     .command("salt")
     .description("print a new salt, the secret that generates hidden seeds")
-    .action(() => say(shown(newSalt())));
+    .option("--save", "instead, give the course its salt.txt now, unless it has a salt; shards need that")
+    .action(exitsWith(() => load.salt().salt));
 }
 
 function addCostsCommand(raftlab: Command): void {
@@ -345,7 +344,7 @@ function addDialectsCommand(raftlab: Command): void {
     .command("dialects")
     .description("assign each student a Raft dialect and print the new roster")
     .requiredOption("--roster <csv>", "class roster")
-    .option("--salt <text>", "secret from raftlab salt that picks the dialects (default: $RAFTLAB_SALT)")
+    .option("--salt <text>", "secret that picks the dialects (default: the course's salt)")
     .option("--among <names>", "choose from these dialects, separated by commas (default: all of them)")
     .action(exitsWith(() => load.dialects().dialects));
 }
@@ -358,7 +357,7 @@ function addHuntCommand(raftlab: Command): void {
     .requiredOption("--lab <lab>", "the lab part that contains the bugs: 2a, 2b, 2c or 2d")
     .option("--roster <csv>", "class roster")
     .option("--names <names>", "student names, separated by commas, instead of a roster")
-    .option("--salt <text>", "secret from raftlab salt that picks the programs (default: $RAFTLAB_SALT)")
+    .option("--salt <text>", "secret that picks the programs (default: the course's salt)")
     .option(...jobsFlag("programs"))
     .option("--force", "overwrite this command's earlier output; keep other files")
     .addHelpText("after", HUNT_NOTES)

@@ -8,6 +8,7 @@ import { sha256 } from "../../base/platform/sha256";
 import { matchesShownOutput, parseShellBlocks } from "../../dev/docs/shell-block";
 import { shareOf } from "../../dev/sample.fixture";
 import { readGradesFile } from "../../grade/folder/grades-file";
+import { newSalt } from "../../grade/salt";
 import { clearLogs, enrollClass, LATE, pagesOf, writesTo } from "../../lms/canvas/class.fixture";
 import { CanvasStandIn, type Student } from "../../lms/canvas/stand-in.fixture";
 import { failing, NO_INTERFERENCE } from "../../lms/server.fixture";
@@ -17,6 +18,8 @@ import { runNode } from "../command.fixture";
 
 const STUDENTS = shareOf(300, 15);
 const KILLS = shareOf(20, 5);
+/** The commands run from the checkout, which must not get a salt of its own. */
+const RAFTLAB_SALT = newSalt();
 const CLI = join(kitRoot(), builtPath("cli.js"));
 
 const page = readFileSync(join(kitRoot(), "docs/instructors/start.md"), "utf8");
@@ -36,7 +39,10 @@ function run(commands: readonly string[], input = "", env = {}): Promise<{ stdou
     .replace("URL", canvas.url)
     .replace("--labs 2a", "--labs 2a/re-election --seeds 1 --sandbox none --timelines none --late-penalty 10")
     .replaceAll("npx raftlab", `node '${CLI}'`);
-  running = spawn("bash", ["-ec", script], { cwd: course, env: { ...process.env, NO_COLOR: "1", ...env } });
+  running = spawn("bash", ["-ec", script], {
+    cwd: course,
+    env: { ...process.env, NO_COLOR: "1", RAFTLAB_SALT, ...env },
+  });
   let stdout = "";
   running.stdout!.on("data", (text: Buffer) => (stdout += text.toString()));
   running.stderr!.on("data", (text: Buffer) => (printed += text.toString()));

@@ -34,8 +34,8 @@ npx() {
 }
 npm() { [ "$*" = install ] && mkdir node_modules && ln -s "$KIT" node_modules/raftlab; }`;
 
-/** The page's placeholders, and the salt, which the other pages expect in the environment. */
-const reader = { SOURCE: `git+file://${kitRoot()}`, TOKEN: "", salt: "" };
+/** The page's placeholders. */
+const reader = { SOURCE: `git+file://${kitRoot()}`, TOKEN: "" };
 
 /**
  * Runs a block until a command fails, and checks its exit code and its output. For speed, one test stands in for Lab
@@ -49,7 +49,7 @@ export function run({ commands, output }: ShellBlock, code = 0, cwd = course): s
   const { status, stdout, stderr } = spawnSync("bash", ["-ec", `${NPM}\n${script}`], {
     cwd,
     encoding: "utf8",
-    env: { ...process.env, NO_COLOR: "1", RAFTLAB_SALT: reader.salt, KIT: kitRoot(), CLI: builtPath("cli.js") },
+    env: { ...process.env, NO_COLOR: "1", RAFTLAB_SALT: undefined, KIT: kitRoot(), CLI: builtPath("cli.js") },
   });
   expect(status === code || stderr).toBe(true);
   if (output !== undefined && !matchesShownOutput(output, stdout)) expect(stdout).toBe(output);
@@ -75,7 +75,6 @@ export function describeStartPage(): void {
     test("an empty folder gets a course and a handout", () => {
       run(create, 0, scratch);
       run(handOut);
-      expect(readInCourse(".gitignore")).toContain("/salt.txt");
       expect(existsSync(join(scratch, "raft-labs/labs/2a/scenarios/leader-away-twice.ts"))).toBe(true);
     });
 
@@ -86,7 +85,6 @@ export function describeStartPage(): void {
       cpSync(handedIn, join(course, "class/ada"), { recursive: true });
       writeFileSync(join(course, "export.csv"), gradebook);
       run(grade);
-      reader.salt = readInCourse("salt.txt").trim();
       expect(importedRows()).toEqual(['"Lovelace, Ada",5012,ada,Monday,0', '"Hopper, Grace",5013,grace,Monday,0']);
     });
 
@@ -94,6 +92,12 @@ export function describeStartPage(): void {
       [reader.TOKEN] = /2a\/re-election\/\d{3,}/.exec(readInCourse("grades/instructor/grace/index.html"))!;
       expect(run(replay, 1)).toContain(BUG);
       expect(readInCourse("grades/students/grace/index.html")).not.toContain(reader.TOKEN);
+    });
+
+    test("git takes the salt's fingerprint, but not the salt or anything about the students", () => {
+      const taken = run({ commands: ["git init -q", "git add --all --dry-run"] });
+      expect(taken).toContain("salt.fingerprint");
+      expect(taken).not.toMatch(/salt\.txt|class|grades|csv/);
     });
 
     test("an adjustment reaches the gradebook and the student's page", () => {

@@ -7,6 +7,7 @@ import { labsIn } from "../../course/choose-tests";
 import type { ConfinementChoice } from "../../run/sandbox/choose-confinement";
 import type { SubstituteReplica } from "../../submission/substitute-file";
 import { readEarlierGrading, type EarlierGrading } from "../folder/graded-folder";
+import { checkSeeds, chooseSalt } from "../folder/folder-salt";
 import { readGradesFile } from "../folder/grades-file";
 import { refreshInheritedAdjustments, inheritOptions } from "../folder/inheritance";
 import { AssignmentCheck, partsOf } from "../folder/one-assignment";
@@ -20,7 +21,6 @@ import { rosterFromDownload, loadRoster } from "../roster/roster-options";
 import { courseSettings } from "../settings";
 import { formatContextFromPlan } from "../formats/formats";
 import type { ExecutorOptions } from "./class-tests";
-import { NO_SALT } from "../salt";
 import { buildPlanFromOptions, noteUnusedCredit, loadSubstituteReplica } from "./plan-options";
 import type { RequestedOutputs } from "./publication";
 import { pickChoices } from "../options";
@@ -76,7 +76,7 @@ export interface Grading extends ResolvedOptions, RequestedOutputs {
 }
 
 /**
- * Resolves the options, without writing anything.
+ * Resolves the options. It writes nothing into the output folder, but may create the course's salt.
  *
  * @param assignment what the download says about the assignment, such as its deadline
  * @throws UsageError
@@ -94,7 +94,6 @@ export function resolveOptions(typed: GradeOptions, assignment?: Assignment): No
 export function readTables(resolved: ResolvedOptions, people?: readonly ListedPerson[]): Noticed<Grading> {
   const { options, reading, hunt, labs, check, reused } = resolved;
   return collectNotices("class", (listener) => {
-    if (resolved.tests.salt === undefined) warning(listener).note(NO_SALT);
     const roster = loadRoster(options.roster, reading, listener) ?? hunt?.roster ?? rosterFromDownload(people, reading);
     const bookReading = { ...reading, isBesideRoster: roster !== undefined };
     const book =
@@ -111,8 +110,10 @@ function completeOptions(typed: GradeOptions, assignment: Assignment | undefined
   const { past, earlier, savedOptions } = loadSavedOptions(typed, assignment, listener);
   const requested = savedOptions.options;
   const hunt = requested.hunt === undefined ? undefined : loadHunt(requested.hunt);
-  const { salt = typed.env.RAFTLAB_SALT } = typed;
+  const seedSource = { ...earlier, folder: earlier === past ? typed.out : typed.compare! };
+  const salt = chooseSalt(requested, seedSource, listener);
   const tests = buildPlanFromOptions({ ...requested, labs: hunt?.labs ?? requested.labs, salt }, warning(listener));
+  checkSeeds(tests, requested, seedSource, listener);
   savedOptions.check(tests);
   const { options } = savedOptions;
   noteUnusedCredit(typed.credit, options, warning(listener));

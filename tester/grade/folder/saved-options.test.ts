@@ -1,8 +1,8 @@
 import { mkdirSync, mkdtempSync, realpathSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { reusedChoices, saltObjection } from "./saved-options";
-import { UNKNOWN_SALT, type RememberedOptions, MEMORY_FILE, readMemoryFile, formatMemoryFile } from "./memory-file";
+import { reusedChoices } from "./saved-options";
+import { type RememberedOptions, MEMORY_FILE, readMemoryFile, formatMemoryFile } from "./memory-file";
 import { choicesToTexts, parseChoices } from "../options";
 
 const MEMORY: RememberedOptions = {
@@ -38,21 +38,6 @@ test("changing the labs drops a deadline from the settings, but keeps one from t
   expect(reusedChoices(set, { labs: ["2a"] }, []).due).toBe(MEMORY.choices.due);
   expect(reusedChoices(set, { labs: ["2b"] }, []).due).toBeUndefined();
   expect(reusedChoices(MEMORY, { labs: ["2b"] }, []).due).toBe(MEMORY.choices.due);
-});
-
-test.each([
-  ["aa", "aa", "", undefined],
-  [undefined, undefined, "only", undefined],
-  ["aa", undefined, "", "the salt is missing"],
-  [UNKNOWN_SALT, undefined, "", "the salt is missing"],
-  ["aa", "bb", "", "a different salt from the one in RAFTLAB_SALT"],
-  ["aa", "bb", "typed", undefined],
-  ["aa", "bb", "typed only", "from the one in --salt"],
-  [undefined, "bb", "", undefined],
-  [undefined, "bb", "only", "without a salt, but RAFTLAB_SALT has one"],
-])("the folder's salt is %s, and the command's is %s (%s): %s", (remembered, fingerprint, how, words) => {
-  const given = { fingerprint, isTyped: how.includes("typed"), isPartialRegrade: how.includes("only") };
-  expect(saltObjection(remembered, given)).toEqual(words && expect.stringContaining(words));
 });
 
 describe("the record", () => {

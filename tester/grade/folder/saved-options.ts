@@ -1,7 +1,6 @@
 /**
  * Completes the options of `raftlab grade` with those that the output folder saved from earlier commands, and says
- * which it reuses. It refuses a command that would lose a saved roster or salt (the secret behind the hidden seeds) by
- * accident.
+ * which it reuses. It refuses a command that would lose a saved roster by accident.
  */
 import { existsSync } from "node:fs";
 import { isAbsolute, relative } from "node:path";
@@ -17,8 +16,7 @@ import {
   optionsWithTrait,
   OPTIONS,
 } from "../options";
-import { UNKNOWN_SALT, type RememberedOptions } from "./memory-file";
-import { hasOtherHiddenSeeds, areHiddenSeedsUnknown } from "./inferred-memory";
+import type { RememberedOptions } from "./memory-file";
 import { ConfirmedMatches, latestMatches, matchableNames, filterMatches } from "../students/match/confirmed";
 import { parseDeadline, parseMoment, formatIsoTime } from "../time/parse-date";
 import { machineZoneName, zoneNamed } from "../time/zone";
@@ -61,7 +59,7 @@ export class SavedOptions<T extends TypedOptions> {
   /** @throws UsageError */
   constructor(
     private readonly typed: T,
-    private readonly past: EarlierGrading,
+    past: EarlierGrading,
     private readonly listener: Listener,
     private readonly source: FolderOptions = { folder: typed.out, memory: past.memory },
   ) {
@@ -85,9 +83,9 @@ export class SavedOptions<T extends TypedOptions> {
     );
   }
 
-  /** Stops a command that would accidentally drop the folder's salt, roster or bug hunt. @throws UsageError */
+  /** Stops a command that would accidentally drop the folder's roster or bug hunt. @throws UsageError */
   check(plan: GradingPlan): void {
-    this.checkSalt(plan);
+    this.dropShownRunsOfOtherSalt(plan);
     this.checkUnrecordedFiles();
     if (this.remembered.due !== undefined && this.source.memory!.choices.timeZone === undefined && !this.typed.timeZone)
       warning(this.listener).note(
@@ -95,43 +93,10 @@ export class SavedOptions<T extends TypedOptions> {
       );
   }
 
-  /**
-   * Refuses a missing or accidentally changed salt. Salts are compared by their fingerprints, because a folder never
-   * stores the salt itself.
-   */
-  private checkSalt(plan: GradingPlan): void {
-    const { typed, past } = this;
-    const fingerprint = plan.salt;
-    if (past.memory === undefined) return this.warnOfMissingSalt(fingerprint);
-    const isForgotten = this.forgotten.includes("salt");
-    const given = { fingerprint, isTyped: typed.salt !== undefined, isPartialRegrade: typed.only !== undefined };
-    // An old folder used a salt but didn't record which. Accept the given one, unless its seeds show that it is
-    // another.
-    const mayBeSameSalt =
-      past.memory.salt === UNKNOWN_SALT && past.before !== undefined && !hasOtherHiddenSeeds(past.before, plan);
-    const objection =
-      isForgotten || (mayBeSameSalt && fingerprint !== undefined) ? undefined : saltObjection(past.memory.salt, given);
-    if (objection !== undefined) throw new UsageError(`${typed.out} ${objection}`);
-    if (fingerprint === undefined && !isForgotten && past.before !== undefined && areHiddenSeedsUnknown(past.before))
-      this.listener.note(
-        "The old grades don't record whether they used hidden seeds. This command has no salt, so it uses none.",
-      );
-    if (this.remembered.showHiddenRuns && fingerprint !== past.memory.salt) {
-      delete this.remembered.showHiddenRuns;
-
-      this.listener.note("--show-hidden-runs no longer applies, because the salt has changed.");
-    }
-  }
-
-  /**
-   * Warns if the folder that --compare names was graded with a salt. A salt is never stored, so it can't be inherited.
-   */
-  private warnOfMissingSalt(fingerprint: string | undefined): void {
-    if (this.source.memory?.salt === undefined || fingerprint !== undefined) return;
-    const folder = this.source.folder;
-    warning(this.listener).note(
-      `${folder} was graded with a salt. Without it, totals may change: set RAFTLAB_SALT or use --salt.`,
-    );
+  private dropShownRunsOfOtherSalt({ salt }: GradingPlan): void {
+    if (!this.remembered.showHiddenRuns || salt === this.source.memory!.salt) return;
+    delete this.remembered.showHiddenRuns;
+    this.listener.note("--show-hidden-runs no longer applies, because the salt has changed.");
   }
 
   /** Returns the options that the folder should remember from this command. */
@@ -306,30 +271,4 @@ export function reusedChoices(
     choices,
     CHOICES.filter((name) => !isDropped(name)),
   );
-}
-
-interface SaltGiven {
-  fingerprint: string | undefined;
-  /** The salt came from --salt, not from the environment. */
-  isTyped: boolean;
-  /** The command regrades only some submissions (--only). */
-  isPartialRegrade: boolean;
-}
-
-/**
- * Returns why the command must not continue with its salt, or undefined if it may. The caller prefixes the folder's
- * name.
- */
-export function saltObjection(remembered: string | undefined, given: SaltGiven): string | undefined {
-  const { fingerprint, isTyped, isPartialRegrade } = given;
-  if (fingerprint === remembered) return undefined;
-  if (fingerprint === undefined)
-    return "was graded with hidden seeds, but the salt is missing: set RAFTLAB_SALT or use --salt, or add --forget salt to grade the whole class without hidden seeds.";
-  // When the whole class is regraded, a first salt or one typed as --salt is deliberate. A different one from the
-  // environment may be an accident.
-  if (!isPartialRegrade && (isTyped || remembered === undefined)) return undefined;
-  const source = isTyped ? "--salt" : "RAFTLAB_SALT";
-  const advice = "add --forget salt to regrade the whole class with the new salt.";
-  if (remembered === undefined) return `was graded without a salt, but ${source} has one: leave it out, or ${advice}`;
-  return `was graded with a different salt from the one in ${source}: use the original salt, or ${advice}`;
 }

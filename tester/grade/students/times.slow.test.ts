@@ -13,7 +13,6 @@ import {
   WORKSHEET,
   worksheetWith,
 } from "./course.fixture";
-import { NO_SALT } from "../salt";
 import { cellsIn, expectStory, type Story } from "./stories.fixture";
 
 const LATE_UPLOAD = { "class/aann_LATE_1_90001_raft.ts": RAFT };
@@ -248,11 +247,11 @@ test.each<[string, string, number, boolean]>([
       "roster.csv": `login,submitted,${columns}\nann,2026-12-09 20:00,${cells}`,
     });
     const { exitCode } = await grade(LATE);
-    expect([
-      exitCode,
-      cellsIn(imported()),
-      warnings().replace(NO_SALT, "").includes(columns.split(",").at(-1)!),
-    ]).toEqual([0, `ann ${points}`, isUnused]);
+    expect([exitCode, cellsIn(imported()), warnings().includes(columns.split(",").at(-1)!)]).toEqual([
+      0,
+      `ann ${points}`,
+      isUnused,
+    ]);
     expect(listed()[0]).toMatch(/^Ann A \(ann\) .*(late|extension)/);
   },
 );

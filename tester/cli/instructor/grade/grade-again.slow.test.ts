@@ -2,6 +2,7 @@
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { filesIn, folderWith, put } from "../../../grade/folder/files.fixture";
+import { readGradesFile } from "../../../grade/folder/grades-file";
 import { newSalt } from "../../../grade/salt";
 import { kitRoot } from "../../../base/kit-root";
 import { toyRaft } from "../../../run/toy.fixture";
@@ -22,11 +23,11 @@ const read = (path: string): string => readFileSync(join(out, path), "utf8");
 
 function gradeFrom(cwd: string, env: NodeJS.ProcessEnv, ...more: string[]): Promise<Printed> {
   const args = ["grade", join(course, "class"), "--out", out, "--sandbox", "none", "--jobs", "1", ...more];
-  return raftlab(args, { cwd, env: { RAFTLAB_SALT: undefined, ...env } });
+  return raftlab(args, { cwd, env });
 }
 
 /** Grades as if from a new terminal: in another directory, and in a time zone that would make Ada's submission late. */
-function gradeAgain(salt: string | undefined, ...more: string[]): Promise<Printed> {
+function gradeAgain(salt: string, ...more: string[]): Promise<Printed> {
   return gradeFrom(kitRoot(), { RAFTLAB_SALT: salt, TZ: "America/Los_Angeles" }, ...more);
 }
 
@@ -45,18 +46,16 @@ test("the output folder records the late penalty but not the salt", () => {
   expect(Object.values(first).join("")).not.toContain(SALT);
 });
 
-test("without a salt, the first grading says that students know its seeds, and the report keeps saying it", async () => {
-  const open = join(course, "open-grades");
-  const args = ["--out", open, "--labs", "2a/lone-server", "--seeds", "1"];
-  const warnings = (text: string): number => text.replace(/\s+/g, " ").split("students know its seeds").length - 1;
-  const once = await gradeFrom(course, {}, ...args);
-  const again = await gradeFrom(course, {}, ...args);
-  const report = readFileSync(join(open, "report.html"), "utf8");
-  expect([once.stderr, again.stderr, report, first["report.html"]].map(warnings)).toEqual([1, 0, 1, 0]);
+test("a folder with public seeds keeps them, also through --compare, and says that students know them", async () => {
+  const [open, next] = ["open-grades", "next-grades"].map((name) => join(course, name));
+  await gradeFrom(course, {}, "--out", open, "--labs", "2a/lone-server", "--seeds", "1", "--salt", "none");
+  const { stderr } = await gradeFrom(course, { RAFTLAB_SALT: SALT }, "--out", next, "--compare", open);
+  expect(readGradesFile(next).provenance!.salt).toBeUndefined();
+  for (const text of [stderr, filesIn(next)["report.html"]]) expect(text).toMatch(/keeps\s+its\s+public\s+seeds/);
 });
 
 test("a regrade in a new terminal stops without the salt, and changes nothing", async () => {
-  const { code, stderr } = await gradeAgain(undefined, "--only", "cyd", "--force");
+  const { code, stderr } = await gradeAgain("none", "--only", "cyd", "--force");
   expect({ code, stderr }).toEqual({ code: 1, stderr: expect.stringContaining("but the salt is missing") });
   expect(filesIn(out)).toEqual(first);
 });

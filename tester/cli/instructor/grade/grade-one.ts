@@ -4,6 +4,7 @@
  */
 import { parseFormatName, type ChoiceTexts } from "../../../grade/options";
 import { gradeOne } from "../../../grade/commands/grade-one";
+import { readSalt, requireSalt } from "../../../grade/course-salt";
 import { totalInWords } from "../../../grade/sheet";
 import type { Listener } from "../../../grade/listener";
 import type { ResultTarget } from "../../../grade/class/result-files";
@@ -13,7 +14,7 @@ import { printer, formatUnitResult } from "./printer";
 import { sayToStderr, printData } from "../../say";
 import { interruptSignal } from "../../interrupt";
 import { line, shownLine } from "../../../base/text/shown";
-import { readFileUpTo, STANDARD_INPUT, decodeTextFile } from "../../../base/platform/text-file";
+import { STANDARD_INPUT } from "../../../base/platform/text-file";
 import { UsageError } from "../../../base/usage-error";
 
 type RawGradeOneOptions = ChoiceTexts &
@@ -21,9 +22,8 @@ type RawGradeOneOptions = ChoiceTexts &
 
 export async function gradeSubmission(submission: string, rawOptions: RawGradeOneOptions): Promise<number> {
   const path = checkSubmission(submission);
-  const salt = rawOptions.salt ?? readSalt(rawOptions.saltFile) ?? process.env.RAFTLAB_SALT;
   const targets = (rawOptions.write ?? []).map(parseWriteTarget);
-  const options = { ...parseRules(rawOptions), salt, targets, ...parseResources(rawOptions) };
+  const options = { ...parseRules(rawOptions), targets, ...parseResources(rawOptions), salt: saltOf(rawOptions) };
   const listener: Listener = { ...printer, graded: (unit) => sayToStderr(formatUnitResult(unit)) };
   const { grade, printed, exitCode } = await gradeOne(path, options, listener, interruptSignal());
   sayToStderr(line`${shownLine(grade.submission)}: ${shownLine(totalInWords(grade))}`);
@@ -32,19 +32,16 @@ export async function gradeSubmission(submission: string, rawOptions: RawGradeOn
   return exitCode;
 }
 
+/** @throws UsageError if there is no salt, and the public seeds weren't requested */
+function saltOf({ salt, saltFile }: RawGradeOneOptions): string | undefined {
+  const file = saltFile === "-" ? STANDARD_INPUT : saltFile;
+  return requireSalt(salt ?? (file === undefined ? undefined : readSalt(file)), "grade-one");
+}
+
 /** Reads `--write`. @throws UsageError */
 function parseWriteTarget(text: string): ResultTarget {
   const [, format, file] = /^([^=]*)=(.+)$/s.exec(text) ?? [];
   if (file === undefined)
     throw new UsageError(`--write takes a format and a file, such as gradescope=results.json, not "${text}".`);
   return { format: parseFormatName(format), file };
-}
-
-const SALT_FILE_BYTES_MAX = 64 * 1024;
-
-/** Reads the salt from a file, or from standard input for `-`. @throws UsageError */
-function readSalt(file: string | undefined): string | undefined {
-  if (file === undefined) return undefined;
-  const bytes = readFileUpTo(file === "-" ? STANDARD_INPUT : file, SALT_FILE_BYTES_MAX);
-  return decodeTextFile(bytes, file).text.trim();
 }

@@ -1,0 +1,20 @@
+/** `raftlab salt`: prints a new salt, or gives the course its salt before any grading has. */
+import { existsSync } from "node:fs";
+import { line, shown, shownLine } from "../../base/text/shown";
+import { UsageError } from "../../base/usage-error";
+import { findOrCreateSalt, saltFile } from "../../grade/course-salt";
+import { noListener } from "../../grade/listener";
+import { newSalt } from "../../grade/salt";
+import { EXIT } from "../../run/outcome";
+import { say } from "../say";
+
+export function salt({ save }: { save?: boolean }): number {
+  say(save ? line`The course's salt is in ${shownLine(saveSalt())}.` : shown(newSalt()));
+  return EXIT.pass;
+}
+
+function saveSalt(): string {
+  findOrCreateSalt(undefined, noListener);
+  if (!existsSync(saltFile())) throw new UsageError("RAFTLAB_SALT is set, so no salt was saved. Unset it first.");
+  return saltFile();
+}

@@ -1,0 +1,152 @@
+/**
+ * Chooses the salt for a command. A course keeps its salt in salt.txt, which git ignores, and the salt's fingerprint in
+ * a file that git takes. So a copy of the course that lacks the salt, or has another one, stops instead of grading with
+ * other seeds. A clone of the kit keeps a salt.txt too, but no fingerprint, which would be committed to the kit.
+ *
+ * The files are found from the kit's location. In the current folder, a submission could bring its own salt.
+ */
+import { chmodSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { hostname } from "node:os";
+import { join } from "node:path";
+import { courseFolder, projectRoot } from "../base/kit-root";
+import { ignoreMachineErrors, systemCode } from "../base/machine-error";
+import { decodeTextFile, readFileUpTo, type STANDARD_INPUT } from "../base/platform/text-file";
+import { keepOutOfGit } from "../base/private-files";
+import { UsageError } from "../base/usage-error";
+import { writeWholeFile } from "../base/whole-file";
+import type { Listener } from "./listener";
+import { fingerprintOfSalt, newSalt } from "./salt";
+
+/** In place of a salt, this word requests the public seeds. */
+export const NO_SALT = "none";
+
+const SALT_FILE = "salt.txt";
+const RECORD_FILE = "salt.fingerprint";
+const SALT_FILE_BYTES_MAX = 64 * 1024;
+/** Only its owner can read the salt's file, and a shell's `>` can't overwrite it. */
+const READ_ONLY = 0o400;
+
+/** A salt, and where it came from. */
+export interface Salt {
+  /** Undefined if the public seeds were requested. */
+  text: string | undefined;
+  /** The option, the variable or the file, as a message names it. */
+  source: string;
+}
+
+export function saltFile(): string {
+  return join(projectRoot(), SALT_FILE);
+}
+
+/** Reads a salt from a file or from standard input. @throws UsageError */
+export function readSalt(file: string | typeof STANDARD_INPUT): string {
+  const name = typeof file === "string" ? file : "Standard input";
+  const text = decodeTextFile(readFileUpTo(file, SALT_FILE_BYTES_MAX), name).text.trim();
+  if (text === "") throw new UsageError(`${name} is empty, but should hold the salt. Restore it from a copy.`);
+  return text;
+}
+
+function saltFrom(source: string, text: string): Salt {
+  return { text: text.trim() === NO_SALT ? undefined : text, source };
+}
+
+/** Returns the salt of `--salt`, or else that of the environment, or else the course's. It creates none. */
+export function findSalt(typed?: string): Salt | undefined {
+  if (typed !== undefined) return saltFrom("--salt", typed);
+  if (process.env.RAFTLAB_SALT !== undefined) return saltFrom("RAFTLAB_SALT", process.env.RAFTLAB_SALT);
+  return existsSync(saltFile()) ? { text: readSalt(saltFile()), source: saltFile() } : undefined;
+}
+
+/**
+ * Returns the salt for new work, or undefined for the public seeds. Unless one was typed, it is the course's, which is
+ * created if the course has never had one.
+ *
+ * @throws UsageError if the course's salt is missing, or if another one was found
+ */
+export function findOrCreateSalt(typed: string | undefined, listener: Listener): string | undefined {
+  return findCourseSalt(typed, () => createSalt(listener));
+}
+
+/** Like {@link findOrCreateSalt}, for a command that runs on many machines, each of which would create another salt. */
+export function requireSalt(typed: string | undefined, command: string): string | undefined {
+  return findCourseSalt(typed, () => {
+    throw new UsageError(
+      `${command} never creates a salt, because every grader needs the same one. Create it with raftlab salt --save, or set RAFTLAB_SALT. For the seeds that students know, add --salt ${NO_SALT}.`,
+    );
+  });
+}
+
+function findCourseSalt(typed: string | undefined, onNone: () => Salt): string | undefined {
+  if (typed !== undefined) return findSalt(typed)!.text;
+  // Read the record first: a command that runs at the same time writes it after the salt.
+  const recorded = readRecord();
+  const found = findSalt();
+  if (found === undefined && recorded !== undefined)
+    throw new UsageError(
+      `This copy of the course lacks its secret salt, which git leaves out. Copy ${SALT_FILE} from the course on ${recorded.machine} to ${saltFile()}, or set RAFTLAB_SALT. If it is lost, delete ${RECORD_FILE} to get a new one.`,
+    );
+  const { text, source } = found ?? onNone();
+  if (text === undefined) return undefined;
+  const { fingerprint, machine } = recorded ?? adoptSalt(text) ?? {};
+  if (fingerprint === undefined || fingerprint === fingerprintOfSalt(text)) return text;
+  const advice = source === saltFile() ? "Restore" : "Unset the variable, or set it to";
+  throw new UsageError(
+    `${source} doesn't hold this course's salt. ${advice} the ${SALT_FILE} of the course on ${machine}. To change the course's salt, put the new one into ${SALT_FILE} and delete ${RECORD_FILE}.`,
+  );
+}
+
+/** Creates salt.txt, unless another command has just done so. @throws UsageError if the folder can't be written */
+function createSalt(listener: Listener): Salt {
+  const file = saltFile();
+  keepOutOfGit(file);
+  try {
+    writeFileSync(file, `${newSalt()}\n`, { flag: "wx", mode: READ_ONLY, flush: true });
+    listener.note(`Created ${file}, the secret behind the hidden seeds. Keep a copy, because git leaves it out.`);
+  } catch (error) {
+    const code = systemCode(error);
+    if (code === undefined) throw error;
+    if (code !== "EEXIST") {
+      ignoreMachineErrors(() => rmSync(file, { force: true }));
+      throw new UsageError(
+        `The salt can't be saved in ${file} (${code}). Fix that, or set RAFTLAB_SALT to a salt from raftlab salt.`,
+      );
+    }
+  }
+  return { text: readSalt(file), source: file };
+}
+
+/** What a course records about its salt. */
+interface SaltRecord {
+  fingerprint: string;
+  /** The name of the machine on which the salt was first used. */
+  machine: string;
+}
+
+/** @throws UsageError if the record is damaged, as by a merge of two courses that each created a salt */
+function readRecord(): SaltRecord | undefined {
+  const file = join(projectRoot(), RECORD_FILE);
+  if (courseFolder() === undefined || !existsSync(file)) return undefined;
+  const records = [...readFileSync(file, "utf8").matchAll(/^([0-9a-f]{16}) (\S+)/gm)];
+  if (records.length === 1) return { fingerprint: records[0][1], machine: records[0][2] };
+  throw new UsageError(
+    `${file} must name exactly one salt. Restore it, or delete it in the copy of the course that has the right ${SALT_FILE}.`,
+  );
+}
+
+/**
+ * Records the course's salt, unless that has been done. It is the one in salt.txt, or else `used`. Returns undefined
+ * outside a course.
+ */
+export function adoptSalt(used: string): SaltRecord | undefined {
+  if (courseFolder() === undefined) return undefined;
+  const file = join(projectRoot(), RECORD_FILE);
+  if (existsSync(file)) return readRecord();
+  const salt = existsSync(saltFile()) ? readSalt(saltFile()) : used;
+  const record = { fingerprint: fingerprintOfSalt(salt), machine: hostname() || "unknown" };
+  const comment = `# Identifies the salt in ${SALT_FILE} without revealing it. Commit this file.`;
+  keepOutOfGit(saltFile());
+  ignoreMachineErrors(() => chmodSync(saltFile(), READ_ONLY));
+  // A course on a read-only disk can still grade.
+  ignoreMachineErrors(() => writeWholeFile(file, `${comment}\n${record.fingerprint} ${record.machine}\n`));
+  return record;
+}
