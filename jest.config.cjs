@@ -20,7 +20,6 @@ const HOT_GLOBALS = [
   "Set",
   "String",
   "Symbol",
-  "TextEncoder",
   "Uint8Array",
   "Uint32Array",
 ];

@@ -3,6 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buildSync } from "esbuild";
+import { testIf } from "../dev/skip.fixture";
 import { writeWholeFile } from "./whole-file";
 
 let folder: string;
@@ -19,12 +20,15 @@ test("a file's neighbors stay as they are", () => {
   expect(contents()).toEqual({ "raft.ts": "hers", "raft.ts.new": "hers too" });
 });
 
-(process.platform === "win32" ? test.skip : test)("a write that is cut short fails, and leaves the old file", () => {
-  writeFileSync(join(folder, "grades.csv"), "old");
-  const program = `require("./whole-file").writeWholeFile("grades.csv", "x".repeat(10_000))`;
-  const stdin = { contents: program, resolveDir: __dirname };
-  const input = buildSync({ stdin, bundle: true, platform: "node", write: false }).outputFiles[0].text;
-  const { stderr } = spawnSync("sh", ["-c", 'ulimit -f 1; exec "$0"', process.execPath], { cwd: folder, input });
-  expect(String(stderr)).toContain("code: 'EFBIG'");
-  expect(contents()).toEqual({ "grades.csv": "old" });
-});
+testIf(process.platform !== "win32", "it needs ulimit")(
+  "a write that is cut short fails, and leaves the old file",
+  () => {
+    writeFileSync(join(folder, "grades.csv"), "old");
+    const program = `require("./whole-file").writeWholeFile("grades.csv", "x".repeat(10_000))`;
+    const stdin = { contents: program, resolveDir: __dirname };
+    const input = buildSync({ stdin, bundle: true, platform: "node", write: false }).outputFiles[0].text;
+    const { stderr } = spawnSync("sh", ["-c", 'ulimit -f 1; exec "$0"', process.execPath], { cwd: folder, input });
+    expect(String(stderr)).toContain("code: 'EFBIG'");
+    expect(contents()).toEqual({ "grades.csv": "old" });
+  },
+);

@@ -35,3 +35,12 @@ test("a zip of Go code gets a note that the playground supports only TypeScript"
     ],
   });
 });
+
+test("a name in UTF-8 is read as such if the zip doesn't say so, and a damaged zip gets a note", () => {
+  const plain = Buffer.from(zipSync({ "raft.ts": Buffer.from("r"), "gr____e.ts": Buffer.from("g") }));
+  const bytes = Buffer.from(plain.toString("latin1").replaceAll("____", "\xc3\xb6\xc3\x9f"), "latin1");
+  expect(readChosenFiles([{ name: "ada.zip", bytes }]).files).toEqual({ "raft.ts": "r", "größe.ts": "g" });
+  expect(readChosenFiles([{ name: "ada.zip", bytes: bytes.subarray(0, -30) }]).notes).toEqual([
+    expect.stringContaining("The zip file can't be read."),
+  ]);
+});

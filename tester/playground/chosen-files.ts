@@ -8,8 +8,8 @@ import { findSourceFolder } from "../submission/source-folder";
 import { listSorted, Refusal, Unreadable, type Path, type Tree } from "../submission/tree";
 import { decodeSource, FILE_BYTES_MAX } from "../submission/source-text";
 import { isEntryFile, isMainFile, takeFiles, whyInvalidName } from "../submission/take";
-import { ZipTree } from "../submission/zip-tree";
 import type { SubmittedFile } from "../submission/file-selection";
+import { openZip } from "./browser-zip";
 
 interface ChosenFile {
   name: string;
@@ -70,10 +70,9 @@ function readFolder(tree: Tree, folder: Path): OpenedFiles {
 }
 
 function fromZip({ name, bytes }: ChosenFile, { protocol, main, entries }: ExpectedFiles): OpenedFiles {
-  const read = (position: number, length: number): Uint8Array => bytes.subarray(position, position + length);
   const refuse = (why: string): OpenedFiles => ({ files: [], notes: [`${name} ${why}`] });
   try {
-    const tree = new ZipTree({ size: bytes.length, read, close: () => undefined });
+    const tree = openZip(bytes);
     const place = findSourceFolder(tree, protocol, entries);
     const { files, notes } = readFolder(tree, place.folder);
     const loaded = files

@@ -21,6 +21,8 @@ export interface SubmittedFile {
 
 /** The selected and the ignored files of a folder. */
 export interface FileSelection {
+  /** A sentence, if the student may have meant other files than the selected ones. */
+  doubt?: string | undefined;
   /** Sorted by name. */
   files: SubmittedFile[];
   /** The ignored files, sorted, each with its reason: `notes.md (not a .ts file)`. */

@@ -16,8 +16,7 @@ const BYTE_ORDER_MARK = "\ufeff";
 export function decodeSource(bytes: Uint8Array): string {
   if (bytes.length > FILE_BYTES_MAX) throw makeTooLargeError(FILE_BYTES_MAX);
   const { text, encoding } = decodeText(bytes);
-  // A lone surrogate can't be encoded in UTF-8, which the staged copies of the files use.
-  if (/[\0\p{Surrogate}]/u.test(text)) throw new Unreadable("not a text file");
+  if (text.includes("\0")) throw new Unreadable("not a text file");
   if (bytesIn(text) > FILE_BYTES_MAX) throw makeTooLargeError(FILE_BYTES_MAX);
   return encoding === "utf-8" && bytesIn(text) < bytes.length ? BYTE_ORDER_MARK + text : text;
 }

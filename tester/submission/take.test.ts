@@ -17,10 +17,20 @@ const IN_1252 = Buffer.from("// \x93f\xfcr sp\xe4ter\x94 \x85\r\nexport {};\r\n"
 test.each([
   ["Windows-1252", IN_1252],
   ["UTF-16", Buffer.from(`\ufeff${TEXT}`, "utf16le")],
-  ["UTF-16 without a mark", Buffer.from(TEXT, "utf16le")],
   ["UTF-16 with its bytes the other way", Buffer.from(`\ufeff${TEXT}`, "utf16le").swap16()],
 ])("a file in %s is the same as in UTF-8", (_, bytes) => {
   expect(takeFrom({ "raft.ts": bytes })).toEqual({ files: [{ name: "raft.ts", text: TEXT }], ignored: [], notes: [] });
+});
+
+test("UTF-16 without a mark is refused, and not misread", () => {
+  expect(takeFrom({ "raft.ts": Buffer.from(TEXT, "utf16le") }).problem).toBe("raft.ts can't be used: not a text file.");
+});
+
+test("an import that finds no file is in doubt if another name may be misread", () => {
+  const raft = { "raft.ts": `import "./журнал";` };
+  expect(takeFrom({ ...raft, "ªπα¡á½.ts": "" }).doubt).toMatch(/^raft.ts imports .*журнал.* is missing.* UTF-8\.$/);
+  for (const name of ["журнал.ts", "log.ts", "отчёт.pdf"])
+    expect(takeFrom({ ...raft, [name]: "" }).doubt).toBeUndefined();
 });
 
 test("a file that exceeds the size limit after conversion to UTF-8 is rejected immediately", () => {

@@ -61,6 +61,8 @@ function whyUnused(name: string): string {
   return name.endsWith("js") ? "JavaScript: submit the .ts file" : "nothing imports it";
 }
 
+const NOT_ASCII = /\P{ASCII}/u;
+
 /** Selects the files of one folder. Each method throws a Refusal if the folder can't be graded at all. */
 class FileSelector {
   private readonly listing: Listing;
@@ -72,6 +74,8 @@ class FileSelector {
   private readonly notes = new Set<string>();
   /** Those of the notes that say why an imported file can't be used. */
   private readonly refusals = new Set<string>();
+  /** The starts of sentences about imports that find no file, and whose names aren't ASCII. */
+  private readonly unmatched: string[] = [];
   private bytes = 0;
 
   constructor(
@@ -108,7 +112,18 @@ class FileSelector {
       ignored: this.listIgnored(),
       notes: [...this.notes],
       ...(this.refusals.size > 0 && { refusals: [...this.refusals] }),
+      ...this.doubtOfMisreadName(),
     };
+  }
+
+  /** An archive that isn't in Unicode doesn't say what its names are, so an unused file may be the imported one. */
+  private doubtOfMisreadName(): Pick<FileSelection, "doubt"> {
+    const mayBeMisread = (item: ListedItem): boolean =>
+      NOT_ASCII.test(item.name) && !this.loaded.has(item) && (item.kind === "folder" || IMPORTABLE.test(item.name));
+    const other = this.unmatched.length > 0 ? this.listing.leaves.find(mayBeMisread) : undefined;
+    if (other === undefined) return {};
+    const cause = "if its name wasn't saved in UTF-8";
+    return { doubt: `${this.unmatched[0]}, which is missing, or is ${showName(other.name)} ${cause}.` };
   }
 
   private selectInOtherLanguage(): FileSelection | undefined {
@@ -168,6 +183,7 @@ class FileSelector {
         );
         const items = files.flatMap((file) => filesNamed(file).filter(({ name }) => name === file));
         const imports = `${showName(importer.name)} imports ${showName(specifier)}`;
+        if (items.length === 0 && purpose === "types" && NOT_ASCII.test(specifier)) this.unmatched.push(imports);
         for (const item of items) this.takeImported(item, imports, isInOtherCase);
       }
     }

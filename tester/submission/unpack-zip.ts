@@ -11,7 +11,7 @@ import { splitPath } from "./archive-index";
 import { storableName } from "./disk-name";
 import { isSystemFile, showName } from "./file-name";
 import { openBytes } from "./folder-tree";
-import { Refusal, Unreadable, type Path, type TreeItem } from "./tree";
+import { Refusal, Unreadable, type Path } from "./tree";
 import type { ZipEntry } from "./zip-directory";
 import { ZipTree } from "./zip-tree";
 
@@ -39,17 +39,19 @@ export interface Skipped {
 
 export interface Unpacked {
   skipped: Skipped[];
-  /** Sentences about names that were guessed or changed. */
+  /** Sentences about names that were changed. */
   notes: string[];
+  /** Some names aren't in Unicode, so they may be misread. */
+  hasLegacyNames: boolean;
 }
 
-interface PlacedEntry extends ZipEntry, TreeItem {
+interface PlacedEntry extends ZipEntry {
   /** The path in the folder. */
   path: Path;
 }
 
 /** Decides where an entry goes. Anything inside node_modules or .git is reduced to that folder, which stays empty. */
-function placeEntry(entry: ZipEntry & TreeItem): PlacedEntry {
+function placeEntry(entry: ZipEntry): PlacedEntry {
   const path = splitPath(entry.name).map((name) => storableName(name));
   const end = path.findIndex((name) => UNREAD.includes(name)) + 1 || path.length;
   const kind = end < path.length ? "folder" : entry.kind;
@@ -125,17 +127,14 @@ class Unpacker {
   }
 }
 
-function describeChangedNames(entries: readonly PlacedEntry[], codePage: string | undefined): string[] {
+function describeChangedNames(entries: readonly PlacedEntry[]): string[] {
   const changed = entries.flatMap(({ name, path }) => {
     const names = splitPath(name);
     return path.filter((each, i) => each !== names[i]);
   });
-  const notes = [...new Set(changed)].map(
+  return [...new Set(changed)].map(
     (name) => `This system can't store a name in the zip, so it was changed to ${showName(name)}.`,
   );
-  if (codePage === undefined) return notes;
-  const guess = `Some names in the zip aren't UTF-8, so they were read in code page ${codePage}.`;
-  return [`${guess} If they look wrong, unpack the zip on the machine that made it.`, ...notes];
 }
 
 /** Returns the path that a name would have if it couldn't leave the zip. */
@@ -164,7 +163,8 @@ export function unpackZip(file: string, folder: string): Unpacked {
       throw new Refusal(skipped[0].sentence);
     return {
       skipped: skipped.filter(({ path }) => !path.some(isSystemFile)),
-      notes: describeChangedNames(entries, zip.codePage),
+      notes: describeChangedNames(entries),
+      hasLegacyNames: entries.some(({ hasLegacyName }) => hasLegacyName),
     };
   } finally {
     zip.close();
@@ -186,7 +186,7 @@ export function isUnpackedIn(file: string, folder: string): boolean {
   }
 }
 
-function hasCopyAt(zip: ZipTree, entry: ZipEntry & TreeItem, path: string): boolean {
+function hasCopyAt(zip: ZipTree, entry: ZipEntry, path: string): boolean {
   if (entry.kind !== "file" || zip.index.isAmbiguous(splitPath(entry.name)) || !isFile(path)) return false;
   const copy = openBytes(path);
   try {

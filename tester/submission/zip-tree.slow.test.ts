@@ -38,6 +38,11 @@ function patchDirectory(zip: Buffer, at: number, ...bytes: number[]): Buffer {
   return copy;
 }
 
+function withEntryCount(zip: Buffer, count: number): Buffer {
+  zip.writeUInt16LE(count, zip.length - 12);
+  return zip;
+}
+
 const FLAGS = 8;
 const METHOD = 10;
 const CRC = 16;
@@ -244,12 +249,10 @@ describe("unsafe and unusual entry names", () => {
   });
 
   test("names in code page 437, as written by Windows, are decoded", () => {
-    const zip = zipOf({ "raft.ts": 'import "./größe";', "gr__e.ts": "", "a_b.ts": "" }).toString("latin1");
-    const { files, ignored } = collectZip(
-      Buffer.from(zip.replaceAll("r__e.", "r\x94\xe1e.").replaceAll("a_b.", "a\xf0b."), "latin1"),
-    );
+    const zip = zipOf({ "raft.ts": 'import "./größe";', "gr__e.ts": "" }).toString("latin1");
+    const { files, ignored } = collectZip(Buffer.from(zip.replaceAll("r__e.", "r\x94\xe1e."), "latin1"));
     expect(files.map(({ name }) => name)).toEqual(["größe.ts", "raft.ts"]);
-    expect(ignored).toEqual([expect.stringMatching(/b\.ts" \(a name that some/)]);
+    expect(ignored).toEqual([]);
   });
 
   test("__proto__ is treated like any other name", () => {
@@ -368,7 +371,12 @@ describe("broken ones", () => {
     [
       "something before it",
       Buffer.concat([Buffer.from("MZ"), zip]),
-      "The zip file can't be read: its table of contents is in the wrong place. Create a new zip.",
+      "The zip file can't be read: its table of contents is damaged. Create a new zip.",
+    ],
+    [
+      "one entry less",
+      withEntryCount(zipOf({ "notes.md": "", "raft.ts": "r" }), 1),
+      "The zip file can't be read: its table of contents is damaged. Create a new zip.",
     ],
     [
       "one entry more",

@@ -1,25 +1,14 @@
-/** Reads the files of a zip. Uses no Node APIs, so that the playground can read a zip in the same way as the grader. */
+/** Reads the files of a zip. */
+import { crc32 } from "node:zlib";
 import { Inflate } from "fflate";
 import { ArchiveIndex } from "./archive-index";
-import { Crc32 } from "./crc32";
 import { readInPieces, makeTooLargeError, Unreadable, type Bytes, type TreeItem, type Path, type Tree } from "./tree";
-import { readZipDirectory, viewOf, type ZipEntry } from "./zip-directory";
+import { ZipDirectory, type ZipEntry } from "./zip-directory";
 
-const HEADER_SIGNATURE = 0x04034b50;
-const HEADER_BYTES = 30;
 const STORED = 0;
 const DEFLATED = 8;
 /** The maximum overhead of compressing incompressible data, which grows by five bytes per block, beyond 1%. */
 const PACKING_MAX = 1_024;
-
-/** The bits of a Unix mode that give the file type. */
-const KIND_MASK = 0o170000;
-const KINDS: Readonly<Record<number, TreeItem["kind"]>> = {
-  0: "file",
-  0o100000: "file",
-  0o040000: "folder",
-  0o120000: "link",
-};
 
 /**
  * A tree backed by a zip. Unpacks only the requested files, in memory, and never beyond the requested size. Nothing is
@@ -27,19 +16,17 @@ const KINDS: Readonly<Record<number, TreeItem["kind"]>> = {
  */
 export class ZipTree implements Tree {
   readonly strays: readonly string[];
-  /** The code page that was guessed, if some names aren't UTF-8. */
-  readonly codePage: string | undefined;
-  readonly index: ArchiveIndex<ZipEntry & TreeItem>;
+  readonly index: ArchiveIndex<ZipEntry>;
+  private readonly directory: ZipDirectory;
 
   /** @throws Refusal if the file isn't a zip, or is damaged */
   constructor(private readonly zip: Bytes) {
     try {
-      const { entries, codePage } = readZipDirectory(zip);
-      this.codePage = codePage;
+      this.directory = new ZipDirectory(zip);
       this.index = new ArchiveIndex(
         "zip",
-        entries.map((entry) => ({ ...entry, kind: kindOf(entry) })),
-        (one, other) => one.kind === other.kind && one.bytes === other.bytes && one.crc === other.crc,
+        this.directory.entries,
+        (one, other) => one.kind === other.kind && one.bytes === other.bytes && one.record.crc32 === other.record.crc32,
       );
       this.strays = this.index.strays;
     } catch (error) {
@@ -67,19 +54,22 @@ export class ZipTree implements Tree {
    * @throws Unreadable, possibly after the last piece
    */
   unpack(entry: ZipEntry, onPiece: (piece: Uint8Array, at: number) => void): void {
-    if (entry.isEncrypted) throw new Unreadable("it is encrypted: create the zip without a password");
-    if (entry.method !== STORED && entry.method !== DEFLATED)
-      throw new Unreadable(`it uses an unsupported compression method (${entry.method}): create a standard zip`);
+    const { record } = entry;
+    const method = record.compressionMethod;
+    if (record.isEncrypted()) throw new Unreadable("it is encrypted: create the zip without a password");
+    if (method !== STORED && method !== DEFLATED)
+      throw new Unreadable(`it uses an unsupported compression method (${method}): create a standard zip`);
     const packed = this.packedPiecesOf(entry);
-    const crc = new Crc32();
+    let crc = 0;
     let at = 0;
-    for (const piece of entry.method === STORED ? packed : inflate(packed)) {
+    for (const piece of method === STORED ? packed : inflate(packed)) {
       if (at + piece.length > entry.bytes) throw makeDamageError();
       onPiece(piece, at);
-      crc.add(piece);
+      // For an empty piece, zlib may start again.
+      if (piece.length > 0) crc = crc32(piece, crc);
       at += piece.length;
     }
-    if (at !== entry.bytes || crc.finish() !== entry.crc) throw makeDamageError();
+    if (at !== entry.bytes || crc !== record.crc32) throw makeDamageError();
   }
 
   close(): void {
@@ -87,16 +77,11 @@ export class ZipTree implements Tree {
   }
 
   private packedPiecesOf(entry: ZipEntry): Iterable<Uint8Array> {
-    if (entry.packedBytes > entry.bytes * 1.01 + PACKING_MAX || entry.offset > this.zip.size) throw makeDamageError();
-    const header = viewOf(this.zip.read(entry.offset, HEADER_BYTES));
-    if (header.byteLength < HEADER_BYTES || header.getUint32(0, true) !== HEADER_SIGNATURE) throw makeDamageError();
-    const begin = entry.offset + HEADER_BYTES + header.getUint16(26, true) + header.getUint16(28, true);
-    return readInPieces(this.zip, begin, Math.min(begin + entry.packedBytes, this.zip.size));
+    const packedBytes = entry.record.compressedSize;
+    const start = this.directory.startOf(entry);
+    if (start === undefined || packedBytes > entry.bytes * 1.01 + PACKING_MAX) throw makeDamageError();
+    return readInPieces(this.zip, start, start + packedBytes);
   }
-}
-
-function kindOf({ mode }: ZipEntry): TreeItem["kind"] {
-  return KINDS[mode & KIND_MASK] ?? "other";
 }
 
 function makeDamageError(): Unreadable {

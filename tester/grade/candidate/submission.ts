@@ -65,8 +65,6 @@ export interface Submission extends FileSelection {
    * Set with `problem` if every file was seen and none is in a language of the labs: what the submission has instead.
    */
   instead?: "documents" | "other files" | undefined;
-  /** A sentence, if the student may have meant other files than the selected ones. */
-  doubt?: string | undefined;
   /** A sentence that names another Raft in the upload, which is not graded and doesn't hold up the grade. */
   spareNote?: string | undefined;
 }
@@ -194,7 +192,7 @@ class Collector {
       routineNote: place.routineNote,
       ownFolder: folderInRepository(tree, place.folder, taken.files),
       folder: folder !== undefined && restored.notes.size === 0 && pathOnDisk(folder) === folder ? folder : undefined,
-      doubt: rival && describeRival(showName(rival.join("/"))),
+      doubt: rival ? describeRival(showName(rival.join("/"))) : taken.doubt,
       spareNote: spare && `${showName(spare.join("/"))} holds another Raft, which was not graded.`,
     };
   }

@@ -22,8 +22,8 @@ export function loadGradebook(
   listener: Listener,
   rosterOptions?: RosterOptions,
 ): Gradebook {
-  const { table, summary, cautions } = readTable(file, "gradebook", (source) => {
-    const book = openGradebook(source, options);
+  const { table, summary, cautions } = readTable(file, "gradebook", (source, encoding) => {
+    const book = { ...openGradebook(source, options), ...encoding };
     return {
       book,
       summary: checkAndSummarizeGradebook(book, options, rosterOptions && timeColumnsIn(book, rosterOptions)),

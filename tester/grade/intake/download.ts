@@ -7,6 +7,7 @@ import { archiveEnding, isDocument, isSystemFile, withoutArchiveEnding } from ".
 import { byName, type TreeItem } from "../../submission/tree";
 import { FolderTree } from "../../submission/folder-tree";
 import { surveyFiles } from "../../submission/survey";
+import { pathOnDisk } from "../../submission/disk-name";
 import type { Skipped, Unpacked } from "../../submission/unpack-zip";
 import type { Directory, KnownStudent } from "../students/match/directory";
 import { matchSubmission } from "../students/match/owners";
@@ -45,6 +46,11 @@ export function listDownload(folder: string): Download {
   const items = new FolderTree(folder).list([], Infinity).sort(byName);
   const names = items.map(({ name }) => name);
   return { folder, items, manifest: readManifests(folder, names), unpacked: NOTHING_UNPACKED };
+}
+
+/** Whether some names aren't in Unicode, in the download's zip or in the folder that `unzip` made of it. */
+export function hasLegacyNames({ folder, items, unpacked }: Download): boolean {
+  return unpacked.hasLegacyNames || items.some(({ name }) => typeof pathOnDisk(join(folder, name)) !== "string");
 }
 
 export function isHousekeeping(name: string): boolean {

@@ -114,11 +114,18 @@ describe("a name that isn't UTF-8", () => {
     return { 0x7075: field };
   }
 
-  test("is read in a code page that the note names", () => {
+  test("is read in code page 437, with a note", () => {
     expect(read(zipInGbk())).toMatchObject({
-      states: { 张三: "graded" },
-      notes: expect.stringContaining("code page 936"),
+      states: { "╒┼╚²": "graded" },
+      notes: expect.stringContaining("aren't in UTF-8"),
     });
+  });
+
+  test("isn't split at a byte that looks like a backslash, and doesn't garble its folder", () => {
+    const zip = zipWith({ "1234/raft.ts": CODE, "5678/raft.ts": OTHER, "Zoë/name.pdf": CODE, "Zoë/raft.ts": CODE });
+    const names = { "1234/": "\xb3\\\xa4@/", "5678/": "\xb3\\\xa4G/", "name.pdf": "nam\x82.pdf" };
+    const text = Object.entries(names).reduce((all, [from, to]) => all.replaceAll(from, to), zip.toString("latin1"));
+    expect(Object.keys(read(Buffer.from(text, "latin1")).states)).toEqual(["Zoë", "ada", "│＼ñ@", "│＼ñG"]);
   });
 
   test("gives way to the Unicode path field, unless that belongs to another name", () => {
@@ -126,6 +133,6 @@ describe("a name that isn't UTF-8", () => {
       states: { Şükrü: "graded" },
       notes: "",
     });
-    expect(read(zipInGbk(unicodePath("Şükrü/raft.ts", "old"))).states).toEqual({ ada: "graded", 张三: "graded" });
+    expect(read(zipInGbk(unicodePath("Şükrü/raft.ts", "old"))).states).toEqual({ ada: "graded", "╒┼╚²": "graded" });
   });
 });

@@ -7,7 +7,10 @@ import { originalName } from "../../submission/restored-names";
 import type { TreeItem } from "../../submission/tree";
 import type { Skipped, Unpacked } from "../../submission/unpack-zip";
 
-export const NOTHING_UNPACKED: Unpacked = { skipped: [], notes: [] };
+export const NOTHING_UNPACKED: Unpacked = { skipped: [], notes: [], hasLegacyNames: false };
+
+const LEGACY_NAMES =
+  "Some names in the zip aren't in UTF-8. If they look wrong, unpack the zip on the machine that made it.";
 
 const SENTENCES_MAX = 20;
 
@@ -23,7 +26,11 @@ function mayBeCode({ path }: Skipped): boolean {
  */
 export function enterWrapper(outer: Unpacked, name: string, inner: Unpacked): Unpacked {
   const skipped = outer.skipped.map((each) => (each.path[0] === name ? { ...each, path: each.path.slice(1) } : each));
-  return { skipped: [...skipped, ...inner.skipped], notes: [...outer.notes, ...inner.notes] };
+  return {
+    skipped: [...skipped, ...inner.skipped],
+    notes: [...outer.notes, ...inner.notes],
+    hasLegacyNames: outer.hasLegacyNames || inner.hasLegacyNames,
+  };
 }
 
 /** Returns an item for each submission that is missing on disk, so that its author doesn't count as absent. */
@@ -39,6 +46,7 @@ export function objectionToSkipped(skipped: readonly Skipped[], { hasCode }: { h
   return needed && `${needed.sentence} To settle this, download the zip again, or unpack it and name the folder.`;
 }
 
-export function warningsAbout({ skipped, notes }: Unpacked): string[] {
-  return [notes, skipped.map(({ sentence }) => sentence)].flatMap((sentences) => few(sentences, SENTENCES_MAX));
+export function warningsAbout({ skipped, notes, hasLegacyNames }: Unpacked): string[] {
+  const lists = [hasLegacyNames ? [LEGACY_NAMES] : [], notes, skipped.map(({ sentence }) => sentence)];
+  return lists.flatMap((sentences) => few(sentences, SENTENCES_MAX));
 }

@@ -33,6 +33,8 @@ export interface Gradebook {
   /** The column that --gradebook-student names. */
   student: Column | undefined;
   entries: readonly GradebookEntry[];
+  /** The file isn't in Unicode, so its names may be misread. */
+  isLegacy?: boolean;
 }
 
 /** @throws TableError */

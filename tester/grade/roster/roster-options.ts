@@ -25,21 +25,21 @@ export function withTableErrors<T>(file: string, kind: string, read: () => T): T
   }
 }
 
-const GUESSED_ENCODING =
+const LEGACY_ENCODING =
   "The file isn't in UTF-8, so it was read as Windows-1252. If names look wrong, save it as “CSV UTF-8”.";
 
-/** Reads a table from a file. `cautions` also warns if the encoding was guessed. @throws UsageError */
+/** Reads a table from a file. `cautions` also warns if the file isn't in Unicode. @throws UsageError */
 export function readTable<T extends { summary: readonly string[]; cautions?: readonly string[] }>(
   file: string,
   kind: string,
-  read: (source: TableSource) => T,
+  read: (source: TableSource, file: { isLegacy: boolean }) => T,
 ): { table: T; summary: readonly string[]; cautions: string[] } {
   keepOutOfGit(file);
   return withTableErrors(file, kind, () => {
-    const { source, isEncodingGuessed } = readSpreadsheet(file);
-    const table = read(source);
+    const { source, isLegacy } = readSpreadsheet(file);
+    const table = read(source, { isLegacy });
     const { summary, cautions = [] } = table;
-    return { table, summary, cautions: [...(isEncodingGuessed ? [GUESSED_ENCODING] : []), ...cautions] };
+    return { table, summary, cautions: [...(isLegacy ? [LEGACY_ENCODING] : []), ...cautions] };
   });
 }
 
@@ -56,7 +56,11 @@ export function tableHeading(kind: string, file: string, count?: string): Pick<N
 /** Reads the roster, if a file is given. @throws UsageError if the file isn't a valid roster */
 export function loadRoster(file: string | undefined, options: RosterOptions, listener: Listener): Roster | undefined {
   if (file === undefined) return undefined;
-  const { table: roster, summary, cautions } = readTable(file, "roster", (source) => new Roster(source, options));
+  const {
+    table: roster,
+    summary,
+    cautions,
+  } = readTable(file, "roster", (source, encoding) => new Roster(source, { ...options, ...encoding }));
   const count = counted(roster.students.length, "student");
   noteSummary({ ...tableHeading("Roster", file, count), details: summary }, listener);
   warnOfAll("In the roster:", cautions, listener);

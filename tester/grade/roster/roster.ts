@@ -46,7 +46,7 @@ export interface Enrolled extends Person, Times {
 }
 
 /** What a table says about a class. */
-export type RosterFacts = Pick<Roster, "students" | "grouping">;
+export type RosterFacts = Pick<Roster, "students" | "grouping" | "isLegacy">;
 
 /** The students whom submissions are matched to. */
 export type Enrollment = RosterFacts & { directory: Directory<Enrolled> };
@@ -65,6 +65,8 @@ export interface RosterOptions extends TimeOptions {
   isIndividual?: boolean;
   /** A student whose row has a problem is listed with it, instead of making the table unusable. */
   keepsProblems?: boolean;
+  /** The file isn't in Unicode, so its names may be misread. */
+  isLegacy?: boolean;
 }
 
 export class Roster {
@@ -82,6 +84,7 @@ export class Roster {
   readonly hasGeneralTimes: boolean;
   /** What the students' `team` field means. A column named "Group" may list teams or just tutorial groups. */
   readonly grouping: "teams" | "groups" | "none";
+  readonly isLegacy?: boolean | undefined;
 
   /** @throws TableError */
   constructor(source: TableSource, options: RosterOptions = {}) {
@@ -107,6 +110,7 @@ export class Roster {
     this.labTeams = labTeamsIn(table, uniqueRows);
     this.hasGeneralTimes = times.hasGeneralTimes;
     this.grouping = options.isIndividual ? "none" : groupingOf(table);
+    this.isLegacy = options.isLegacy;
     this.directory = new Directory(this.students);
     const used = [...PERSONAL, "role" as const, "dialect" as const, "status" as const, "commit" as const].flatMap(
       (meaning) => table.columnsOf(meaning),

@@ -35,7 +35,6 @@ test.each<[string, string | Buffer]>([
   ["UTF-8", TEXT],
   ["UTF-8 with a mark, as Excel's “CSV UTF-8”", `\uFEFF${TEXT}`],
   ["UTF-16, as Excel's “Unicode Text”", utf16(`\uFEFF${TEXT.replaceAll(";", "\t")}`)],
-  ["UTF-16 without a mark", utf16(TEXT)],
   ["UTF-16 with its bytes the other way", utf16(`\uFEFF${TEXT}`).swap16()],
   ["Windows-1252, as Excel's “CSV”", WINDOWS],
   ["with Excel's line for the separator", `\uFEFFsep=^\r\n${TEXT.replaceAll(";", "^")}`],
@@ -55,12 +54,12 @@ test.each<[string, string | Buffer]>([
   ],
 ])("%s", (_how, content) => expect(rowsIn(content)).toEqual(ROWS));
 
-test("the encoding is reported as a guess only if it was guessed", () => {
+test("only a file that isn't in Unicode is marked", () => {
   const isLegacy = (content: string | Buffer): boolean => {
     writeFileSync(file, content);
-    return readSpreadsheet(file).isEncodingGuessed;
+    return readSpreadsheet(file).isLegacy;
   };
-  expect([WINDOWS, TEXT, utf16(TEXT)].map(isLegacy)).toEqual([true, false, false]);
+  expect([WINDOWS, TEXT, utf16(`\uFEFF${TEXT}`)].map(isLegacy)).toEqual([true, false, false]);
 });
 
 const MAIN = 'xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"';

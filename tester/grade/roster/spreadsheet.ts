@@ -19,20 +19,20 @@ const BYTE_ORDER_MARK = /^(efbbbf|fffe|feff)/;
 interface Spreadsheet {
   /** CSV text keeps its byte order mark, so that a gradebook can be written back unchanged. */
   source: TableSource;
-  /** The file isn't Unicode, so its encoding is a guess. */
-  isEncodingGuessed: boolean;
+  /** The file isn't in Unicode, so its names may be misread. */
+  isLegacy: boolean;
 }
 
 /** @throws FileError, TableError */
 export function readSpreadsheet(file: string): Spreadsheet {
   const bytes = readFileUpTo(file, FILE_BYTES_MAX);
   const start = bytes.toString("hex", 0, 4);
-  if (ZIP.test(start)) return { source: readWorkbookSheets(bytes), isEncodingGuessed: false };
+  if (ZIP.test(start)) return { source: readWorkbookSheets(bytes), isLegacy: false };
   if (OLD_OFFICE.test(start))
     throw new TableError("it is an old .xls workbook or is password-protected: save it as .xlsx or as “CSV UTF-8”");
   const { text, encoding } = decodeTextFile(bytes, file);
   return {
     source: BYTE_ORDER_MARK.test(start) ? `\uFEFF${text}` : text,
-    isEncodingGuessed: encoding === "windows-1252",
+    isLegacy: encoding === "windows-1252",
   };
 }

@@ -209,3 +209,38 @@ describe("a user's number outlasts her name", () => {
     expect(ledgerFor({ "Nura Khan_40213_assignsubmission_file/raft.ts": NEW }, WORKSHEET).waiting.size).toBe(1);
   });
 });
+
+describe("a name that isn't in Unicode", () => {
+  const FILES = { "ada/raft.ts": OLD, "Łukasz Żółć/raft.ts": NEW };
+  /** Łukasz's name in Windows-1250, as Windows-1252 reads it. */
+  const MISREAD = "name,login\nAda Quill,ada\n£ukasz ¯ó³æ,u1\nBob Roe,bob\n";
+
+  function withheldIn(files: Record<string, string>, roster: Roster, hasLegacyNames = false): [string[], string[]] {
+    const download = { ...listDownload(folderWith(files)), unpacked: { skipped: [], notes: [], hasLegacyNames } };
+    const { submissions, waiting, table } = buildLedger(download, { roster, options: {} }).value;
+    const open = submissions.filter((each) => each.open !== undefined);
+    for (const each of open) expect(each.open).toContain("UTF-8");
+    return [
+      open.map(({ name }) => name),
+      table!.students
+        .filter(({ key }) => waiting.has(key))
+        .map(({ login }) => login)
+        .sort(),
+    ];
+  }
+
+  test("in the roster withholds its student's grade, and that of a submission that matches nobody", () => {
+    expect(withheldIn(FILES, new Roster(MISREAD, { isLegacy: true }))).toEqual([["Łukasz Żółć"], ["u1"]]);
+    expect(withheldIn(FILES, new Roster(MISREAD))).toEqual([[], []]);
+  });
+
+  test("in the roster withholds nothing if every submission has its student", () => {
+    expect(withheldIn({ "ada/raft.ts": OLD }, new Roster(MISREAD, { isLegacy: true }))).toEqual([[], []]);
+  });
+
+  test("in the download withholds its grade, and those of all students without a submission", () => {
+    const roster = new Roster("name,login\nAda Quill,ada\n张三,u1\nBob Roe,bob\n");
+    const files = { "ada/raft.ts": OLD, "╒┼╚²/raft.ts": NEW, "stranger/raft.ts": NEW };
+    expect(withheldIn(files, roster, true)).toEqual([["╒┼╚²"], ["bob", "u1"]]);
+  });
+});

@@ -5,12 +5,13 @@
 import { UsageError } from "../../base/usage-error";
 import { readGradebookAsRoster, readGradebookTimes } from "../class/gradebook-file";
 import type { Grading } from "../class/resolve-options";
-import type { Download } from "../intake/download";
+import { hasLegacyNames, type Download } from "../intake/download";
 import { buildInventory, type HandedIn, reportLeftOut } from "../intake/handed-in";
 import { findInnerDownloads } from "../intake/inner-downloads";
 import { reopenRows } from "../intake/ledger";
 import { withReopened, type LastGrading } from "../intake/reopened";
-import { findUnclaimed, type Unclaimed } from "../students/match/unclaimed";
+import { findMisreadNames } from "../students/match/misread-names";
+import { findUnclaimed, mergeClaims, type Unclaimed } from "../students/match/unclaimed";
 import { warning, type Listener } from "../listener";
 import type { Choices } from "../options";
 import type { LedgerRow, GradesFile } from "../result";
@@ -68,7 +69,9 @@ function resolveSubmissions(download: Download, ledgerOptions: LedgerOptions, li
     listener,
   );
   const { submissions } = inventory;
-  const unclaimed = findUnclaimed(submissions, table);
+  const { roster, book } = ledgerOptions;
+  const legacy = { roster: roster?.isLegacy, gradebook: book?.isLegacy, download: hasLegacyNames(download) };
+  const unclaimed = mergeClaims(findUnclaimed(submissions, table), findMisreadNames(submissions, table, legacy));
   const inner = findInnerDownloads(submissions, table, warningListener);
   // Unpacking a download may settle the other doubts, so its reason comes first.
   const rows = inventory.rows.map((row) =>

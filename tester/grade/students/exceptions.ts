@@ -23,10 +23,12 @@ export function withRestOfClass(
   if (!roster.students.every((student) => isException(student, dueMs))) return undefined;
   const listed = new Map(roster.students.map((student) => [signatureOf(student), student]));
   const { rows } = joinStudents({ roster: roster.students, entries: book.entries, stored: [] });
+  // A misread name would look like one more student, and the real one would lose her exception.
+  if (roster.isLegacy && rows.some(({ gradebook }) => gradebook === undefined)) return undefined;
   const students = rows.map(({ roster: own, gradebook }): Enrolled => {
     if (own === undefined) return { ...gradebook!, extension: "", dialect: "" };
     return { ...listed.get(signatureOf(own))!, team: gradebook?.team ?? "" };
   });
   if (students.length === roster.students.length) return undefined;
-  return { students, grouping: groupingOf(book.table) };
+  return { students, isLegacy: roster.isLegacy, grouping: groupingOf(book.table) };
 }

@@ -28,5 +28,5 @@ export function withListedFacts(roster: RosterFacts, people: readonly ListedPers
     const extension = student.extension || (dueMs === undefined ? "" : new Date(dueMs).toISOString());
     return { ...student, canvasId: user, extension };
   };
-  return { students: roster.students.map(withFacts), grouping: roster.grouping };
+  return { students: roster.students.map(withFacts), grouping: roster.grouping, isLegacy: roster.isLegacy };
 }

@@ -25,6 +25,14 @@ export function addClaim({ students }: Unclaimed, student: Enrolled, submission:
   students.set(key, { open: reason, mayOwn: [...(students.get(key)?.mayOwn ?? []), submission] });
 }
 
+/** Where both have a reason, that of `second` counts. */
+export function mergeClaims(first: Unclaimed, second: Unclaimed): Unclaimed {
+  const students = new Map(first.students);
+  for (const [key, { open, mayOwn }] of second.students)
+    students.set(key, { open, mayOwn: [...new Set([...(students.get(key)?.mayOwn ?? []), ...mayOwn])] });
+  return { submissions: new Map([...first.submissions, ...second.submissions]), students };
+}
+
 /** Whether a platform lists the two submissions under different accounts, so that one student can't have made both. */
 function areOfTwoAccounts(one: HandedIn, other: HandedIn): boolean {
   return [one, other].every(({ platform }) => platform !== undefined);
