@@ -1,8 +1,8 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { onUnix } from "./platform/systems.fixture";
-import { formatChecksums, updateFolder, writeFolder, type FolderContents } from "./written-folder";
+import { formatChecksums, lockOutput, updateFolder, writeFolder, type FolderContents } from "./written-folder";
 
 const scratch = mkdtempSync(join(tmpdir(), "written-"));
 afterAll(() => rmSync(scratch, { recursive: true }));
@@ -43,6 +43,22 @@ test("nothing outside the folder is deleted, even if the checksum file lists it"
   );
   writeFolder(folder, contentsOf({ "a.ts": "" }), { force: true });
   expect(existsSync(outside)).toBe(true);
+});
+
+test("if a file can't be written, the folder keeps its old files", () => {
+  const folder = join(scratch, "failed");
+  writeFolder(folder, contentsOf({ "a.ts": "one", "old.ts": "" }), {});
+  expect(() => updateFolder(folder, contentsOf({ "a.ts": "two", b: "", "b/c.ts": "" }), { force: true })).toThrow(/b/);
+  expect(readdirSync(folder).sort()).toEqual(["SHA256SUMS", "a.ts", "old.ts"]);
+  expect(readFileSync(join(folder, "a.ts"), "utf8")).toBe("one");
+});
+
+test("a second writer is refused, and a lock alone leaves no folder", () => {
+  const folder = join(scratch, "locked");
+  const unlock = lockOutput(folder);
+  expect(() => writeFolder(folder, contentsOf({ "a.ts": "" }), {})).toThrow(/has been writing into this folder/);
+  unlock();
+  expect(existsSync(folder)).toBe(false);
 });
 
 test("a target that is a file instead of a folder is rejected", () => {

@@ -1,7 +1,21 @@
 /** Writes a command's output files into a folder, and never overwrites a file that the user has changed. */
-import { existsSync, lstatSync, readdirSync, readFileSync, rmdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  lstatSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmdirSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { dirname, join } from "node:path";
 import { few } from "./text/few";
+import { isFile } from "./disk";
+import { FolderLock } from "./folder-lock";
+import { BUILT } from "./outputs";
+import { readTextOrEmpty } from "./read-text";
 import { withFile } from "./machine-error";
 import { sha256 } from "./platform/sha256";
 import { makeFolder } from "./make-folder";
@@ -18,6 +32,44 @@ type Sums = ReadonlyMap<string, string>;
 export const SUMS = "SHA256SUMS";
 
 const MAX_FILES_IN_MESSAGE = 5;
+
+/** The new files are written here first, so a full disk or a kill leaves the old ones, and none is cut short. */
+const DRAFTS = `${BUILT}/drafts`;
+
+/**
+ * Stops other commands from writing into a folder, which needn't exist. Returns the function that ends this.
+ *
+ * @throws UsageError if one is writing there
+ */
+export function lockOutput(folder: string): () => void {
+  checkFolderIsUsable(folder, { force: true });
+  const isNew = !existsSync(folder);
+  const lock = writeUserPath(folder, () => {
+    makeFolder(join(folder, BUILT));
+    return FolderLock.take(join(folder, BUILT, "writing.lock"));
+  });
+  return () => {
+    lock.release();
+    removeIfEmpty(join(folder, BUILT));
+    if (isNew) removeIfEmpty(folder);
+  };
+}
+
+function removeIfEmpty(folder: string): void {
+  try {
+    rmdirSync(folder);
+  } catch {
+    // It has other files.
+  }
+}
+
+/** Returns those of these files that are as an earlier run wrote them. */
+export function readWrittenFiles(folder: string, paths: readonly string[]): FolderContents {
+  const sums = readTextOrEmpty(folder, SUMS).split(/\r?\n/);
+  const found = paths.filter((path) => isFile(join(folder, path)));
+  const files = found.map((path) => [path, readFileSync(join(folder, path))] as const);
+  return new Map(files.filter(([path, bytes]) => sums.includes(`${sha256([bytes])}  ${path}`)));
+}
 
 /** Returns the text of {@link SUMS}. It is sorted by path, so that equal contents give equal text. */
 export function formatChecksums(contents: FolderContents): string {
@@ -47,7 +99,7 @@ function readPreviousChecksums(folder: string, contents: FolderContents): Sums {
 export function checkFolderIsUsable(folder: string, { force = false }: { force?: boolean }): void {
   if (!existsSync(folder)) return;
   if (!statSync(folder).isDirectory()) throw new UsageError(`${folder} is a file. Choose an empty or new folder.`);
-  if (force || readdirSync(folder).length === 0) return;
+  if (force || readdirSync(folder).every((name) => name === BUILT)) return;
   throw new UsageError(
     `${folder} is not empty. Choose another folder, or use --force to replace what an earlier run wrote there. Other files will be kept.`,
   );
@@ -82,13 +134,22 @@ class Update {
 
   /** Writes all files except the changed ones. The checksums come last, so that an interrupted run can be repeated. */
   write(): UserChangedFile[] {
-    const obsolete = [...this.previousSums.keys()].filter((path) => !this.contents.has(path));
-    for (const path of obsolete) if (this.isReplaceable(path, path)) this.remove(path);
-    const changed = this.listChanged();
-    for (const [path, bytes] of this.contents) if (!changed.includes(path)) this.writeFile(path, bytes);
-    const kept = changed.map((path) => this.preserveUserFile(path));
-    this.writeFile(SUMS, Buffer.from(formatChecksums(this.contents)));
-    return kept;
+    const drafts = join(this.folder, DRAFTS);
+    const files = new Map([...this.contents, [SUMS, Buffer.from(formatChecksums(this.contents))]]);
+    rmSync(drafts, { recursive: true, force: true });
+    try {
+      for (const [path, bytes] of files) writeFile(join(drafts, path), bytes);
+      const obsolete = [...this.previousSums.keys()].filter((path) => !this.contents.has(path));
+      for (const path of obsolete) if (this.isReplaceable(path, path)) this.remove(path);
+      const changed = this.listChanged();
+      for (const path of this.contents.keys()) if (!changed.includes(path)) this.putInPlace(path);
+      const kept = changed.map((path) => this.preserveUserFile(path));
+      this.putInPlace(SUMS);
+      return kept;
+    } finally {
+      rmSync(drafts, { recursive: true, force: true });
+      removeIfEmpty(dirname(drafts));
+    }
   }
 
   /** Removes a file, and any parent folders that become empty. */
@@ -110,7 +171,7 @@ class Update {
     if (bytes === undefined || sha256([bytes]) === this.previousSums.get(path)) return { path };
     let beside = `${path}.new`;
     while (!this.isReplaceable(beside, path)) beside += ".new";
-    this.writeFile(beside, bytes);
+    this.putInPlace(path, beside);
     return { path, beside };
   }
 
@@ -128,20 +189,25 @@ class Update {
     return sha256([bytes]) === this.previousSums.get(path) && !(place === path && this.isGivenOnce(path));
   }
 
-  private writeFile(path: string, bytes: Buffer): void {
-    const file = join(this.folder, path);
+  private putInPlace(path: string, place = path): void {
+    const file = join(this.folder, place);
     makeFolder(dirname(file));
-    // npm makes a package's command executable, and git would count that as a change.
-    const mode = bytes.subarray(0, 2).toString() === "#!" ? 0o777 : 0o666;
-    withFile(file, () => writeFileSync(file, bytes, { mode }));
+    withFile(file, () => renameSync(join(this.folder, DRAFTS, path), file));
   }
+}
+
+function writeFile(file: string, bytes: Buffer): void {
+  makeFolder(dirname(file));
+  // npm makes a package's command executable, and git would count that as a change.
+  const mode = bytes.subarray(0, 2).toString() === "#!" ? 0o777 : 0o666;
+  withFile(file, () => writeFileSync(file, bytes, { mode }));
 }
 
 /**
  * Writes `contents` and their {@link SUMS} into `folder`. With `force`, the folder doesn't have to be empty: files from
  * an earlier run are replaced, and all others are kept. A file that the user has changed is kept, and its new version
  * is written next to it. A file that `isGivenOnce` selects is kept even if it is unchanged here, as the user may have
- * edited it in a clone.
+ * edited it in a clone. The caller holds {@link lockOutput}.
  *
  * @returns the changed files, and one SHA-256 hash for all of `contents`
  */
@@ -163,13 +229,15 @@ export function updateFolder(
  */
 export function writeFolder(folder: string, contents: FolderContents, options: { force?: boolean }): void {
   checkFolderIsUsable(folder, options);
-  writeUserPath(folder, () => {
-    const update = new Update(folder, contents);
-    const changed = update.listChanged();
+  const unlock = lockOutput(folder);
+  try {
+    const changed = writeUserPath(folder, () => new Update(folder, contents).listChanged());
     if (changed.length > 0)
       throw new UsageError(
         `Nothing was written, because files were changed in ${folder}: ${few(changed, MAX_FILES_IN_MESSAGE).join(", ")}. Move them, or choose another folder.`,
       );
-    update.write();
-  });
+    updateFolder(folder, contents, options);
+  } finally {
+    unlock();
+  }
 }

@@ -6,10 +6,9 @@
  * needs the site's path at build time, and brings Vue and Vite. Eleventy has no search. Both would need our links and
  * pictures changed.
  */
-import { join, posix } from "node:path";
+import { posix } from "node:path";
 import hljs from "highlight.js/lib/common";
 import MarkdownIt from "markdown-it";
-import { writeWholeFile } from "../base/whole-file";
 import type { FolderContents } from "../base/written-folder";
 import type { FoundSection } from "../playground/handbook/section";
 import { escape } from "../report/markup";
@@ -28,6 +27,11 @@ markdown.core.ruler.push("anchors", ({ tokens }) => {
   for (const [i, token] of tokens.entries())
     if (token.type === "heading_open") token.attrSet("id", anchorOf(tokens[i + 1].content));
 });
+
+/** Returns the path that a file of the course has on the site. */
+export function sitePathOf(path: string): string {
+  return path.replace(/\.md$/, ".html");
+}
 
 export interface HandbookPage {
   path: string;
@@ -59,7 +63,7 @@ export function renderHandbookPages(readings: FolderContents): HandbookPage[] {
         )
         // Let keyboard users scroll blocks that are wider than the screen.
         .replace(/<(pre|table)>/g, '<$1 tabindex="0">');
-      return { path, link: path.replace(/\.md$/, ".html"), title: /^# (.+)$/m.exec(text)?.[1] ?? path, markup };
+      return { path, link: sitePathOf(path), title: /^# (.+)$/m.exec(text)?.[1] ?? path, markup };
     });
 }
 
@@ -123,16 +127,15 @@ function renderDocument(pages: readonly HandbookPage[], page: HandbookPage): str
 `;
 }
 
-/** Writes all pages to the site, with their images and the search index. */
-export function writeHandbook(readings: FolderContents, site: string, pages: readonly HandbookPage[]): void {
-  const files = [
+/** Returns all pages of the site, with the files that they link to and the search index. */
+export function renderHandbook(readings: FolderContents): [path: string, contents: string | Buffer][] {
+  const pages = renderHandbookPages(readings);
+  return [
     ...[...readings].filter(([path]) => !path.endsWith(".md")),
-    ...pages.map((page) => [page.link, renderDocument(pages, page)] as const),
+    ...pages.map((page): [string, string] => [page.link, renderDocument(pages, page)]),
+    // A script rather than JSON, because a page opened from a file: URL can't fetch data.
+    [SEARCH_DATA, `var raftlabSections=${JSON.stringify(pages.flatMap(sectionsOf))};`],
   ];
-  for (const [path, contents] of files) writeWholeFile(join(site, path), contents);
-  // A script rather than JSON, because a page opened from a file: URL can't fetch data.
-  const sections = JSON.stringify(pages.flatMap(sectionsOf));
-  writeWholeFile(join(site, SEARCH_DATA), `var raftlabSections=${sections};`);
 }
 
 /** Returns the anchor that GitHub generates for a heading. */

@@ -44,7 +44,7 @@ export function describePlayground(define: () => void): void {
   describeIf(hasChromium, "no Chromium")("the playground", () => {
     beforeAll(async () => {
       cpSync(folders.add(LATE_ERROR), join(examples, "late-error"), { recursive: true });
-      served = await serveFolder(await buildSite(kitRoot(), examples, labNames().join()), 0);
+      served = await serveFolder((await buildSite(kitRoot(), examples, labNames().join())).folder, 0);
       browser = await launchChromium(UNOPTIMIZED);
       page = await (await browser.newContext({ viewport: { width: 400, height: 850 } })).newPage();
       page.context().setDefaultTimeout(120_000);

@@ -2,7 +2,7 @@
  * `make site` builds the playground and the handbook as a static folder that any web server can serve, under any path.
  */
 import "../load-course";
-import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
 import { LIB_FOLDER, type Declarations } from "../playground/language/declarations";
 import { SCENES, type DemoScene } from "../playground/scenes/scene";
@@ -18,17 +18,19 @@ import { serviceFiles, services } from "../course/roles";
 import { builtPath } from "../base/outputs";
 import { expandTilde } from "../base/platform/tilde";
 import { kitRoot, projectRoot } from "../base/kit-root";
-import { readJson, readText } from "../base/read-text";
+import { readFiles, readJson, readText } from "../base/read-text";
+import type { Shown } from "../base/text/shown";
 import { UsageError } from "../base/usage-error";
 import type { FolderContents } from "../base/written-folder";
 import { bundleInMemory } from "./bundling";
 import { parseLabList, buildRelease, type Release } from "./course-sources/release";
-import { collectReadings } from "./handout/readings";
-import { selectStarterFiles } from "./handout/starter";
-import { renderHandbookPages, renderEmbeddedPage, writeHandbook, type HandbookPage } from "./handbook";
+import { collectReadings, listStarter } from "./handout/readings";
+import { findUndeclared } from "./handout/undeclared";
+import { renderHandbook, renderHandbookPages, renderEmbeddedPage, type HandbookPage } from "./handbook";
 import { LICENSES, Licenses } from "./licenses";
 import { readmesForPlayground } from "./site-readmes";
 import { siteFolder } from "./site-folder";
+import { writeSite } from "./site-output";
 import { compressFile, prepareSiteParts } from "./site-parts";
 import { withoutNode } from "./without-node";
 
@@ -60,7 +62,7 @@ function listStarterSources(release: Release, folder: string, labs: readonly str
   const isOwn = (path: string): boolean =>
     path.startsWith(own) && allStarterFolders.every((other) => other.length <= own.length || !path.startsWith(other));
   const filesToComplete = labs.flatMap((lab) => labPart(lab).gaps);
-  const paths = selectStarterFiles({ ...release, labs }).filter((path) => path.endsWith(".ts") && isOwn(path));
+  const paths = listStarter({ ...release, labs }).filter((path) => path.endsWith(".ts") && isOwn(path));
   return [...new Set([...filesToComplete.filter((path) => paths.includes(path)), ...paths])].map((path) =>
     path.slice(own.length),
   );
@@ -151,9 +153,13 @@ function collectDeclarations(root: string): Declarations {
  * Rebuilds the site, including the examples in `examplesFolder` if it is given.
  *
  * @param labs the lab parts as the user typed them; the usual ones by default
- * @returns the site's folder
+ * @returns the site's folder, and what to tell the instructor
  */
-export async function buildSite(root: string, examplesFolder?: string, labs?: string): Promise<string> {
+export async function buildSite(
+  root: string,
+  examplesFolder?: string,
+  labs?: string,
+): Promise<{ folder: string; notes: Shown[] }> {
   const examples = examplesFolder ? readExamples(examplesFolder) : {};
   const release = buildRelease(root, parseLabList(labs));
   const readings = collectReadings(release);
@@ -164,10 +170,9 @@ export async function buildSite(root: string, examplesFolder?: string, labs?: st
   const plugins = [release.plugin, licenses.plugin, ...options.plugins];
   const [worker] = await bundleInMemory(root, [WORKER], { ...options, alias: parts.forWorker, plugins });
   const folder = join(projectRoot(), siteFolder(examplesFolder));
-  rmSync(folder, { recursive: true, force: true });
-  cpSync(parts.files, folder, { recursive: true });
-  writeHandbook(readings, folder, renderHandbookPages(readings));
   const files = new Map<string, string | Buffer>([
+    ...readFiles(parts.files, readdirSync(parts.files)),
+    ...renderHandbook(readings),
     ["index.html", readFileSync(join(root, "tester/playground/page/index.html"))],
     ["LICENSE", readFileSync(join(root, "LICENSE"))],
     [LICENSES, licenses.text(parts.licenses)],
@@ -176,13 +181,13 @@ export async function buildSite(root: string, examplesFolder?: string, labs?: st
     compressFile(WORKER, worker.contents),
     compressFile("quickjs.wasm", readFileSync(require.resolve("quickjs-wasi/quickjs.wasm"))),
   ]);
-  for (const [name, contents] of files) writeFileSync(join(folder, name), contents);
-  return folder;
+  const contents = new Map([...files].map(([path, data]) => [path, Buffer.from(data)]));
+  return { folder, notes: writeSite(folder, contents, findUndeclared(release)) };
 }
 
 if (require.main === module)
   buildSite(kitRoot(), process.env.EXAMPLES && expandTilde(process.env.EXAMPLES), process.env.LABS || undefined).then(
-    (folder) => process.stdout.write(`${folder}\n`),
+    ({ folder, notes }) => process.stdout.write([...notes, folder, ""].join("\n")),
     (error: unknown) => {
       process.stderr.write(`${(error as Error).message}\n`);
       process.exitCode = 1;

@@ -6,7 +6,10 @@
  * are written from their values, because comments may name hidden tests. They reserve the sum of the hidden tests'
  * points, because each public test's share of the grade depends on which tests are graded.
  */
+import { join, relative } from "node:path";
 import type { Plugin } from "esbuild";
+import { projectRoot } from "../../base/kit-root";
+import { realPath } from "../../base/real-path";
 import { sumBy } from "../../base/sum";
 import { UsageError } from "../../base/usage-error";
 import { OMITTED_TESTS_KEY, everyTestOf, labNames, labPart, mainProtocol, scenariosOf } from "../../course/registry";
@@ -15,7 +18,7 @@ import { courseSettings, type Settings } from "../../grade/settings";
 import { baseProtocolOf } from "../../protocols/base-protocol";
 import { protocolOf } from "../../protocols/protocols";
 import type { TestSettings } from "../../settings";
-import { findLabs, type LabFiles } from "./lab-files";
+import { findLabs, isSecret, listFiles, type LabFiles } from "./lab-files";
 import { LAB_LIST, generateLabList, withTexts } from "./lab-list";
 import { formatSettings } from "./settings-text";
 import { filterByKey } from "../lock-part";
@@ -96,8 +99,19 @@ function buildStudentSettings(parts: readonly LabFiles[], settings: Settings): S
   };
 }
 
+/** A course's kit has copies of the course's files, so only the course itself shows where a symlink leads. */
+function checkNoLinkIsSecret(course: string): void {
+  const paths = ["labs", "starter"].flatMap((folder) => listFiles(course, folder)).filter((path) => !isSecret(path));
+  for (const path of paths) {
+    const target = relative(realPath(course), realPath(join(course, path)));
+    if (isSecret(target))
+      throw new UsageError(`${path} is a link to ${target}, but students don't get the files in hidden/. Remove it.`);
+  }
+}
+
 /** Returns the part of the kit in `root` that students get. @throws UsageError if the settings are invalid */
 export function buildRelease(root: string, released: readonly string[] = labNames()): Release {
+  checkNoLinkIsSecret(projectRoot());
   const parts = findLabs(root).filter(({ lab }) => released.includes(lab));
   const settings = buildStudentSettings(parts, courseSettings());
   const publicParts = parts.map((part) => ({ ...part, hidden: [] }));

@@ -11,8 +11,6 @@ import { HANDOUT_PACKAGE, projectRoot } from "../../base/kit-root";
 import { readFiles, readJson, readText } from "../../base/read-text";
 import type { FolderContents } from "../../base/written-folder";
 import { DECLARATIONS } from "../../submission/type-check/declarations";
-import { listFiles } from "../course-sources/lab-files";
-import { LAB_LIST } from "../course-sources/lab-list";
 import type { Release } from "../course-sources/release";
 import { insideFiles } from "../inside-files";
 import { LAUNCHER } from "../lab-scripts";
@@ -21,9 +19,8 @@ import { devContainerOf, versionFiles } from "../version-files";
 import type { HandoutForm } from "./earlier";
 import { collectInstallerFiles } from "./installer";
 import { generateManifests } from "./manifest";
-import { firstLab, collectReadings, generateReadme } from "./readings";
+import { firstLab, collectReadings, generateReadme, listLabSources, listStarter } from "./readings";
 import { FILES_WITH_CLI_PATH, FILES_WITH_TESTER_PATHS, COPIED_FILES, withInstalledPaths } from "./selection";
-import { selectStarterFiles } from "./starter";
 import { buildTesterPackage } from "./tester-package";
 
 /** A path in the handout, and its contents. */
@@ -76,11 +73,6 @@ function generateToolFiles(release: Release): HandoutFile[] {
   ];
 }
 
-/** Returns the paths of the public tests and laws, and of the files in labs/ that they import. */
-function labSources({ root, texts }: Release): string[] {
-  return [...collectImportClosure(root, [LAB_LIST], texts, "labs/")].filter((path) => path !== LAB_LIST);
-}
-
 /** Returns the sources from which the students' tester is built. */
 function testerSourcesOf({ root, texts }: Release): HandoutFile[] {
   const programs = outputsOf("package").filter((name) => OUTPUTS[name].runner !== "build");
@@ -99,11 +91,7 @@ function contentsOf(files: readonly HandoutFile[]): Map<string, Buffer> {
  */
 export function collectReadableFiles(release: Release, { packed }: Pick<HandoutForm, "packed">): FolderContents {
   const { root } = release;
-  const copied = [
-    ...COPIED_FILES.flatMap((path) => listFiles(root, path)),
-    ...selectStarterFiles(release),
-    ...labSources(release),
-  ];
+  const copied = [...COPIED_FILES, ...listStarter(release), ...listLabSources(release)];
   const contents = contentsOf([
     ...readFiles(root, copied),
     ...(packed ? [] : testerSourcesOf(release)),

@@ -3,7 +3,6 @@
  * changes the examples to a released part.
  */
 import { posix } from "node:path";
-import { isSecret } from "../course-sources/lab-files";
 
 /** Matches a comment such as `<!-- needs 3a -->`, and the section or the paragraph after it. */
 const CONDITIONAL = /^<!-- needs ([\w -]+) -->\n\n(#+ [^]*?(?=^#+ |^<!-- needs |(?![^]))|[^]*?(?:\n\n|(?![^])))/gm;
@@ -41,6 +40,6 @@ export function withoutDeadLinks(page: string, text: string, paths: readonly str
   return text.replace(LINK, (link, label: string, to: string) => {
     const target = posix.join(posix.dirname(page), to);
     const isDead = target.startsWith("labs/") && !paths.some((path) => path.startsWith(target));
-    return isDead && (isSecret(target) || !target.startsWith(`${posix.dirname(page)}/`)) ? label : link;
+    return isDead && !target.startsWith(`${posix.dirname(page)}/`) ? label : link;
   });
 }

@@ -1,31 +1,65 @@
 /**
- * Collects the readings, which are the Markdown pages and images that students get for the released lab parts, and
- * generates the handout's README.
+ * Collects the readings, which are the released lab parts' READMEs, the students' manual, and the files that they link
+ * to. It also generates the handout's README.
  */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { defaultProtocol, labNames, labPart, labsAbout, mainProtocol, protocolOfLab } from "../../course/registry";
-import { listFiles, isSecret } from "../course-sources/lab-files";
-import { CODE } from "../course-sources/lab-source";
+import { isSecret } from "../course-sources/lab-files";
+import { LAB_LIST } from "../course-sources/lab-list";
 import { titleOfProtocol, type Release } from "../course-sources/release";
+import { collectImportClosure } from "../sources";
+import { linksIn } from "./links";
 import { adaptToCourse } from "./course-text";
 import { adaptCodeToProtocol, adaptServicePage } from "./on-protocol";
 import { partsLinkedIn, withExample, withOwnTestsIn, withoutDeadLinks, withoutOtherParts } from "./page-parts";
-import { filesToComplete, protocolIn, withDependencies } from "./starter";
+import {
+  filesToComplete,
+  isStudentFile,
+  isWithheld,
+  protocolIn,
+  selectStarterFiles,
+  withDependencies,
+} from "./starter";
+import { isFile } from "../../base/disk";
+import { UsageError } from "../../base/usage-error";
 import { readText } from "../../base/read-text";
 
 const README = "tester/build/handout/README.md";
 
-/** Matches the suffixes that editors and merge tools add to backup copies. */
-const BACKUP = /(~|\.(bak|new|off|old|orig))$/i;
+const MANUAL = "docs/students/index.md";
 
-/**
- * Whether a file is documentation for students. Excludes code, and the scenario and law folders, which may hold test
- * data.
- */
-function isReading(path: string): boolean {
-  const isCode = CODE.test(path.replace(BACKUP, ""));
-  return !isSecret(path) && !isCode && !/^labs\/[^/]+\/(scenarios|laws)\//.test(path);
+/** A link releases only a file in one of these folders. */
+export const READING_FOLDERS = ["labs", "starter", "docs/students"];
+
+export function isInLaterPart({ labs }: Release, path: string): boolean {
+  const lab = /^labs\/([^/]+)\//.exec(path)?.[1] ?? "";
+  return labNames().includes(lab) && !labs.includes(lab);
+}
+
+/** Whether students get this file if a page links to it. The list of lab parts names the hidden tests. */
+function isReleasable(release: Release, path: string): boolean {
+  if (!READING_FOLDERS.some((folder) => path.startsWith(`${folder}/`)) || !isFile(join(release.root, path)))
+    return false;
+  return path !== LAB_LIST && !isSecret(path) && !isInLaterPart(release, path) && !isWithheld(release, path);
+}
+
+/** Returns the READMEs, the manual, and all that they link to, directly or not. */
+function followLinks(release: Release, read: (path: string) => Buffer): Map<string, Buffer> {
+  const first = [...release.labs.map((lab) => `labs/${lab}/README.md`), MANUAL];
+  const files = new Map<string, Buffer>();
+  const visit = (path: string): void => {
+    if (files.has(path) || !isReleasable(release, path)) return;
+    files.set(path, read(path));
+    linksIn(path, files.get(path)!).forEach(visit);
+  };
+  first.forEach(visit);
+  return files;
+}
+
+/** Returns the linked files, also those of passages that this release withholds. */
+export function listLinkedFiles(release: Release): string[] {
+  return [...followLinks(release, (path) => readFileSync(join(release.root, path))).keys()];
 }
 
 function isPage(path: string): boolean {
@@ -50,11 +84,17 @@ function adaptPage(release: Release, path: string, text: string): string {
   return protocol === protocolOfLab(lab) ? adapted : adaptServicePage(protocol, adapted);
 }
 
+/** @throws UsageError if a page links into hidden/ */
 function collectFiles(release: Release): Map<string, Buffer> {
   const { root, labs, settings } = release;
   const read = (path: string): Buffer => {
     const bytes = adaptToCourse(path, readFileSync(join(root, path)), settings);
-    return isPage(path) ? Buffer.from(adaptPage(release, path, bytes.toString("utf8"))) : bytes;
+    const adapted = isPage(path) ? Buffer.from(adaptPage(release, path, bytes.toString("utf8"))) : bytes;
+    const secret = linksIn(path, adapted).find(isSecret);
+    if (secret === undefined) return adapted;
+    throw new UsageError(
+      `${path} links to ${secret}, but students don't get the files in hidden/. Remove the link, or move the file out of hidden/.`,
+    );
   };
   return new Map([
     // Add a default README for each lab part, because `make` takes the part's title from the README's heading.
@@ -62,11 +102,19 @@ function collectFiles(release: Release): Map<string, Buffer> {
       `labs/${lab}/README.md`,
       Buffer.from(`# Lab ${lab.toUpperCase()}: ${labPart(lab).title}\n`),
     ]),
-    ...[...labs.map((lab) => `labs/${lab}`), "docs/students"]
-      .flatMap((folder) => listFiles(root, folder))
-      .filter(isReading)
-      .map((path): [string, Buffer] => [path, read(path)]),
+    ...followLinks(release, read),
   ]);
+}
+
+/** Returns the paths of the public tests and laws, of the code that the pages link to, and of what these import. */
+export function listLabSources(release: Release): string[] {
+  const roots = [LAB_LIST, ...[...collectFiles(release).keys()].filter((path) => path.endsWith(".ts"))];
+  return [...collectImportClosure(release.root, roots, release.texts, "labs/")].filter((path) => path !== LAB_LIST);
+}
+
+/** Returns the starter's paths, with those that the pages link to. @throws UsageError if a file has a solution */
+export function listStarter(release: Release): string[] {
+  return selectStarterFiles(release, [...collectFiles(release).keys()].filter(isStudentFile));
 }
 
 /** Returns the students' docs and the released lab pages with their images, keyed by path. */

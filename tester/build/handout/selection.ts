@@ -6,17 +6,18 @@ import { HANDOUT_PACKAGE } from "../../base/kit-root";
 import { BUILT } from "../../base/outputs";
 
 /**
- * Files and folders that are copied unchanged. The labs and the starter aren't listed, because they depend on the
+ * Files that are copied unchanged. The labs and the starter aren't listed, because they depend on the
  * release.
  */
 export const COPIED_FILES = [
   "LICENSE",
-  ".devcontainer",
   ".gitattributes",
   ".gitignore",
   ".npmrc",
   ".nvmrc",
-  ".vscode",
+  ".vscode/extensions.json",
+  ".vscode/launch.json",
+  ".vscode/settings.json",
   "my-tests/scenarios.test.ts",
   "my-tests/tsconfig.starter.json",
 ] as const;

@@ -2,19 +2,27 @@
  * Chooses the starter files that a handout gets for the released lab parts, and checks that they contain no solution.
  * Here, a lab part's `gaps` are the starter files that students must complete.
  *
- * A part that depends on an unreleased one brings the starter files of both. In a checkout, a handout gets only the
- * files that students must complete, any subfolder that contains such a file, and the files that they import.
+ * Students get only the files that a lab part declares, and what those import: its gaps, and the files that its tests
+ * load. Any other file in starter/ may be a solution. A part that depends on an unreleased one brings the files of
+ * both.
  */
 import { existsSync } from "node:fs";
 import { join, posix } from "node:path";
-import { kitRoot, projectRoot } from "../../base/kit-root";
+import { isFile } from "../../base/disk";
 import { readText } from "../../base/read-text";
 import { UsageError } from "../../base/usage-error";
-import { labNames, labPart, mainProtocol, partsBelow, protocolOfLab, runsOnAnyReplica } from "../../course/registry";
-import { listFiles } from "../course-sources/lab-files";
+import {
+  defaultProtocol,
+  labNames,
+  labPart,
+  mainProtocol,
+  partsBelow,
+  protocolOfLab,
+  runsOnAnyReplica,
+} from "../../course/registry";
+import { entriesOf } from "../../engine/runtime/entries";
+import { interfaceOf } from "../../run/gate/compile";
 import type { Release } from "../course-sources/release";
-import { WHERE_THEY_BELONG } from "../course-sources/unused-files";
-import { isStray } from "../installed/stray-files";
 import { collectImportClosure } from "../sources";
 
 const STARTER = "starter";
@@ -45,20 +53,22 @@ export function withDependencies(labs: readonly string[], protocol?: string): st
   return [...all].sort();
 }
 
-/**
- * Throws if a starter file lacks the `todo` calls of a lab part, released or not. Such a file may contain a solution.
- */
-function checkHasTodos(root: string, file: string): void {
-  if (!existsSync(join(root, file)))
-    throw new UsageError(`A lab part lists ${file} as a starter file, but that file doesn't exist.`);
+/** Returns the lab parts, released or not, whose `todo` calls a starter file lacks. It may contain their solution. */
+export function listSolvedParts(root: string, file: string): string[] {
   const text = readText(root, file);
   const lacksTodo = (lab: string) => !new RegExp(`todo\\(\\s*["'\`]${lab}["'\`]`).test(text);
   const folder = posix.basename(posix.dirname(file));
   const isThisFile = (gap: string): boolean => gap === file || inStarterOf(folder, gap) === file;
-  const filled = labNames().filter((lab) => labPart(lab).gaps.some(isThisFile) && lacksTodo(lab));
-  if (filled.length > 0)
+  return labNames().filter((lab) => labPart(lab).gaps.some(isThisFile) && lacksTodo(lab));
+}
+
+function checkHasTodos(root: string, file: string): void {
+  if (!existsSync(join(root, file)))
+    throw new UsageError(`A lab part lists ${file} as a starter file, but that file doesn't exist.`);
+  const solved = listSolvedParts(root, file);
+  if (solved.length > 0)
     throw new UsageError(
-      `${file} has no todo() left for lab ${filled.join(", ")}. Restore the starter, so that students don't get a solution.`,
+      `${file} has no todo() left for lab ${solved.join(", ")}. Restore the starter, so that students don't get a solution.`,
     );
 }
 
@@ -75,32 +85,58 @@ export function filesToComplete(lab: string): string[] {
   return gapsBelow(labPart(lab).gaps.length > 0 ? lab : firstSimilarPart!).concat(gapsBelow(lab));
 }
 
+/** Returns a lab part's gaps, and the starter files that its tests load, as far as the starter has them. */
+function declaredBy(root: string, lab: string): string[] {
+  const { gaps, service } = labPart(lab);
+  const protocol = protocolOfLab(lab);
+  const folder =
+    protocol !== defaultProtocol() && existsSync(join(root, STARTER, protocol)) ? `${STARTER}/${protocol}` : STARTER;
+  const loaded = entriesOf(service?.interface ?? "raft", interfaceOf(protocol).replica);
+  return [...gaps, ...loaded.map((file) => `${folder}/${file}`).filter((path) => isFile(join(root, path)))];
+}
+
+/** Returns all that the lab parts declare. Another protocol's folder has its own copy of a service's files. */
+function listDeclared(root: string): string[] {
+  const protocols = [...new Set(labNames().map(protocolOfLab))];
+  const copiesOf = (file: string): string[] =>
+    protocols.map((protocol) => inStarterOf(protocol, file)).filter((path) => isFile(join(root, path)));
+  const declared = labNames().flatMap((lab) => declaredBy(root, lab));
+  return [...new Set([...declared, ...declared.flatMap(copiesOf)])].sort();
+}
+
+function listNeeded({ root, labs }: Release): string[] {
+  const own = labs.filter((lab) => protocolIn({ root, labs }, lab) === protocolOfLab(lab));
+  return [...own.flatMap(filesToComplete), ...withDependencies(own).flatMap((lab) => declaredBy(root, lab))];
+}
+
+/** The starter is released in units: a file directly in starter/, or the declared files of one subfolder. */
+function unitOf(path: string): string {
+  return posix.dirname(path) === STARTER ? path : posix.dirname(path);
+}
+
+/** Whether a path is a starter file that only later lab parts need. It is released with those. */
+export function isWithheld(release: Release, path: string): boolean {
+  if (!isStudentFile(path)) return false;
+  const released = listNeeded(release).map(unitOf);
+  const later = listDeclared(release.root)
+    .map(unitOf)
+    .filter((unit) => !released.includes(unit));
+  return later.some((unit) => path === unit || path.startsWith(`${unit}/`));
+}
+
 /**
- * Returns the starter's paths. A file or subfolder that only later lab parts need is released with those parts.
+ * Returns the starter's paths.
  *
+ * @param linked more starter files, which the students' pages link to
  * @throws UsageError if a file contains a solution
  */
-export function selectStarterFiles(release: Release): string[] {
-  const { root, labs } = release;
-  // Another protocol's folder has its own copy of a service's files.
-  const needed = labs.filter((lab) => protocolIn(release, lab) === protocolOfLab(lab)).flatMap(filesToComplete);
-  // The starter is released in units: a file directly in starter/, or the whole subfolder that contains a file.
-  const unitOf = (path: string): string => (posix.dirname(path) === STARTER ? path : posix.dirname(path));
-  const gaps = labNames().flatMap((lab) => labPart(lab).gaps);
-  const isReleased = (unit: string): boolean => needed.map(unitOf).includes(unit);
-  const unreleasedUnits = gaps.map(unitOf).filter((unit) => !isReleased(unit));
-  const isUnreleased = (path: string) => unreleasedUnits.some((unit) => path === unit || path.startsWith(`${unit}/`));
-  for (const file of needed) checkHasTodos(root, file);
-  // In a checkout, take only the needed files: maintainers experiment in starter/, so any other file may be a solution.
-  const offered = projectRoot() === kitRoot() ? [SETTINGS, ...needed.map(unitOf)] : [STARTER];
-  const given = offered.flatMap((path) => listFiles(root, path)).filter((path) => !isUnreleased(path));
-  // A stray file defines a test, a law or a lab part, and so belongs in labs/.
-  const stray = given.find((path) => isStray(root, path));
-  if (stray !== undefined)
-    throw new UsageError(
-      `Move ${stray} out of starter/, because students get everything in that folder. ${WHERE_THEY_BELONG}`,
-    );
-  const files = [...collectImportClosure(root, given)].filter((path) => path.startsWith(`${STARTER}/`));
+export function selectStarterFiles(release: Release, linked: readonly string[] = []): string[] {
+  const { root } = release;
+  const needed = listNeeded(release);
+  const beside = listDeclared(root).filter((path) => needed.map(unitOf).includes(unitOf(path)));
+  for (const file of beside) checkHasTodos(root, file);
+  const reached = collectImportClosure(root, [SETTINGS, ...beside, ...linked]);
+  const files = [...reached].filter((path) => path.startsWith(`${STARTER}/`));
   for (const file of files) checkHasTodos(root, file);
   return files;
 }

@@ -48,10 +48,6 @@ function strayAt(root: string, path: string): LabSource | undefined {
   return sources.find((source) => source.usesKit() && source.callsDefiner() && !source.isSuite());
 }
 
-export function isStray(root: string, path: string): boolean {
-  return strayAt(root, path) !== undefined;
-}
-
 export function describeStrays(course: string): string[] {
   const outside = listCodeFiles(course, "", 0).filter((path) => !path.startsWith("labs/") || path.includes("/."));
   const strays = outside.filter((path) => strayAt(course, path)?.isScript() === false);

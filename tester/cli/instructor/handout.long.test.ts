@@ -22,7 +22,7 @@ test("existing files aren't overwritten without --force", async () => {
   expect(await raftlab(["handout", out, "--force"])).toEqual({ stdout, stderr: "", code: 0 });
 });
 
-test("--force keeps a starter that somebody filled in, and says so", async () => {
+test("--force keeps a starter that somebody filled in, and stops", async () => {
   const file = join(out, "starter/raft.ts");
   const starter = readFileSync(file);
   writeFileSync(file, "// a week of work\n");
@@ -30,8 +30,7 @@ test("--force keeps a starter that somebody filled in, and says so", async () =>
   const after = readFileSync(file, "utf8");
   writeFileSync(file, starter);
   expect(after).toBe("// a week of work\n");
-  expect(forced.stdout).toContain("were not replaced:\n  starter/raft.ts\nStarter files are always kept.");
-  expect(forced.code).toBe(0);
+  expect(forced).toMatchObject({ code: 1, stderr: expect.stringContaining("may hold a solution") });
 });
 
 test("the handout doesn't depend on the kit's path, and isn't built if starter/ has a solution", async () => {

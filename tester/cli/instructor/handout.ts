@@ -5,10 +5,18 @@ import { counted } from "../../base/text/counted";
 import { joinShown, line, shownLine, type Shown } from "../../base/text/shown";
 import { kitRoot } from "../../base/kit-root";
 import { sumBy } from "../../base/sum";
-import { updateFolder, type UserChangedFile } from "../../base/written-folder";
+import {
+  checkFolderIsUsable,
+  lockOutput,
+  readWrittenFiles,
+  updateFolder,
+  type UserChangedFile,
+} from "../../base/written-folder";
 import { listFiles } from "../../build/course-sources/lab-files";
 import { buildHandout } from "../../build/handout/contents";
 import { findMissingParts } from "../../build/handout/readings";
+import { checkNoSolutionStays, checkNothingIsPrivate } from "../../build/handout/private-contents";
+import { describeUndeclared, findUndeclared } from "../../build/handout/undeclared";
 import { isStudentFile } from "../../build/handout/starter";
 import { buildRelease, defaultReleasedLabs, type Release } from "../../build/course-sources/release";
 import { fillInFromEarlierHandout, type HandoutOptions } from "../../build/handout/earlier";
@@ -24,8 +32,6 @@ function describeUnreplacedFiles(out: string, unreplaced: readonly UserChangedFi
       : line`  ${shownLine(path)} (the kit's new version is ${shownLine(beside)})`,
   );
   const lines = [line`These files differ from the kit's, and were not replaced:`, ...files];
-  if (unreplaced.some(({ path }) => isStudentFile(path)))
-    lines.push(line`Starter files are always kept. If you edited one, it may contain a solution.`);
   if (unreplaced.some(({ path }) => /^package(-lock)?\.json$/.test(path) && existsSync(join(out, `${path}.new`))))
     lines.push(line`The handout may not install until you use the .new versions of its package files.`);
   return lines;
@@ -63,24 +69,38 @@ function describeRelease(release: Release, requested: readonly string[]): Shown[
 }
 
 export async function handout(out: string, options: HandoutOptions): Promise<number> {
+  // Lock it first, because the new handout depends on the lab parts that the folder has.
+  const unlock = lockOutput(out);
+  try {
+    await writeHandout(out, options);
+    return EXIT.pass;
+  } finally {
+    unlock();
+  }
+}
+
+async function writeHandout(out: string, options: HandoutOptions): Promise<void> {
   // `before` lists the lab parts that the folder already has, and `asked` those that this command requests.
   const { before, asked, ...choice } = fillInFromEarlierHandout(out, options);
   const release = buildRelease(kitRoot(), [...before, ...asked]);
   const addsLabParts = before.length > 0 && release.labs.length > before.length;
+  const force = options.force || addsLabParts;
+  checkFolderIsUsable(out, { force });
+  checkNothingIsPrivate(out);
+  const undeclared = findUndeclared(release);
+  const staying = readWrittenFiles(out, undeclared);
   if (process.stderr.isTTY) sayToStderr(line`Building the students' tester ...`);
-  const contents = await buildHandout(release, choice);
-  const { hash, kept } = updateFolder(out, contents, {
-    force: options.force || addsLabParts,
-    isGivenOnce: isStudentFile,
-  });
+  const contents = new Map([...staying, ...(await buildHandout(release, choice))]);
+  checkNoSolutionStays(out, contents);
+  const { hash, kept } = updateFolder(out, contents, { force, isGivenOnce: isStudentFile });
   const size = Math.round(sumBy([...contents.values()], ({ length }) => length) / 1_024);
   say(line`${shownLine(out)}: ${contents.size} files, ${size} KiB. Students start there with: make watch`);
   for (const each of [
     ...describeRelease(release, asked),
+    ...describeUndeclared(undeclared, [...staying.keys()], out),
     ...describeUnreplacedFiles(out, kept),
     ...describeUnusedSources(out, contents, kept),
   ])
     say(each);
   say(line`To compare two handouts, use this hash of all their files:\n  ${shownLine(hash)}`);
-  return EXIT.pass;
 }

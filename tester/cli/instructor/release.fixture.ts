@@ -10,7 +10,7 @@ import { listFiles } from "../../build/course-sources/lab-files";
 import { codeCacheOptions } from "../../run/sandbox/launch";
 import { runNode } from "../command.fixture";
 
-/** A word that appears in the hidden test's name, title, code, helper, notes and settings. */
+/** A word that appears in the hidden test's name, title, code, helper, notes and settings, and in undeclared files. */
 export const CANARY = /xyzzy/i;
 
 function scenarioText(title: string, points: number, more = ""): string {
@@ -28,6 +28,9 @@ const ADDED = {
   "labs/2a/hidden/xyzzy-test.ts": scenarioText("TITLE", 5, 'import { TITLE } from "./xyzzy-helper";'),
   "labs/2a/hidden/xyzzy-helper.ts": 'export const TITLE = "Xyzzy elects";',
   "labs/2a/hidden/notes.md": "# xyzzy",
+  "labs/2a/grading-notes.md": "# xyzzy",
+  "starter/raft-solution.ts": "// xyzzy",
+  "starter/px/replica.ts~": "// xyzzy",
   "labs/2a/scenarios/our-own.ts": scenarioText('"our own"', 3),
   "labs/9z/lab.ts": 'import { lab } from "raftlab/kit";\nexport default lab({ title: "a ninth lab" });',
   "labs/9z/scenarios/only.ts": scenarioText('"the only test"', 1),

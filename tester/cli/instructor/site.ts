@@ -18,7 +18,8 @@ export async function site({ labs, examples }: { labs?: string; examples?: strin
   await buildOutputs(kitRoot(), ["site.js"], { alias: forHandbook });
   const builder = builtFilePath("site.js");
   const { buildSite } = createRequire(builder)(builder) as typeof import("../../build/site");
-  const folder = relative(process.cwd(), await buildSite(kitRoot(), examples, labs));
-  say(line`Wrote the site to ${shownLine(folder)}. Serve it with any web server.`);
+  const { folder, notes } = await buildSite(kitRoot(), examples, labs);
+  say(line`Wrote the site to ${shownLine(relative(process.cwd(), folder))}. Serve it with any web server.`);
+  for (const note of notes) say(note);
   return EXIT.pass;
 }
