@@ -1,5 +1,5 @@
 import { strToU8, zipSync } from "fflate";
-import { droppedOptions } from "./earlier-bundle";
+import { droppedOptions, isBundle } from "./earlier-bundle";
 
 function zipFiles(files: Record<string, string>): Uint8Array {
   return zipSync(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, strToU8(text)])));
@@ -18,6 +18,9 @@ test.each([
 ])("replacing %j with %j drops %j", (earlier, bundle, dropped) =>
   expect(droppedOptions(zipFiles(earlier), zipFiles(bundle))).toEqual(dropped),
 );
+
+test("a class's zip isn't a bundle", () =>
+  expect([SALTED, { "ada/raft.ts": "" }].map((files) => isBundle(zipFiles(files)))).toEqual([true, false]));
 
 test("a file that isn't a zip has no options", () =>
   expect(droppedOptions(strToU8("x"), zipFiles(SALTED))).toEqual([]));

@@ -30,6 +30,11 @@ function readOptions(zip: Uint8Array): string[] {
   }
 }
 
+/** Whether a file is a bundle, and not a class's download, say. Every bundle has options. */
+export function isBundle(zip: Uint8Array): boolean {
+  return readOptions(zip).length > 0;
+}
+
 /** Returns the earlier bundle's options that the new one lacks or sets differently. The salt's value is left out. */
 export function droppedOptions(earlier: Uint8Array, bundle: Uint8Array): string[] {
   const current = readOptions(bundle);

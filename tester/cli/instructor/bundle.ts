@@ -13,7 +13,7 @@ import { line, shown, shownLine } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import { BUNDLED_NODE } from "../../build/gradescope/node";
 import { buildClassroom50Files } from "../../build/classroom50/bundle";
-import { droppedOptions } from "../../build/earlier-bundle";
+import { droppedOptions, isBundle } from "../../build/earlier-bundle";
 import { buildGradescopeBundle, createZip } from "../../build/gradescope/bundle";
 import { buildPrairieLearnFiles } from "../../build/prairielearn/bundle";
 import { buildRelease } from "../../build/course-sources/release";
@@ -147,7 +147,10 @@ async function bundleForPrairieLearn(zip: string, options: BundleFlags): Promise
 
 /** Writes the zip. If it replaces an earlier bundle, warns about that bundle's options that the new one lacks. */
 function writeBundle(zip: string, bytes: Uint8Array): void {
-  const dropped = isFile(zip) ? droppedOptions(readFileSync(zip), bytes) : [];
+  const earlier = isFile(zip) ? readFileSync(zip) : Buffer.alloc(0);
+  if (earlier.length > 0 && !isBundle(earlier))
+    throw new UsageError(`${zip} exists, and isn't a bundle. Choose another name, or move that file.`);
+  const dropped = droppedOptions(earlier, bytes);
   keepOutOfGit(zip);
   writeUserFile(zip, bytes);
   reportList(
