@@ -1,6 +1,5 @@
 import { lstatSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
-import { sync as writeAtomically } from "write-file-atomic";
 import { withFile } from "./machine-error";
 import { makeFolder } from "./make-folder";
 
@@ -14,6 +13,8 @@ export function writeWholeFile(file: string, text: string | Uint8Array, mode?: n
   const write = (path: string): void => writeFileSync(path, text);
   withFile(file, () => {
     if (existing !== undefined && !existing.isFile()) return write(file);
+    // oxlint-disable-next-line typescript/no-require-imports -- most processes write nothing, and needn't load it
+    const { sync: writeAtomically } = require("write-file-atomic") as typeof import("write-file-atomic");
     // We fill the draft, because the library takes a write that a full disk cut short for a whole one.
     writeAtomically(file, "", { tmpfileCreated: write, fsync: false, mode });
   });
