@@ -27,7 +27,7 @@ export interface LatestResult {
   verdict: Verdict;
   /** The hash of the sources when the test ran; see {@link hashSources}. */
   code: string;
-  /** The hash of the compiled program that ran. It is missing from files written by older versions. */
+  /** The hash of the compiled program that ran, if it is known. */
   compiled?: string | undefined;
   /** Set if only an audit or a walk failed or was skipped, in which case the test keeps its points. */
   keepsPoints?: true;
@@ -35,11 +35,8 @@ export interface LatestResult {
   cappedBy?: PenalizedRun | undefined;
   /** The families (kinds) of audits and walks that failed. */
   failedFamilies?: Family[] | undefined;
-  /**
-   * The share of its points that the test earned, from 0 to 1. Files written by older versions lack this field and the
-   * next.
-   */
-  share?: number;
+  /** The share of its points that the test earned, from 0 to 1. */
+  share: number;
   /** What the result still lacks before its score is final, such as more runs or audits. */
   lacks?: TestScore["lacks"];
   /** The seed that failed, if any. */
@@ -61,7 +58,17 @@ export const LATEST_FILE = `${BUILT}/latest.json`;
 function readResults(file: string): ResultsBySubmission {
   // A truncated file counts as empty. Later runs will rebuild it.
   const saved = tryParseJson(readTextOrEmpty(file)) as { format: string; results: ResultsBySubmission } | undefined;
-  return saved?.format === FORMAT ? saved.results : {};
+  const results = saved?.format === FORMAT ? saved.results : {};
+  for (const tests of Object.values(results)) for (const result of Object.values(tests ?? {})) upgradeResult(result);
+  return results;
+}
+
+/** An early file has no `share` and no `lacks`, so they are inferred from the verdict. */
+function upgradeResult(result: Partial<LatestResult>): void {
+  const { verdict, keepsPoints, share } = result;
+  if (share !== undefined) return;
+  result.share = verdict === "pass" || keepsPoints ? 1 : 0;
+  result.lacks = verdict !== "unknown" ? "spare seeds" : keepsPoints ? "audits" : "runs";
 }
 
 /** Returns a hash of the submission's current sources. */
@@ -112,17 +119,13 @@ function stillFails(previous: LatestResult | undefined, current: LatestResult, {
   if (previous?.failedSeed === undefined || runs.some(({ seed }) => seed === previous.failedSeed)) return false;
   const isSameProgram =
     previous.code === current.code || (current.compiled !== undefined && previous.compiled === current.compiled);
-  return isSameProgram && (current.verdict !== "fail" || current.share! > previous.share!);
+  return isSameProgram && (current.verdict !== "fail" || current.share > previous.share);
 }
 
 /** Returns the score that a stored result gives a test with these points. */
 export function storedScore(latest: LatestResult, points: number): TestScore {
-  const { verdict, keepsPoints, cappedBy: penalizedBy, failedFamilies, share } = latest;
-  if (share !== undefined)
-    return { points, earned: roundPoints(points * share), penalizedBy, failedFamilies, lacks: latest.lacks };
-  // A file from an older version has no share, so infer the score and what it lacks from the verdict.
-  const lacks = verdict !== "unknown" ? "spare seeds" : keepsPoints ? "audits" : "runs";
-  return { points, earned: verdict === "pass" || keepsPoints ? points : 0, penalizedBy, lacks };
+  const { cappedBy: penalizedBy, failedFamilies, share, lacks } = latest;
+  return { points, earned: roundPoints(points * share), penalizedBy, failedFamilies, lacks };
 }
 
 /**

@@ -1,5 +1,6 @@
+import { KEY_VALUE, LoneServer, programOf } from "../../engine/runtime/lone-server.fixture";
 import { toThrown } from "../../engine/runtime/thrown";
-import { upgradeAction, upgradeEffect } from "./older-records";
+import { asRecorded, upgradeAction, upgradeEffect, upgradeProgram } from "./older-records";
 
 test.each([
   ["misuse", 'called "Raft.x", but class Raft has no public method x', "no-handler"],
@@ -12,10 +13,25 @@ test.each([
 });
 
 test("an old early end and an old tie get their fields", () => {
-  expect(upgradeAction({ kind: "step", text: "the test ends early: no leader" })).toHaveProperty("endsEarly", true);
+  expect(upgradeAction({ kind: "step", text: "the test ends early: no leader" }, 3)).toHaveProperty("endsEarly", true);
   const expected = "a leader of half of the cluster within 5000 ms";
-  expect(upgradeAction({ kind: "unmet", demand: "leader", servers: [], expected, got: "" })).toHaveProperty(
+  expect(upgradeAction({ kind: "unmet", demand: "leader", servers: [], expected, got: "" }, 3)).toHaveProperty(
     "isTie",
     true,
   );
+});
+
+test("an old program's clerk runs as a key/value clerk", async () => {
+  const client = `export class Clerk { async get(key) { return key; } put() {} append() {} }`;
+  const program = await programOf({ "server.ts": "", "client.ts": client }, "kv");
+  const script = program.script.replace(`,${JSON.stringify(KEY_VALUE)},false`, "");
+  expect(script).toMatch(/=steps;\}\);\}$/);
+  const clerk = new LoneServer(upgradeProgram({ ...program, script, service: undefined }));
+  expect(await clerk.boot({ role: "clerk" })).toEqual([]);
+  expect(await clerk.event("operation", 1, "get", "k", undefined)).toEqual([["done", 1, "k"]]);
+});
+
+test("an immediate stands for an old record's timer of 1 ms, and for no other", () => {
+  expect(asRecorded(["arm", 7, 0], ["arm", 7, 1_000])).toEqual(["arm", 7, 1_000]);
+  expect(asRecorded(["arm", 7, 0], ["arm", 7, 2_000])).toEqual(["arm", 7, 0]);
 });

@@ -12,10 +12,9 @@ import { sha256 } from "../../base/platform/sha256";
 import { withFile } from "../../base/machine-error";
 import type { Effect, EventIn } from "../../engine/runtime/mailbox";
 import type { Program } from "../../engine/runtime/program";
-import { restoreFaultFields } from "../../engine/trace/fault-text";
 import type { EventData, NodeId } from "../../engine/trace/event";
 import { restoreUndefined } from "../node-messages";
-import { upgradeAction, upgradeEffect } from "./older-records";
+import { upgradeAction, upgradeEffect, upgradeProgram } from "./older-records";
 import { TextChanges } from "./text-changes";
 
 /** One event that a server or clerk handled, with all its effects. */
@@ -219,10 +218,12 @@ export class RecordReader {
     if (!text.startsWith(this.hash))
       throw new DamagedRecord(`${this.file} was changed after the run: the checksum of a line doesn't match.`);
     const line = JSON.parse(json) as RecordLine;
-    if (line.kind === "head") this.servers = line.facts.servers;
-    // Earlier versions recorded only a fault's description, so parse its fields from that text.
+    if (line.kind === "head") {
+      this.servers = line.facts.servers;
+      return { ...line, program: upgradeProgram(line.program) };
+    }
     if (line.kind === "deed" && this.servers !== undefined)
-      return { ...line, happening: upgradeAction(restoreFaultFields(line.happening, this.servers) ?? line.happening) };
+      return { ...line, happening: upgradeAction(line.happening, this.servers) };
     if (line.kind !== "turn") return line;
     const effects = this.texts.of(line).unpack(line.effects).map(restoreUndefined).map(upgradeEffect);
     return { ...line, event: restoreUndefined(line.event), effects };

@@ -3,13 +3,12 @@
  * produce the same effects, byte for byte.
  */
 import { endOfEvent } from "../../base/platform/end-of-event";
-import { IMMEDIATE_US, TIMER_MIN_US } from "../../engine/runtime/wire";
 import { LoadedProgram, type Realm } from "../../engine/runtime/realm";
 import type { Effect } from "../../engine/runtime/mailbox";
 import type { Program } from "../../engine/runtime/program";
 import type { NodeId } from "../../engine/trace/event";
 import { DamagedRecord, readRecord, type RecordedTurn } from "./record";
-import { roleInterface } from "../../course/roles";
+import { asRecorded } from "./older-records";
 
 export interface ReplayResult {
   /** The number of events replayed. `effects` counts the effects that were compared. */
@@ -52,7 +51,7 @@ async function replay(file: string, result: ReplayResult, hooks?: DebugHooks): P
   const realms = new Map<NodeId, Realm>();
   let program: LoadedProgram | undefined;
   for (const line of readRecord(file)) {
-    if (line.kind === "head") program = new LoadedProgram(hooks?.program ?? withService(line.program));
+    if (line.kind === "head") program = new LoadedProgram(hooks?.program ?? line.program);
     if (line.kind !== "turn") continue;
     if (line.event[0] === "boot") realms.set(line.node, program!.realm());
     const number = result.events + 1;
@@ -74,7 +73,7 @@ function difference(
 ): ReplayDifference | undefined {
   const length = Math.max(effects.length, again.length);
   for (let i = 0; i < length; i++) {
-    if (isSame(effects[i], again[i]) || isOlderImmediate(effects[i], again[i])) continue;
+    if (isSame(effects[i], asRecorded(again[i], effects[i]))) continue;
     const [real, replayed] = [effects[i], again[i]].map((effect) => JSON.stringify(effect) ?? "nothing");
     return { node, atUs, event: event[0], real, again: replayed };
   }
@@ -84,19 +83,4 @@ function difference(
 /** Compares two effects. Their fields are primitives, so `===` is enough. */
 function isSame(a: Effect | undefined, b: Effect | undefined): boolean {
   return a !== undefined && a.length === b?.length && a.every((field, i) => field === b[i]);
-}
-
-/** Records from older versions have a 1 ms timer where a replay has a `setImmediate`. */
-function isOlderImmediate(real: Effect | undefined, again: Effect | undefined): boolean {
-  return again?.[0] === "arm" && again[2] === IMMEDIATE_US && isSame(real, ["arm", again[1], TIMER_MIN_US]);
-}
-
-/**
- * Upgrades a program from a version 0.2 record, which has no `service`. Adds the service to the script's final call
- * too.
- */
-export function withService(program: Program): Program {
-  const service = program.service ?? roleInterface(program.role);
-  if (service === "raft" || program.service !== undefined) return program;
-  return { ...program, service, script: program.script.replace(/\);\}$/, () => `,${JSON.stringify(service)});}`) };
 }

@@ -12,7 +12,7 @@ const OPTIONS = { impl: "starter", base: "1", sandbox: "none" };
 
 function store(verdicts: Record<string, "pass" | "fail" | "not-started">): void {
   const results = Object.entries(verdicts).flatMap(([part, verdict]) =>
-    scenariosOf(part).map((test) => [fullName(test), { verdict, code: "older" }] as const),
+    scenariosOf(part).map((test) => [fullName(test), { verdict, code: "older", share: 0 }] as const),
   );
   jest.mocked(latestResults).mockReturnValue(Object.fromEntries(results));
 }
