@@ -2,7 +2,7 @@ import { enrollClass } from "./canvas/class.fixture";
 import { CanvasStandIn } from "./canvas/stand-in.fixture";
 import { Connection, Outage } from "./connection";
 import { recognizeAddress, withService } from "./open-service";
-import { serve, type Server } from "./server.fixture";
+import { serve, type Answer, type Server } from "./server.fixture";
 import { download, resultsOf, scratchFolders, TOKEN, upload } from "./session.fixture";
 
 const newFolder = scratchFolders();
@@ -100,4 +100,43 @@ test("a service that goes down ends the command, before it has tried every stude
   canvas.store.interfere = () => undefined;
   await expect(download(canvas.url, newFolder())).rejects.toThrow(/^Gave up, because the connection to .* failed/);
   expect(new Set(canvas.store.log.map(({ url }) => url.href)).size).toBeLessThan(10);
+});
+
+describe("a service that misbehaves gets a quick stop", () => {
+  const whenAskedForUsers = (answer: (page: number) => Answer | Promise<Answer>): (() => number) => {
+    let pages = 0;
+    canvas.site.interfere = ({ url }, handle) => (url.pathname.endsWith("/users") ? answer(++pages) : handle());
+    return () => pages;
+  };
+
+  test.each([
+    ["the same students", () => 1, 2],
+    ["new students", (page: number) => page, 401],
+  ])("endless pages with %s", async (_, idOf, asked) => {
+    const pages = whenAskedForUsers((page) => ({
+      headers: { link: `</api/v1/courses/12/users?page=${page + 1}>; rel="next"` },
+      json: [{ id: idOf(page), name: "Mira" }],
+    }));
+    await expect(download(canvas.url, newFolder())).rejects.toThrow("Gave up, because Canvas's pages of results have");
+    expect(pages()).toBe(asked);
+  });
+
+  test("silence, after one notice and one more try", async () => {
+    canvas.site.interfere = () => new Promise(() => undefined);
+    const onWait = jest.fn();
+    const opening = withService(canvas.url, { token: TOKEN, pauseMs: 0, silenceMs: 10, onWait }, () =>
+      Promise.resolve(),
+    );
+    await expect(opening).rejects.toThrow(/^Gave up, because .* has been silent for 0.03 s/);
+    expect(onWait.mock.calls).toEqual([[expect.stringMatching(/^Trying again, because .* silent for 0.01 s/)]]);
+  });
+
+  test.each([
+    ["an answer that is too large", () => ({ body: Buffer.alloc(65 * 2 ** 20) }), "more than 64 MiB"],
+    ["a request to wait for an hour", () => ({ status: 503, headers: { "retry-after": "3600" } }), "status 503"],
+  ])("%s", async (_, answer, words) => {
+    const pages = whenAskedForUsers(answer);
+    await expect(download(canvas.url, newFolder())).rejects.toThrow(new RegExp(`^Gave up, because .*${words}`));
+    expect(pages()).toBe(1);
+  });
 });

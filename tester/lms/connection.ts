@@ -15,6 +15,9 @@ import { UsageError } from "../base/usage-error";
 /** The service has refused one request. Others may still work. */
 export class Refusal extends Error {}
 
+/** The service has answered in a way that no working one does. */
+export class Malfunction extends Refusal {}
+
 /** A temporary failure, so another try may succeed. */
 export class Outage extends Error {
   constructor(
@@ -60,6 +63,8 @@ export interface ConnectionOptions {
   onWait?: (sentence: string) => void;
   /** The pause before the second try. It doubles with each further one. */
   pauseMs?: number;
+  /** How long a server may stay silent at first. */
+  silenceMs?: number;
 }
 
 const TRIES = 8;
@@ -69,7 +74,11 @@ const WAIT_MAX_MS = 120_000;
 const LONG_WAIT_MS = 4_000;
 const REDIRECTS_MAX = 10;
 const REPLY_BYTES_MAX = 64 * 2 ** 20;
-const TIMEOUT_MS = 120_000;
+/** After this much silence, a request is tried once more, with {@link PATIENCE} times as long. */
+const SILENCE_MS = 15_000;
+const PATIENCE = 3;
+/** The limit for an answer that keeps trickling in. */
+const TIMEOUT_MS = 90_000;
 /** A file gets more time, enough for a line that carries only 20 kB a second. */
 const BYTES_PER_MS = 20;
 
@@ -80,6 +89,8 @@ function isLoopback({ hostname }: URL): boolean {
 export class Connection {
   readonly #token: string;
   private hasWorked = false;
+  /** Set once the server has been silent for too long. It may just be slow, so later requests wait longer. */
+  private isSlow = false;
 
   /** @throws UsageError if the site's address isn't secure */
   constructor(
@@ -101,8 +112,9 @@ export class Connection {
         return result;
       } catch (error) {
         if (!(error instanceof Outage)) throw error;
-        if (tries >= (this.hasWorked ? TRIES : FIRST_TRIES)) throw new Unavailable(error.message);
-        const waitMs = Math.min(WAIT_MAX_MS, Math.max(error.waitMs, pauseMs * 2 ** (tries - 1)));
+        const waitMs = Math.max(error.waitMs, pauseMs * 2 ** (tries - 1));
+        if (tries >= (this.hasWorked ? TRIES : FIRST_TRIES) || waitMs > WAIT_MAX_MS)
+          throw new Unavailable(error.message);
         if (waitMs >= LONG_WAIT_MS) onWait?.(`Waiting ${Math.round(waitMs / 1_000)} s, because ${error.message}.`);
         await sleep(waitMs);
       }
@@ -122,7 +134,7 @@ export class Connection {
       const url = new URL(location, request.url);
       request = status >= 307 ? { ...request, url } : { ...request, url, method: "GET", fields: undefined };
     }
-    throw new Refusal(`${first.url.host} redirects without end`);
+    throw new Malfunction(`${first.url.host} redirects without end`);
   }
 
   /** Reads a reply as JSON. @throws Outage if it isn't JSON, such as a proxy's page, and Refusal for other JSON */
@@ -153,19 +165,36 @@ export class Connection {
     if (!this.isSecure(url)) throw new Refusal(`${this.site.host} points to ${url.host} without HTTPS`);
     const bearer = isOwnSite && tokenAs === "bearer" && { authorization: `Bearer ${this.#token}` };
     const secret = isOwnSite && typeof tokenAs === "object" ? [[tokenAs.field, this.#token] as const] : [];
+    const { silenceMs = SILENCE_MS } = this.options;
+    const { isSlow } = this;
+    const waitMs = silenceMs * (isSlow ? PATIENCE : 1);
+    const fileMs = Math.ceil((fileBytes ?? 0) / BYTES_PER_MS);
+    const isUpload = request.fields?.some(([, value]) => typeof value !== "string");
+    const silence = new AbortController();
+    const timer = setTimeout(() => silence.abort(), waitMs + (isUpload ? fileMs : 0));
+    const timeout = AbortSignal.timeout(TIMEOUT_MS + fileMs);
     try {
       const response = await fetch(url, {
         method,
         headers: { "user-agent": "raftlab", ...request.headers, ...bearer },
         body: request.fields ? formOf([...secret, ...request.fields]) : null,
         redirect: "manual",
-        signal: AbortSignal.timeout(TIMEOUT_MS + Math.ceil((fileBytes ?? 0) / BYTES_PER_MS)),
+        signal: AbortSignal.any([silence.signal, timeout]),
       });
-      const body = await readBody(response, Math.max(REPLY_BYTES_MAX, fileBytes ?? 0));
+      const body = await readBody(response, Math.max(REPLY_BYTES_MAX, fileBytes ?? 0), () => timer.refresh());
       return { status: response.status, headers: response.headers, body };
     } catch (error) {
       if (error instanceof Refusal) throw error;
-      throw new Outage(`the connection to ${url.host} failed (${this.quote(causeOf(error as Error))})`);
+      if (timeout.aborted) throw new Unavailable(`${url.host} sends its answer too slowly`);
+      if (!silence.signal.aborted)
+        throw new Outage(`the connection to ${url.host} failed (${this.quote(causeOf(error as Error))})`);
+      const clause = `${url.host} has been silent for ${waitMs / 1_000} s`;
+      if (isSlow) throw new Unavailable(clause);
+      if (!this.isSlow) this.options.onWait?.(`Trying again, because ${clause}.`);
+      this.isSlow = true;
+      throw new Outage(clause);
+    } finally {
+      clearTimeout(timer);
     }
   }
 }
@@ -186,12 +215,14 @@ function formOf(fields: NonNullable<Request["fields"]>): FormData | URLSearchPar
   return form;
 }
 
-async function readBody({ body }: Response, bytesMax: number): Promise<Buffer> {
+async function readBody({ body, url }: Response, bytesMax: number, onPiece: () => void): Promise<Buffer> {
   const pieces: Uint8Array[] = [];
   let sizeBytes = 0;
   for await (const piece of (body ?? []) as AsyncIterable<Uint8Array>) {
     sizeBytes += piece.length;
-    if (sizeBytes > bytesMax) throw new Refusal("the answer is too large");
+    if (sizeBytes > bytesMax)
+      throw new Malfunction(`${new URL(url).host} sent an answer of more than ${Math.floor(bytesMax / 2 ** 20)} MiB`);
+    onPiece();
     pieces.push(piece);
   }
   return Buffer.concat(pieces);

@@ -6,7 +6,7 @@ import { ACCESS_TOKEN } from "../base/access-token";
 import { MachineFault } from "../base/fault";
 import { UsageError } from "../base/usage-error";
 import { canvas } from "./canvas/canvas";
-import { Connection, Refusal, Unauthorized, Unavailable, type ConnectionOptions } from "./connection";
+import { Connection, Malfunction, Refusal, Unauthorized, Unavailable, type ConnectionOptions } from "./connection";
 import { moodle } from "./moodle/moodle";
 import type { Service, WebPlatform } from "./service";
 
@@ -57,12 +57,12 @@ export async function withService<T>(
       throw new UsageError(
         `${address.host} doesn't accept the token in ${ACCESS_TOKEN}: ${error.message}. With a valid one, the same command resumes. ${advice}`,
       );
+    if (error instanceof Unavailable || error instanceof Malfunction)
+      throw new MachineFault(`Gave up, because ${error.message}. The same command resumes the work.`);
     if (error instanceof Refusal)
       throw new UsageError(
         `Can't read ${address.href}: ${error.message}. The token must be that of one of its teachers.`,
       );
-    if (error instanceof Unavailable)
-      throw new MachineFault(`Gave up, because ${error.message}. The same command resumes the work.`);
     throw error;
   }
 }

@@ -3,8 +3,9 @@
  * and its three steps to upload a file.
  */
 import * as z from "zod";
+import { sha256 } from "../../base/platform/sha256";
 import { tryParseJson } from "../../base/text/json";
-import { idSchema, Outage, Refusal, Unauthorized } from "../connection";
+import { idSchema, Malfunction, Outage, Refusal, Unauthorized } from "../connection";
 import type { Attachment, Connection, Reply, Request } from "../connection";
 import type { RemoteFile } from "../service";
 
@@ -12,6 +13,10 @@ export class NotFound extends Refusal {}
 
 /** Asks for ids as strings, because an id from another Canvas shard can exceed JavaScript's safe integers. */
 const HEADERS = { accept: "application/json+canvas-string-ids, application/json" };
+
+/** A page has at least 50 items, so these limits are far above any class. */
+const PAGES_MAX = 400;
+const LIST_BYTES_MAX = 256 * 2 ** 20;
 
 const uploadTicketSchema = z.object({ upload_url: z.url(), upload_params: z.record(z.string(), z.unknown()) });
 const storedFileSchema = z.object({ id: idSchema });
@@ -29,15 +34,21 @@ export class CanvasApi {
   /** Returns the items of all pages. A link to the next page is opaque. */
   async list<T>(path: string, schema: z.ZodType<T>): Promise<T[]> {
     const items: T[] = [];
-    const visited = new Set<string>();
+    const seen = new Set<string>();
+    let sizeBytes = 0;
     let next: string | undefined = `${this.urlOf(path).href}${path.includes("?") ? "&" : "?"}per_page=100`;
     while (next !== undefined) {
-      if (visited.has(next)) throw new Refusal("Canvas's pages of results go in a circle");
-      visited.add(next);
       const url: URL = new URL(next, this.site);
       next = await this.connection.retry(async () => {
         const reply = await this.send({ url });
-        items.push(...this.connection.parse(reply, z.array(schema)));
+        const page = this.connection.parse(reply, z.array(schema));
+        // Only an empty page can equal another.
+        const key = page.length === 0 ? url.href : sha256([JSON.stringify(page)]);
+        sizeBytes += reply.body.length;
+        if (seen.has(key) || seen.size === PAGES_MAX || sizeBytes > LIST_BYTES_MAX)
+          throw new Malfunction("Canvas's pages of results have no end");
+        seen.add(key);
+        items.push(...page);
         return /<([^>]*)>\s*;\s*rel="?next\b/i.exec(reply.headers.get("link") ?? "")?.[1];
       });
     }
