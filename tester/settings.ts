@@ -81,6 +81,8 @@ export interface Grading {
     percentADay: number;
     /** A submission counts as this many minutes earlier than it was. The default is 0. */
     graceMinutes?: number;
+    /** The course's time zone, such as America/Chicago, for times that name none. */
+    timeZone?: string;
   };
 }
 

@@ -43,7 +43,7 @@ export function withHandGrades(file: GradesFile): GradesFile {
     const open = whyOpen(grade);
     if (hasTotal && open !== undefined && (students !== undefined || !unclaimed.has(submission))) {
       changes.set(submission, { state: "graded", reason: BY_HAND });
-      return { ...grade, labs: labs.map(markGradedByHand) };
+      return withPartsGradedByHand(grade);
     }
     if (hasTotal) return { ...grade, labs: labs.map((lab) => (lab.isUnsupported ? markGradedByHand(lab) : lab)) };
     if (grade.isAbsent || !labs.some(isHandGraded)) return grade;
@@ -54,6 +54,14 @@ export function withHandGrades(file: GradesFile): GradesFile {
     row.state === "open" || row.state === "graded" ? { ...row, ...changes.get(row.submission) } : row,
   );
   return { ...file, grades, ledger };
+}
+
+/** If the grade has a set total, marks the lab parts whose missing results it replaces. */
+export function withPartsGradedByHand(grade: Grade): Grade {
+  const isReplaced = (lab: LabGrade): boolean => whyOpen(grade) !== undefined || lab.isUnsupported === true;
+  return hasSetTotal(grade)
+    ? { ...grade, labs: grade.labs.map((lab) => (isReplaced(lab) ? markGradedByHand(lab) : lab)) }
+    : grade;
 }
 
 function markGradedByHand({ isOpen, openKind, objection, isUnsupported, isInDoubt, ...lab }: LabGrade): LabGrade {

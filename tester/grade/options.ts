@@ -74,7 +74,7 @@ export const HIDDEN_TESTS_HELP =
 const TABLE = {
   labs: {
     argument: "labs",
-    help: "lab parts, separated by commas: 2a,2b (default: those in raftlab.config.ts)",
+    help: "lab parts, separated by commas: 2a,2b (default: those that a download's title names, or else those in raftlab.config.ts)",
     text: plain.transform((typed): readonly string[] => typed.split(",")),
     traits: ["rule", "setting"],
     field: listField("strings", TEXT.fits),
@@ -153,7 +153,7 @@ const TABLE = {
   },
   timeZone: {
     argument: "name",
-    help: "time zone for times without one, such as Europe/Berlin (default: this machine's)",
+    help: "time zone for times without one, such as Europe/Berlin (default: raftlab.config.ts, or this machine's)",
     text: plain,
     traits: ["rule"],
     field: TEXT,
@@ -191,7 +191,7 @@ const TABLE = {
   },
   gradebookColumn: {
     argument: "name",
-    help: "the column to fill (default: the only assignment, or the columns named after the graded lab parts)",
+    help: "the column to fill (default: the only assignment, or the columns named after the graded lab parts); it confirms a title that names other lab parts",
     text: plain,
     traits: ["assignment"],
     needs: "gradebook",

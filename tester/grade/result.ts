@@ -12,7 +12,7 @@ import { CLARITIES } from "../explain/ease-of-fixing";
 import { sumBy } from "../base/sum";
 import { deductionSchema, problemSchema, thoroughnessSchema, violationSchema } from "../report/results-schema";
 import { provenanceSchema } from "./provenance";
-import { studentSchema } from "./student";
+import { studentSchema, type Student } from "./student";
 import { FAMILIES } from "../score/families";
 import { roundPoints } from "../score/round-points";
 import type { Adjustment, Lateness } from "../score/corrections";
@@ -26,6 +26,10 @@ export const adjustmentSchema = z.object({
   reason: z.string(),
   /** The lab part whose column in a gradebook gets the points. */
   lab: z.string().optional(),
+  written: z.object({ points: z.number(), outOf: z.number().positive() }).optional(),
+  member: z.string().optional(),
+  namesTeam: z.literal(true).optional(),
+  givenFor: z.string().optional(),
   /** Only versions up to 0.9 wrote these three, and nothing reads them. */
   madeFor: z.string().optional(),
   madeForStudents: z.array(z.string()).optional(),
@@ -272,7 +276,7 @@ export type Unit = z.infer<typeof unitSchema>;
  */
 const doubtSchema = z.looseObject({
   about: z.string(),
-  /** The input that has the flag. */
+  /** The input that raises it. */
   source: z.string().optional(),
   /** Sentences for the instructor. */
   text: z.string(),
@@ -313,11 +317,16 @@ const gradeSchema = z.strictObject({
   /** Only version 0.9 wrote these, and nothing reads them. */
   sightings: z.array(z.unknown()).optional(),
   adjustments: z.array(adjustmentSchema).optional(),
+  /** The further adjustments of single members of the team. Each names its `member`. */
+  memberAdjustments: z.array(adjustmentSchema).optional(),
   /** The weight of each lab part in the total, where it differs from 100. */
   worth: z.record(z.string(), z.number().positive()).optional(),
 });
 
-export type Grade = z.infer<typeof gradeSchema>;
+export type Grade = z.infer<typeof gradeSchema> & {
+  /** Set on one member's own grade, which is derived from her team's and never stored. */
+  member?: Student;
+};
 
 const absentSchema = studentSchema.extend({
   /** Set if a submission may be this student's, or if her graded one is lost. It says which, and how to settle that. */

@@ -15,9 +15,10 @@ import { courseRules } from "../course/registry";
 export type Defaults = Required<Pick<Choices, "labs" | "credit" | "safetyCap" | "timelines" | "showHiddenRuns">>;
 
 /** Returns a grading command's options, with defaults from the course's settings. @throws UsageError */
-export function withSettings<T extends Choices>(options: T, zone?: Zone): T & Defaults {
-  const { labs: labWeights, credit, pages, late } = courseSettings(zone).grading;
-  const { labs = Object.keys(labWeights) } = options;
+export function withSettings<T extends Choices>(options: T): T & Defaults {
+  const { labs: labWeights, credit, pages, late } = courseSettings(zoneNamed(options.timeZone)).grading;
+  const { labs = Object.keys(labWeights), timeZone = late.timeZone } = options;
+  const zone = zoneNamed(timeZone);
   // A bug hunt takes place after its lab part's deadline, so that deadline doesn't apply.
   const labsDue = options.hunt === undefined ? chooseScenarios(labs) : [];
   const times = labsDue.flatMap(({ lab }) => late.due[lab] ?? []);
@@ -30,7 +31,7 @@ export function withSettings<T extends Choices>(options: T, zone?: Zone): T & De
     safetyCap: courseRules().safetyCap ?? "none",
     ...pages,
     latePenalty: hasPenalty ? late.percentADay : 0,
-    ...pickChoices({ due, graceMinutes: late.graceMinutes }),
+    ...pickChoices({ due, graceMinutes: late.graceMinutes, timeZone }),
     ...options,
   };
 }

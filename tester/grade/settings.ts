@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import type { Zone } from "luxon";
+import { IANAZone, type Zone } from "luxon";
 import * as z from "zod";
 import { builtPath } from "../base/outputs";
 import { kitRoot, SETTINGS_FILE } from "../base/kit-root";
@@ -63,6 +63,13 @@ const settingsSchema = z.object({
       due: z.record(z.string(), z.string()),
       percentADay: z.number().min(0).max(100),
       graceMinutes: z.int().min(0).max(9_999).exactOptional(),
+      timeZone: z
+        .string()
+        .refine(
+          (name) => /^[a-z]/i.test(name) && IANAZone.isValidZone(name),
+          "must be a name such as Europe/Berlin or UTC",
+        )
+        .exactOptional(),
     }),
   }),
   continuations: z.boolean().optional(),
@@ -73,7 +80,8 @@ const settingsSchema = z.object({
 }) satisfies z.ZodType<Settings>;
 
 /** Describes the first invalid deadline, if any. The class's time zone determines what `CST` means. */
-function findInvalidDeadline({ grading }: Settings, zone?: Zone): string | undefined {
+function findInvalidDeadline({ grading }: Settings, otherZone?: Zone): string | undefined {
+  const zone = grading.late.timeZone ? IANAZone.create(grading.late.timeZone) : otherZone;
   const [lab] = Object.entries(grading.late.due).find(([, due]) => parseMoment(due, { zone }) === undefined) ?? [];
   return lab && `grading.late.due.${lab}: must be a time such as 2026-12-07 23:59`;
 }

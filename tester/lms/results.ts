@@ -9,6 +9,7 @@ import { standalonePage } from "../grade/pages/standalone-page";
 import { originSchema } from "../grade/platforms/downloaded/class-file";
 import { hasTotal, type Grade } from "../grade/result";
 import { scalePoints, sheetLines, sheetOf } from "../grade/sheet";
+import { pageNameOf } from "../grade/students/own-grade";
 import { gradeFinder, hasLostSubmission } from "../grade/students/published";
 import type { StudentRow } from "../grade/students/row";
 import { personOf } from "../grade/students/table";
@@ -67,7 +68,7 @@ function awaitsGrade(row: StudentRow): boolean {
 function markFor(grade: Grade, out: string, maximum: number, isFinal: boolean): Mark {
   const sheet = sheetOf(grade);
   const points = scalePoints(sheet, maximum);
-  const read = (): string => standalonePage(out, grade.submission);
+  const read = (): string => standalonePage(out, pageNameOf(grade));
   const scaled = points === sheet.earned ? [] : [`In this gradebook: ${points} of ${maximum} points`];
   const comment = [...sheetLines(grade, sheet), ...scaled, "Download the attached page to see why."].join("\n");
   return { points, isFinal, page: { name: pageName(points, read()), read }, comment };

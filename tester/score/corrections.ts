@@ -16,6 +16,14 @@ export interface Adjustment {
   reason: string;
   /** The lab part that gets the added points, if its row names one. */
   lab?: string | undefined;
+  /** The amount as it was written, if that was on another scale: `12 of 20`. */
+  written?: { points: number; outOf: number } | undefined;
+  /** The key of the one member of a team whom it is for. */
+  member?: string | undefined;
+  /** Set if its row names a team, or a team's submission. */
+  namesTeam?: true | undefined;
+  /** For a total, identifies the work that it was given for. */
+  givenFor?: string | undefined;
 }
 
 export interface Correction {
@@ -58,8 +66,10 @@ export function describeLateness({ days, percent }: Lateness): string {
   return `The submission was ${days === 1 ? "1 day" : `${days} days`} late${cost}.`;
 }
 
-export function describeAdjustment({ kind, points, reason, lab }: Adjustment): string {
-  const amount = `${Math.abs(points)} ${Math.abs(points) === 1 ? "point" : "points"}`;
+export function describeAdjustment({ kind, points, reason, lab, written }: Adjustment): string {
+  const amount = written
+    ? `${Math.abs(written.points)} of ${written.outOf} points`
+    : `${Math.abs(points)} ${Math.abs(points) === 1 ? "point" : "points"}`;
   const place = lab === undefined ? "" : ` in Lab ${lab.toUpperCase()}`;
   const what =
     kind === "total" ? `set the total to ${amount}` : `${points < 0 ? "took off" : "added"} ${amount}${place}`;

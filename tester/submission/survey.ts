@@ -5,6 +5,8 @@ import { listSorted, Refusal, type Path, type Tree } from "./tree";
 const DEPTH_MAX = 16;
 const FOLDERS_MAX = 300;
 
+export const SURVEY_LIMITS = `The search covers only ${FOLDERS_MAX} folders, ${DEPTH_MAX} levels deep.`;
+
 /** Folders that hold packages, the tester or tests. */
 const SKIPPED: readonly string[] = ["node_modules", "vendor", "tester", OWN_FOLDER];
 
@@ -13,6 +15,8 @@ export interface Survey {
   files: Path[];
   /** False if a limit, a link or a path outside the archive may hide more files. */
   isComplete: boolean;
+  /** Set if a limit kept a folder from being searched. */
+  isCut?: true;
 }
 
 export function surveyFiles(tree: Tree, top: Path = []): Survey {
@@ -26,7 +30,7 @@ export function surveyFiles(tree: Tree, top: Path = []): Survey {
         if (kind === "file") survey.files.push([...folder, name]);
         else if (kind === "folder" && folder.length < DEPTH_MAX && queue.length < FOLDERS_MAX)
           queue.push([...folder, name]);
-        else survey.isComplete = false;
+        else Object.assign(survey, { isComplete: false }, kind === "folder" && { isCut: true });
       }
     } catch (error) {
       if (!(error instanceof Refusal)) throw error;

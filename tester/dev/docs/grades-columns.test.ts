@@ -10,7 +10,7 @@ const ADA = { name: "Ada Lovelace", id: "201", login: "ada", section: "Monday" }
 const LABS = [labWith([testWith()], { lab: "2a" }), labWith([testWith()], { lab: "2b" })];
 
 /** Some columns appear only if a grade has a certain field. The type makes sure that this grade has every field. */
-const GRADE: Required<Grade> = {
+const GRADE: Required<Omit<Grade, "member">> = {
   submission: "ada",
   submissionHash: "c0ffee",
   folder: "src",
@@ -28,6 +28,7 @@ const GRADE: Required<Grade> = {
   uploadOrder: 1,
   sightings: [],
   adjustments: [{ kind: "add", points: 5, reason: "Found a mistake" }],
+  memberAdjustments: [],
   worth: { "2a": 50 },
 };
 

@@ -20,7 +20,7 @@ import { pathOnDisk } from "../../submission/disk-name";
 import { languageOfFiles } from "../../submission/languages";
 import { findSourceFolder } from "../../submission/source-folder";
 import { listSorted, Refusal, Unreadable, type Path, type Tree, type TreeItem } from "../../submission/tree";
-import { surveyFiles, type Survey } from "../../submission/survey";
+import { SURVEY_LIMITS, surveyFiles, type Survey } from "../../submission/survey";
 import { readTextOrEmpty } from "../../submission/source-text";
 import type { SubmittedFile, FileSelection } from "../../submission/file-selection";
 import { declaresRaft, hasNoWork, findOtherVersions, type OtherVersions } from "./rivals";
@@ -220,7 +220,8 @@ class Collector {
     if (survey.files.some((file) => isMainFile(file.at(-1)!))) return direct;
     const instead = classifyNonCode(tree, survey);
     const archives = this.unpackArchives(tree, nesting, survey.files);
-    if (archives.length === 0) return { ...direct, instead };
+    if (archives.length === 0)
+      return { ...direct, instead, ...(survey.isCut && { problem: `${direct.problem} ${SURVEY_LIMITS}` }) };
     // Several archives are acceptable only if they all hold the same files.
     if (new Set(archives.map(({ files }) => hashOf(files))).size > 1) {
       const names = archives.map(({ archive }) => archive).join(", ");

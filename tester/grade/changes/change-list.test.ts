@@ -1,7 +1,8 @@
 import { FAULT_LAB, gradeOf, labWith, LOST_TEST, provenanceWith, testWith } from "../grade.fixture";
 import type { Grade, GradesFile } from "../result";
 import { NO_PERSON } from "../roster/table/person";
-import { MISSING_TIME } from "../students/missing-time";
+import { OUTDATED_TOTAL } from "../students/adjustments/totals";
+import { latenessDoubt } from "../students/missing-time";
 import type { StudentRow } from "../students/row";
 import { NEW_ROW } from "../students/table";
 import { buildChangeList } from "./change-list";
@@ -86,13 +87,13 @@ test.each<[Partial<Member>, Partial<Member>, string]>([
   ],
   [
     { grade: TOTAL },
-    { grade: { ...TOTAL, ...NEW_FILES } },
-    '9 → 9 | new files; note: the adjustment was made for other files (total 9, "By hand")',
+    { grade: { ...TOTAL, ...NEW_FILES, doubts: [OUTDATED_TOTAL] } },
+    "9 → none | new files; the total was given for other work",
   ],
   [{}, { grade: { timeDispute: "a clause" } }, "20 → 20 | note: a clause"],
   [{ grade: null }, { grade: at(8, 1) }, 'none → 18 | submission: "ada"; 1 day late'],
   [{}, { grade: null }, "20 → none | no submission"],
-  [{}, { grade: { doubts: [MISSING_TIME] } }, "20 → none | flagged as late, without a time"],
+  [{}, { grade: { doubts: [latenessDoubt("flag")] } }, "20 → none | flagged as late, without a time"],
   [{ grade: { doubts: [{ about: "stale time", text: "" }] } }, {}, "none → 20 | no longer withheld"],
   [{}, { grade: { labs: [FAULT_LAB] } }, "20 → none | the tests give no grade yet"],
   [{}, { grade: { worth: { "2a": 50 } } }, "20 → 10 | tests: Lab 2A was worth 100 points and is now worth 50"],

@@ -13,6 +13,7 @@ import { parseGradebookNumber } from "../formats/gradebook-column";
 import type { Remark } from "../formats/gradebook";
 import type { Grade, GradesFile } from "../result";
 import { sheetOf } from "../sheet";
+import { pageNameOf } from "../students/own-grade";
 import { studentKey } from "../student";
 import { findCommonGuesses, findNewGuesses, SHARED_MIN } from "./guesses";
 import { describeChangedInputs, describeUnusualInputs, hasNewFiles, describeTeamChanges, whyNoTotal } from "./inputs";
@@ -22,7 +23,7 @@ import { pairStandings, type Pair, type Standing } from "./standing";
 export interface Change {
   /** The student, or the submission if it belongs to nobody. */
   who: string;
-  /** The submission whose page has the student's grade. */
+  /** The name of the page that has the student's grade. */
   submission?: string | undefined;
   /** Undefined stands for no grade. */
   before?: number | undefined;
@@ -125,7 +126,12 @@ function isReassigned({ was, is }: Pair, { grades }: GradesFile): boolean {
 }
 
 function identityOf({ was, is }: Pair): Omit<Change, "inputs" | "notes"> {
-  return { who: (is ?? was)!.label, submission: is?.grade?.submission, before: was?.points, after: is?.points };
+  return {
+    who: (is ?? was)!.label,
+    submission: is?.grade && pageNameOf(is.grade),
+    before: was?.points,
+    after: is?.points,
+  };
 }
 
 type Clauses = Pick<Change, "inputs" | "notes"> & { isWorthListing: boolean };

@@ -5,6 +5,7 @@
 import * as z from "zod";
 import { indexBy } from "../../base/group-by";
 import type { Grade } from "../result";
+import { pageNameOf, splitByMember } from "../students/own-grade";
 import type { Change, ChangeList } from "./change-list";
 
 const texts = z.array(z.string());
@@ -52,7 +53,7 @@ export function updateHistory(
 ): History {
   const { changes, changedOn } =
     old && !hasNewInformation(list, old.changes) ? old : { changes: list, changedOn: today };
-  const submissionsWithPage = new Set<Change["submission"]>(grades.map(({ submission }) => submission));
+  const submissionsWithPage = new Set<Change["submission"]>(splitByMember(grades).map(pageNameOf));
   // A report links each change to its submission's page, so drop the names of submissions that have no page.
   const linked = changes.changes.map((each) =>
     submissionsWithPage.has(each.submission) ? each : { ...each, submission: undefined },

@@ -4,12 +4,14 @@
  *
  * A standing is what one grading gives one student. A grade with `isAbsent` has no submission, only a manual
  * adjustment. A submission is open while the instructor must settle a question about it, and its total is withheld if
- * it is flagged as late but has no time.
+ * its late days are unknown.
  */
 import type { Adjustment } from "../../score/corrections";
 import { isSameAdjustment } from "../students/adjustments/adjustments-file";
 import { isOneOfSeveral, isWithheld, noGradeWords, rowProblemsOf, whyOpen, type Grade } from "../result";
 import { inQuotes } from "../roster/table/sheet";
+import { hasOutdatedTotal } from "../students/adjustments/totals";
+import { unknownLatenessOf } from "../students/missing-time";
 import { hasLostSubmission } from "../students/published";
 import { daysInWords } from "../students/timing";
 import { extendDeadline, isSameDeadline } from "../time/deadline";
@@ -37,8 +39,9 @@ function describeExtension({ extension, late }: Standing): string | undefined {
   return extension.replace(/^1 (day|hour)s$/, "1 $1").replace(/^(.{10})T(.{5}).*/, "until $1 $2");
 }
 
-export function describeAdjustment({ kind, points, lab, reason }: Adjustment): string {
-  const amount = kind === "total" ? `total ${points}` : `${points < 0 ? "" : "+"}${points}`;
+export function describeAdjustment({ kind, points, written, lab, reason }: Adjustment): string {
+  const number = written ? `${written.points} of ${written.outOf}` : points;
+  const amount = kind === "total" ? `total ${number}` : `${points < 0 ? "" : "+"}${number}`;
   return `${amount}${lab === undefined ? "" : ` in ${lab.toUpperCase()}`}, ${inQuotes(reason)}`;
 }
 
@@ -54,9 +57,10 @@ export function whyNoTotal({ row, grade, isEnrolled }: Standing): string {
 
 function whyGradeLacksTotal(grade: Grade): string {
   if (whyOpen(grade) !== undefined) return "the submission is open";
+  if (hasOutdatedTotal(grade)) return "the total was given for other work";
   if (rowProblemsOf(grade).length > 0) return "a row in a table can't be used";
   if (isOneOfSeveral(grade)) return "a teammate has several submissions";
-  return isWithheld(grade) ? "flagged as late, without a time" : `the tests give ${noGradeWords(grade)}`;
+  return unknownLatenessOf(grade)?.clause ?? `the tests give ${noGradeWords(grade)}`;
 }
 
 export function hasNewFiles(was: Grade | undefined, is: Grade | undefined): boolean {

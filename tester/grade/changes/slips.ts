@@ -2,8 +2,7 @@
  * Warns the instructor of likely slips (mistakes) in the inputs of a student's grade, such as an older attempt that has
  * replaced a newer one. It compares only two gradings, and never changes a grade.
  */
-import { areSameAdjustments, isSameAdjustment } from "../students/adjustments/adjustments-file";
-import { hasSetTotal } from "../hand-graded";
+import { isSameAdjustment } from "../students/adjustments/adjustments-file";
 import type { Grade } from "../result";
 import { isWaived } from "../students/missing-time";
 import { describeAdjustment, hasNewFiles } from "./inputs";
@@ -29,27 +28,21 @@ export function findSlips({ was, is }: Pair): string[] {
   if (is?.grade === undefined) return [];
   const states = currentStateNotes(is);
   if (was?.grade === undefined) return states;
-  const parts = hasTotalForOtherParts(was.grade, is.grade) ? ["the total was set for other lab parts"] : [];
-  if (hasNewFiles(was.grade, is.grade)) return [...findSlipsInNewFiles(was.grade, is.grade), ...parts, ...states];
+  if (hasNewFiles(was.grade, is.grade)) return [...findSlipsInNewFiles(was.grade, is.grade), ...states];
   // With the same files and the same time (or still no time), don't repeat the notes that the earlier grading gave.
   const oldNotes = Object.is(minuteOf(was.grade), minuteOf(is.grade)) ? currentStateNotes(was) : [];
-  return [...parts, ...states.filter((note) => !oldNotes.includes(note))];
-}
-
-/** Whether a total that the instructor set by hand is unchanged, although the graded lab parts have changed. */
-function hasTotalForOtherParts(was: Grade, is: Grade): boolean {
-  const [old, now] = [was, is].map(({ labs }) => labs.map(({ lab }) => lab).join());
-  return old !== now && hasSetTotal(is) && areSameAdjustments(was.adjustments, is.adjustments);
+  return states.filter((note) => !oldNotes.includes(note));
 }
 
 function findSlipsInNewFiles(was: Grade, is: Grade): string[] {
   const isOlder = (is.uploadOrder ?? Infinity) < (was.uploadOrder ?? 0) || minuteOf(is) < minuteOf(was);
-  // Adjustments that were made before the new files arrived may not apply to them. Adding 0 points is harmless, unless
-  // it stood for a missing submission.
+  // Points that were added before the new files arrived may not apply to them. Adding 0 points is harmless, unless it
+  // stood for a missing submission.
   const carriedOver = (is.adjustments ?? []).filter(
     (each) =>
-      (each.points !== 0 || each.kind === "total" || was.isAbsent) &&
-      was.adjustments?.some((other) => isSameAdjustment(each, other)),
+      each.kind === "add" &&
+      (each.points !== 0 || was.isAbsent) &&
+      was.adjustments?.some((other) => isSameAdjustment({ ...other, member: each.member }, each)),
   );
   return [
     ...(minuteOf(is) === minuteOf(was) ? ["the same time as before"] : []),

@@ -40,6 +40,7 @@ import { type Choices, optionsWithTrait } from "../options";
 import { someNames } from "../intake/handed-in";
 import type { Gradebook } from "../roster/gradebook-rows";
 import { quotedList } from "../roster/table/table";
+import { pageNameOf } from "../students/own-grade";
 import { withGradesPublished } from "../students/published";
 import { gradedPartsOf, partsIn, describeParts } from "../folder/one-assignment";
 import { EXIT } from "../../run/outcome";
@@ -284,6 +285,7 @@ export class Publication {
     const pages = renderReportFiles(grades, this.options.out, {
       ...options,
       outdated,
+      maximum: this.memory.assignment?.maximum ?? this.gradebook?.maximum,
       isWithheld: withholdsResults(this.context),
     });
     const memoryFile = [MEMORY_FILE, formatMemoryFile(memory, this.options.out)] as const;
@@ -364,6 +366,6 @@ function formatComparison(before: GradesFile, after: GradesFile, list: ChangeLis
   return [...lines, ...differences.map((difference) => `Graded with ${difference}.`)];
 }
 
-export function studentPagePath({ submission }: Grade): string {
-  return `${pageFolder("students", submission)}/index.html`;
+export function studentPagePath(grade: Grade): string {
+  return `${pageFolder("students", pageNameOf(grade))}/index.html`;
 }

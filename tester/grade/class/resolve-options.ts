@@ -10,8 +10,8 @@ import { readEarlierGrading, type EarlierGrading } from "../folder/graded-folder
 import { checkSeeds, chooseSalt } from "../folder/folder-salt";
 import { readGradesFile } from "../folder/grades-file";
 import { refreshInheritedAdjustments, inheritOptions } from "../folder/inheritance";
-import { AssignmentCheck, partsOf } from "../folder/one-assignment";
-import { SavedOptions, type TypedOptions } from "../folder/saved-options";
+import { AssignmentCheck, checkSameAssignment, isOtherAssignment, partsOf } from "../folder/one-assignment";
+import { reusedChoices, SavedOptions, type TypedOptions } from "../folder/saved-options";
 import { warning, type Listener } from "../listener";
 import type { GradingPlan } from "../plan";
 import type { LateRule } from "../time/deadline";
@@ -27,6 +27,8 @@ import { pickChoices } from "../options";
 import type { GradesFile } from "../result";
 import { type Hunt, loadHunt } from "../hunt/hunt-grade";
 import type { StudentRow } from "../students/row";
+import { labsForTitle } from "./title";
+import { zoneNamed } from "../time/zone";
 import { loadGradebook } from "./gradebook-file";
 import { collectNotices, type Noticed } from "../notices";
 import type { Assignment, ListedPerson } from "../platforms/platform";
@@ -168,16 +170,33 @@ function loadSavedOptions(
   const { out, compare, forget = [] } = typed;
   const dropped = [...forget, ...Object.keys(pickChoices(typed))];
   const past = readEarlierGrading(out, listener, dropped);
+  checkSameAssignment(out, past, assignment);
   const compared =
     past.memory === undefined && compare !== undefined ? readEarlierGrading(compare, listener, dropped) : undefined;
-  const inherited = compared && inheritOptions(compare!, compared, typed, listener);
+  const isComparable = compared !== undefined && !isOtherAssignment(compared, assignment);
+  const inherited = isComparable ? inheritOptions(compare!, compared, typed, listener) : undefined;
   const earlier = inherited === undefined ? past : compared!;
-  const requested = withPlatformsDeadline(typed, assignment, earlier);
+  const requested = withLabsOfTitle(withPlatformsDeadline(typed, assignment, earlier), assignment, earlier);
   return {
     past,
     earlier,
     savedOptions: new SavedOptions(requested, past, listener, inherited ?? refreshInheritedAdjustments(past, typed)),
   };
+}
+
+/** The download's title decides on the lab parts, unless this command or an earlier one has chosen them. */
+function withLabsOfTitle(
+  typed: GradeOptions,
+  assignment: Assignment | undefined,
+  { memory }: EarlierGrading,
+): GradeOptions {
+  const saved = memory ? reusedChoices(memory, typed, typed.forget ?? []) : {};
+  if (memory?.fromSettings.includes("labs")) delete saved.labs;
+  const chosen = { ...saved, ...pickChoices(typed) };
+  if (assignment?.title === undefined || chosen.hunt !== undefined) return typed;
+  const courseParts = Object.keys(courseSettings(zoneNamed(chosen.timeZone)).grading.labs);
+  const labs = labsForTitle(assignment.title, chosen, courseParts);
+  return chosen.labs === undefined ? { ...typed, labs } : typed;
 }
 
 /** The download's deadline counts unless the instructor has given one. If it changes, the saved copy follows. */

@@ -8,7 +8,6 @@ import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import * as z from "zod";
 import { isFile } from "../../base/disk";
-import { indexBy } from "../../base/group-by";
 import { UsageError } from "../../base/usage-error";
 import { withAdjustments } from "../students/adjustments/apply";
 import { buildClassList } from "../students/adjustments/class-list";
@@ -25,6 +24,7 @@ import { NoticeLog, collectNotices } from "../notices";
 import { CHOICES, pickChoices, flagNameOf } from "../options";
 import { hasTotal, rowProblemsOf, submissionsOfOtherShards, type Grade, type GradesFile } from "../result";
 import { areSameAdjustments } from "../students/adjustments/adjustments-file";
+import { pageNameOf, recipientsOf, splitByMember } from "../students/own-grade";
 import { studentKey } from "../student";
 import { studentPagePath, Publication } from "../class/publication";
 import type { GradeOptions } from "../class/resolve-options";
@@ -93,7 +93,10 @@ function adjust(typed: AdjustOptions, baseListener: Listener): number {
 
   const graded = withAdjustments(joined, adjustments);
   const { grades } = graded;
-  const unchangedPages = readStudentPages(out, findUnchangedGrades(grades, stored.grades));
+  const unchangedPages = readStudentPages(
+    out,
+    findUnchangedGrades(splitByMember(grades), splitByMember(stored.grades)),
+  );
   const showHiddenRuns = choices.showHiddenRuns ?? showedHiddenRuns(stored);
   const outputs = { ...chooseOutputs(memory, grades, { out, env, showHiddenRuns }), book };
   const publication = new Publication({ graded, sent: unchangedPages }, outputs, past, log);
@@ -141,10 +144,10 @@ function showedHiddenRuns({ provenance }: GradesFile): boolean {
 
 /** Returns the grades whose pages can stay as they were sent. */
 function findUnchangedGrades(grades: readonly Grade[], before: readonly Grade[]): Grade[] {
-  const earlier = indexBy(before, "submission");
-  const pageFactsOf = (grade: Grade): unknown => [hasTotal(grade), grade.students?.map(studentKey)];
+  const earlier = new Map(before.map((grade) => [pageNameOf(grade), grade]));
+  const pageFactsOf = (grade: Grade): unknown => [hasTotal(grade), recipientsOf(grade)?.map(studentKey)];
   return grades.filter((grade) => {
-    const was = earlier.get(grade.submission);
+    const was = earlier.get(pageNameOf(grade));
     return (
       was !== undefined &&
       areSameAdjustments(was.adjustments, grade.adjustments) &&

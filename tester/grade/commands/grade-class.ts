@@ -22,6 +22,7 @@ import { readAdjustments, type AdjustedGrading } from "../stages/adjustments";
 import { openClass } from "../stages/download";
 import { computeGrades } from "../stages/grades";
 import { buildLedger } from "../stages/ledger";
+import { findZoneDependent } from "../stages/zone";
 import { writeOutputs } from "../stages/outputs";
 import { planGrading, type ClassPlan } from "../stages/plan";
 import { prepareSubmissions, runSubmissions } from "../stages/results";
@@ -86,13 +87,20 @@ function planClass(
   const resolved = log.accept(resolveOptions(typed, assignment));
   const grading = log.accept(readTables(resolved, people));
   const unwrapped = withoutWrapper(download, scratch, buildStudentDirectory(grading));
-  const ledger = log.accept(buildLedger(unwrapped, { ...grading, last: lastGradingOf(grading, scratch) }));
+  const readLedger = (tables: Grading) => buildLedger(unwrapped, { ...tables, last: lastGradingOf(tables, scratch) });
+  const ledger = log.accept(readLedger(grading));
+  const zoneDependent = findZoneDependent(
+    ledger,
+    unwrapped,
+    resolved,
+    (other) => readLedger(readTables(other, people).value).value,
+  );
   checkAssignment(
     ledger.submissions,
     { ...grading.options, book: grading.book, parts: grading.labs },
     log.about("class"),
   );
-  const plan = planGrading(ledger, grading);
+  const plan = planGrading({ ...ledger, zoneDependent }, grading);
   return { plan, grading: log.accept(readAdjustments(plan, grading)) };
 }
 

@@ -75,6 +75,8 @@ class Course {
   private rosterDay = this.day;
   private earned = 0;
   private adjustment: "add" | "total" | undefined;
+  /** The day of the files that were there when the adjustment was written. */
+  private adjustedOn = 0;
   private hasLatecomer = false;
   private steps = 0;
   private forget: NonNullable<GradeOptions["forget"]> = [];
@@ -101,7 +103,7 @@ class Course {
     else await this.grade(step === "compare" ? old : undefined);
     this.checkGradebook();
     const isUpload = typeof step === "object";
-    expect(this.said.includes("made for other files")).toBe(isUpload && this.adjustment !== undefined);
+    expect(this.said.includes("made for other files")).toBe(isUpload && this.adjustment === "add");
     expect(this.said.includes("the same time as before")).toBe(isUpload && !step.isRecorded);
     expect(this.said.includes("late holds ivo")).toBe(this.hasLatecomer);
     const isListed = /^ {2}Noor Haddad \(noor\) /m.test(this.said);
@@ -135,6 +137,7 @@ class Course {
 
   private writeAdjustments(step: "add" | "total" | "remove"): void {
     if (step === "remove") this.adjustment = undefined;
+    this.adjustedOn = this.day;
     put(this.out, { "adjustments.csv": step === "remove" ? "" : `student,${step},reason\nnoor,0.1,${this.steps}` });
     this.forget = ["adjustments"];
   }
@@ -159,6 +162,10 @@ class Course {
     return isShown && this.rosterDay < this.day;
   }
 
+  private get isWaiting(): boolean {
+    return this.adjustment === "total" && this.adjustedOn < this.day;
+  }
+
   private get total(): number {
     const tested = (this.earned / POINTS) * WORTH * (1 - (this.rosterDay - DUE_DAY) / 10);
     return { none: tested, add: tested + 0.1, total: 0.1 }[this.adjustment ?? "none"];
@@ -168,13 +175,14 @@ class Course {
     const rows = parse(readFileSync(join(this.out, "gradebook.csv")), { bom: true }).filter((row) =>
       /noor/.test(row.join()),
     );
-    expect(rows).not.toEqual([]);
+    expect(rows.length === 0).toBe(this.isWaiting);
     for (const row of rows) expect(Math.abs(parseFloat(row.at(-1)!) - (50 * this.total) / WORTH)).toBeLessThan(0.006);
   }
 
   /** A row that Moodle skips is a note on the student's line. */
   private checkSkip(isListed: boolean): void {
-    const isSkipped = this.term.gradebook === "moodle" && (this.total === 0 || this.total > WORTH + 1e-9);
+    const isSkipped =
+      this.term.gradebook === "moodle" && !this.isWaiting && (this.total === 0 || this.total > WORTH + 1e-9);
     expect(/note: gradebook: Moodle (may skip|skips)/.test(this.said)).toBe(isListed && isSkipped);
   }
 }

@@ -17,14 +17,16 @@ import {
   testsOf,
 } from "../result";
 import { counted } from "../../base/text/counted";
+import { groupBy } from "../../base/group-by";
 import { MachineFault } from "../../base/fault";
 import { tryParseJson } from "../../base/text/json";
 import { parseStored } from "../../base/text/stored";
 import { UsageError } from "../../base/usage-error";
 import { UNSUPPORTED_ADVICE } from "../hand-graded";
-import { MISSING_TIME_ADVICE, waitsForTime } from "../students/missing-time";
+import { unknownLatenessOf } from "../students/missing-time";
 import { warning, warnOf, type Listener } from "../listener";
 import { fullLabelsOf } from "../students/match/match";
+import { recipientsOf, splitByMember } from "../students/own-grade";
 import { hasAllPoints } from "../sheet";
 
 /** Returns whether a grading has finished in the folder. */
@@ -50,35 +52,36 @@ function isFromBeforeScaling({ provenance }: GradesFile): boolean {
 }
 
 /** Reports how many submissions were graded, and which have no grade. @returns the exit code */
-export function reportGrades(grades: readonly Grade[], out: string, listener: Listener): number {
+export function reportGrades(stored: readonly Grade[], out: string, listener: Listener): number {
+  const grades = splitByMember(stored);
   const ungraded = grades.filter((each) => !isGraded(each));
-  const full = grades.filter(hasAllPoints);
-  const file = join(out, "grades.csv");
-  listener.result(
-    `${counted(grades.filter(hasTotal).length, "submission")} graded, ${full.length} with full points: ${file}`,
+  const [graded, full] = [hasTotal, hasAllPoints].map(
+    (fits) => new Set(grades.filter(fits).map(({ submission }) => submission)).size,
   );
+  const file = join(out, "grades.csv");
+  listener.result(`${counted(graded, "submission")} graded, ${full} with full points: ${file}`);
   for (const grade of ungraded) listener.result(whyUngraded(grade));
   for (const grade of grades)
     for (const { text } of rowProblemsOf(grade))
       warning(listener).result(`${ownerLabelOf(grade)} has no grade yet. ${text}`);
-  reportWithheld(grades.filter(waitsForTime), listener);
+  reportUnknownLateness(grades, listener);
   return exitCodeOf(grades);
 }
 
-function ownerLabelOf({ students, submission }: Grade): string {
-  return students?.length === 1 ? fullLabelsOf(students) : submission;
+function ownerLabelOf(grade: Grade): string {
+  const students = recipientsOf(grade);
+  return students?.length === 1 ? fullLabelsOf(students) : grade.submission;
 }
 
-function reportWithheld(grades: readonly Grade[], listener: Listener): void {
-  if (grades.length === 0) return;
-  const names = grades.map(({ students, submission }) =>
-    students ? `${fullLabelsOf(students)}, submission ${submission}` : submission,
-  );
-  warnOf(
-    ["These students have no grade yet, because their work is flagged as late, and has no time:", ...names],
-    listener,
-  );
-  warning(listener).result(MISSING_TIME_ADVICE);
+function reportUnknownLateness(grades: readonly Grade[], listener: Listener): void {
+  for (const [words, waiting] of groupBy(grades, unknownLatenessOf)) {
+    if (words === undefined) continue;
+    const names = waiting.map((grade) =>
+      grade.students ? `${fullLabelsOf(recipientsOf(grade)!)}, submission ${grade.submission}` : grade.submission,
+    );
+    warnOf([`These students have no grade yet, because ${words.heading}:`, ...names], listener);
+    warning(listener).result(words.advice);
+  }
 }
 
 function whyUngraded(grade: Grade): string {

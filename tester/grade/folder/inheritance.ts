@@ -57,6 +57,7 @@ export function inheritOptions(
       choices,
       fromSettings: memory.fromSettings,
       writtenDue: memory.writtenDue,
+      zoneSource: memory.zoneSource,
       salt: memory.salt,
       unnamed,
       fitted: memory.fitted,

@@ -45,6 +45,8 @@ export interface RememberedOptions {
   fromSettings: readonly ChoiceName[];
   /** The deadline as the instructor wrote it. In `choices`, it has a UTC offset. Absent in an older folder. */
   writtenDue?: string | undefined;
+  /** Where the time zone came from, unless the instructor typed it. The settings may then replace it. */
+  zoneSource?: "settings" | "machine" | undefined;
   /** The salt's fingerprint, or {@link UNKNOWN_SALT}; absent if no seed was hidden. */
   salt?: string | undefined;
   /** File options, such as --roster, whose paths are unknown because an older version didn't save them. */
@@ -88,6 +90,7 @@ const fileSchema = z.object({
   nearby: z.record(z.string(), z.string()),
   fromSettings: z.array(z.string()),
   writtenDue: z.string().optional(),
+  zoneSource: z.enum(["settings", "machine"]).optional(),
   salt: z.string().optional(),
   unnamed: z.array(z.string()).optional(),
   firstParts: z.array(z.string()).optional(),
@@ -98,7 +101,14 @@ const fileSchema = z.object({
   cautions: z.array(z.array(z.string())).optional(),
   remarks: z.array(z.string()).optional(),
   history: historySchema.optional(),
-  assignment: z.looseObject({ dueMs: z.number().optional(), maximum: z.number().optional() }).optional(),
+  assignment: z
+    .looseObject({
+      url: z.string().optional(),
+      title: z.string().optional(),
+      dueMs: z.number().optional(),
+      maximum: z.number().optional(),
+    })
+    .optional(),
   placements: z.array(placementSchema).optional(),
 });
 
@@ -122,6 +132,7 @@ export function formatMemoryFile(memory: RememberedOptions, folder: string): str
     nearby,
     fromSettings,
     writtenDue,
+    zoneSource: memory.zoneSource,
     salt,
     unnamed,
     firstParts,
@@ -193,6 +204,7 @@ export function readMemoryFile(folder: string, dropped: readonly string[] = []):
     choices: { safetyCap: "none", ...choices },
     fromSettings: CHOICES.filter((name) => fromSettings.includes(name) || (isBeforeCap && name === "safetyCap")),
     writtenDue,
+    zoneSource: read.data.zoneSource,
     salt,
     unnamed: CHOICES.filter((name) => unnamed.includes(name)),
     firstParts,

@@ -1,11 +1,14 @@
 /**
- * A grades folder belongs to one assignment, that is, one set of lab parts. These checks refuse to reuse its saved
- * options and adjustments for another one.
+ * A grades folder belongs to one assignment: the one that was downloaded, or else one set of lab parts. These checks
+ * refuse to reuse its saved options and adjustments for another one.
  *
  * They refuse rather than guess, because for another assignment both keeping the deadline and dropping it could be
  * wrong.
  */
 import { UsageError } from "../../base/usage-error";
+import { shownLine } from "../../base/text/shown";
+import type { Assignment } from "../platforms/platform";
+import { inQuotes } from "../roster/table/sheet";
 import type { GradesFile } from "../result";
 import { type Adjustments } from "../students/adjustments/adjustments-file";
 import { flagNameOf, type ChoiceName, type Choices, OPTIONS, CHOICES } from "../options";
@@ -32,6 +35,30 @@ export function gradedPartsOf(file: GradesFile): string[] {
 export function describeParts(parts: readonly string[]): string {
   const labs = parts.map((part) => part.replace(HUNT_PREFIX, "").toUpperCase()).join(", ");
   return `${parts.at(0)?.startsWith(HUNT_PREFIX) ? "the bug hunt in " : ""}Lab ${labs}`;
+}
+
+/** Whether a folder was graded from the download of another assignment than this one. */
+export function isOtherAssignment(
+  { memory }: Pick<EarlierGrading, "memory">,
+  assignment: Assignment | undefined,
+): boolean {
+  const [old, now] = [memory?.assignment?.url, assignment?.url];
+  return old !== undefined && now !== undefined && old !== now;
+}
+
+/** @throws UsageError if the folder belongs to another assignment on the platform */
+export function checkSameAssignment(
+  out: string,
+  past: Pick<EarlierGrading, "memory">,
+  assignment: Assignment | undefined,
+): void {
+  if (!isOtherAssignment(past, assignment)) return;
+  const [old, now] = [past.memory!.assignment!, assignment!].map(({ title, url }) =>
+    title ? `${inQuotes(title)} (${url})` : url,
+  );
+  throw new UsageError(
+    shownLine(`${out} is the folder of ${old}, but this download is of ${now}. Grade it into a new folder.`),
+  );
 }
 
 /** Compares the parts that a command grades with those that its folder has. */

@@ -23,6 +23,7 @@ import { machineZoneName, zoneNamed } from "../time/zone";
 import type { GradingPlan } from "../plan";
 import type { EarlierGrading } from "./graded-folder";
 import { withSettings, type Defaults, pinDeadline } from "../rules";
+import { courseSettings } from "../settings";
 import { isFile } from "../../base/disk";
 import { UsageError } from "../../base/usage-error";
 import { type Listener, warning } from "../listener";
@@ -50,9 +51,13 @@ export interface FolderOptions {
  * but a new folder takes them from the one that --compare names.
  */
 export class SavedOptions<T extends TypedOptions> {
-  /** The class's time zone: from the command line, or else the remembered one, or else the machine's. */
+  /**
+   * The class's time zone: the one that this command or an earlier one named, or else the settings', or else the
+   * machine's.
+   */
   readonly zone: Zone;
   private readonly zoneName: string;
+  private readonly zoneSource: RememberedOptions["zoneSource"];
   private readonly forgotten: readonly Forgettable[];
   private readonly remembered: Choices;
 
@@ -68,7 +73,8 @@ export class SavedOptions<T extends TypedOptions> {
     this.remembered =
       source.memory === undefined ? {} : withShortPaths(reusedChoices(source.memory, typed, this.forgotten));
     this.checkFiles();
-    this.zoneName = typed.timeZone ?? this.remembered.timeZone ?? machineZoneName();
+    [this.zoneName, this.zoneSource] = this.chooseZone();
+    if (this.remembered.timeZone !== this.zoneName) delete this.remembered.timeZone;
     this.zone = zoneNamed(this.zoneName);
     this.resolveConflicts();
     this.reportReusedOptions();
@@ -77,10 +83,17 @@ export class SavedOptions<T extends TypedOptions> {
 
   /** The command's options, completed from the folder and the settings. @throws UsageError */
   get options(): T & Defaults {
-    return withSettings(
-      { ...this.typed, ...this.remembered, ...mergeMatches([this.remembered, this.typed]) },
-      this.zone,
-    );
+    return withSettings({ ...this.typed, ...this.remembered, ...mergeMatches([this.remembered, this.typed]) });
+  }
+
+  private chooseZone(): [name: string, source: RememberedOptions["zoneSource"]] {
+    const saved = this.remembered.timeZone;
+    const source = this.source.memory?.zoneSource;
+    const named = this.typed.timeZone ?? (source === undefined ? saved : undefined);
+    if (named !== undefined) return [named, undefined];
+    const { timeZone } = courseSettings(zoneNamed(saved)).grading.late;
+    if (timeZone !== undefined) return [timeZone, "settings"];
+    return saved === undefined ? [machineZoneName(), "machine"] : [saved, source];
   }
 
   /** Stops a command that would accidentally drop the folder's roster or bug hunt. @throws UsageError */
@@ -119,6 +132,7 @@ export class SavedOptions<T extends TypedOptions> {
       choices,
       fromSettings,
       writtenDue,
+      zoneSource: this.zoneSource,
       salt,
       carried: adjustmentsMemory?.carried,
       carriedFrom: adjustmentsMemory?.carriedFrom,
@@ -195,7 +209,7 @@ export class SavedOptions<T extends TypedOptions> {
     const { zone } = this;
     for (const name of optionsWithTrait("setting").filter((each) => this.isSavedFromSettings(each))) {
       const currentSetting = choicesToTexts(
-        withSettings(pickChoices({ ...this.remembered, [name]: undefined, ...pickChoices(this.typed) }), zone),
+        withSettings(pickChoices({ ...this.remembered, [name]: undefined, ...pickChoices(this.typed) })),
       )[name];
       // Older versions stored a deadline of 23:59 as 23:59:00 instead of 23:59:59, so treat both as unchanged.
       const forms =

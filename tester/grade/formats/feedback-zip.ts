@@ -8,6 +8,7 @@ import { withTimelinesInside } from "../pages/standalone-page";
 import type { Platform, Recipient } from "../platforms/platform";
 import { PLATFORMS } from "../platforms/platforms";
 import type { GradesFile } from "../result";
+import { pageNameOf } from "../students/own-grade";
 import { gradeFinder } from "../students/published";
 import type { StudentRow } from "../students/row";
 import { makeEnrollmentCheck, labelOfRow, personOf } from "../students/table";
@@ -16,7 +17,7 @@ export interface Feedback {
   platform: Platform;
   /** The zip's name. */
   zip: string;
-  /** The submission whose page goes to each path in the zip. */
+  /** The name of the page that goes to each path in the zip. */
   submissions: ReadonlyMap<string, string>;
   /** The students who have a page, but no place in the zip. */
   unreached: string[];
@@ -46,8 +47,8 @@ export function planFeedbackZip(file: GradesFile): Feedback | undefined {
   const gradeOf = gradeFinder(grades);
   const uploads = uploadsBySubmission(file);
   const graded = students.filter(makeEnrollmentCheck(students)).flatMap((row) => {
-    const submission = gradeOf(row)?.submission;
-    return submission === undefined ? [] : { row, submission, upload: uploads.get(submission) };
+    const grade = gradeOf(row);
+    return grade === undefined ? [] : { row, submission: pageNameOf(grade), upload: uploads.get(grade.submission) };
   });
   for (const platform of PLATFORMS) {
     if (platform.feedback === undefined) continue;

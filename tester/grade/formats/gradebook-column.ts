@@ -90,6 +90,12 @@ export class ColumnPoints {
       );
   }
 
+  /** The maximum, if all rows have the same. */
+  get commonMaximum(): number | undefined {
+    const all = new Set(this.table.rows.map((row) => this.maximumAt(row)));
+    return all.size === 1 ? [...all][0] : undefined;
+  }
+
   /** Returns undefined if the column has no maximum above 0. */
   maximumAt(row: Row): number | undefined {
     return [this.maximumText(row), this.greatestMaximum].map(parseGradebookNumber).find((maximum) => maximum > 0);

@@ -66,16 +66,34 @@ export function findSingleColumn(table: Table, requestedColumn: string | undefin
   return candidates.some(({ name }) => parseCanvasAssignment(name)) ? undefined : table.columnNamed(requestedColumn);
 }
 
+/** Matches a title that is a lab's. `Quiz 2A` is another assignment. */
+const LAB_TITLE = /^(.*(\blab|raft)|\W*\d)/i;
+
+const PART_LETTER = /\d[a-z](?![a-z])/i;
+
 /**
- * Returns a column for each graded lab part, or none unless each has exactly one. Only a title that starts with the
- * lab's name counts, because `Quiz 2A` is another assignment.
+ * Reads an assignment's title like a column's header.
+ *
+ * @returns the lab parts of the course that it names, whether it names each by its letter, and whether it can mean
+ *   nothing else. `Lab 2: Elections` may be only a part of Lab 2
  */
+export function readTitle(
+  name: string,
+  inUse: readonly string[],
+): { parts: string[]; isByLetter: boolean; isClear: boolean } {
+  const title = normalizeTitle({ name }, inUse);
+  const parts = partsNamedBy({ name }, inUse).filter((lab) => isInUse(lab, inUse));
+  const isByLetter = PART_LETTER.test(title);
+  const isWholeLab = !/\bparts?\b/i.test(title) && !hasExtraWords({ name }, inUse);
+  return { parts, isByLetter, isClear: parts.length > 0 && (isByLetter ? LAB_TITLE.test(title) : isWholeLab) };
+}
+
+/** Returns a column for each graded lab part, or none unless each has exactly one. */
 function columnsByPart(columns: readonly Column[], graded: readonly string[]): Column[] {
   const names = labNamesFor(graded);
   const labColumns = columns.flatMap((column) => {
     const parts = partsNamedBy(column, graded);
-    const isLab =
-      names.meaningOf(column) === undefined && /^(.*(\blab|raft)|\W*\d)/i.test(normalizeTitle(column, graded));
+    const isLab = names.meaningOf(column) === undefined && LAB_TITLE.test(normalizeTitle(column, graded));
     return isLab && parts.length > 0 && parts.every((part) => graded.includes(part)) ? [{ column, parts }] : [];
   });
   const isClear = graded.every((part) => labColumns.filter(({ parts }) => parts.includes(part)).length === 1);
@@ -118,7 +136,7 @@ function targetForNamedParts(column: Column, graded: readonly string[]): Target 
 const PLAIN_WORDS = /\b(raft|labs?|parts?|and)\b|\bPoints Grade\s*$/gi;
 
 /** Whether a title says more than the names of lab parts. `Lab 2A design doc` may be another assignment. */
-function hasExtraWords(column: Column, graded: readonly string[]): boolean {
+function hasExtraWords(column: Pick<Column, "name">, graded: readonly string[]): boolean {
   const rest = labNamesFor(graded).withoutLabs(normalizeTitle(column, graded));
   return /[\p{L}\d]/u.test(rest.replace(PLAIN_WORDS, ""));
 }
@@ -141,7 +159,7 @@ function targetForSingleColumn(column: Column, graded: readonly string[], isChos
   const parts = graded.filter((part) => named.includes(part));
   const checkNote = askToCheckColumn(column, graded);
   const title = normalizeTitle(column, graded);
-  const namesLetter = /\d[a-z](?![a-z])/i.test(title);
+  const namesLetter = PART_LETTER.test(title);
   // A title such as `Raft Part 1` is for only some of the graded parts, but doesn't say which.
   if (!isChosen && graded.length > 1 && /\bparts?\b/i.test(title) && !namesLetter)
     throw new TableError(

@@ -57,6 +57,8 @@ export interface FilledGradebook {
   filled: number;
   /** The number of students in the export. */
   listed: number;
+  /** The maximum of the column, if a single one gets the whole total. */
+  maximum: number | undefined;
   platform: Platform | undefined;
   /** The table of students, updated with the cells that this file publishes. */
   students: StudentRow[];
@@ -129,6 +131,8 @@ export function fillGradebook(book: Gradebook, graded: GradedClass, options: Gra
     columns: targetColumns.map(({ target }) => target.column.name),
     filled: filled.length,
     listed: decisions.length,
+    maximum:
+      targetColumns[0].target.parts.length === options.parts.length ? targetColumns[0].points.commonMaximum : undefined,
     platform: targetColumns[0].gradeColumn.platform,
     students: graded.students.map((row) => ({ ...(published.get(row) ?? row), closedColumns: closed.get(row) })),
   };

@@ -19,6 +19,7 @@ import {
   isLabGraded,
 } from "../result";
 import { STUDENT_COLUMNS, type Student } from "../student";
+import { recipientsOf, splitByMember } from "../students/own-grade";
 import { shortHash } from "../candidate/submission";
 import { sheetOf, deductionsInWords } from "../sheet";
 import { roundPoints } from "../../score/round-points";
@@ -88,10 +89,12 @@ function adjustmentCells(grade: Grade): (string | number)[] {
 }
 
 /**
- * Returns grades.csv: a row for each submission in the given order, then one for each student who submitted nothing.
- * The output is deterministic. Cells that a spreadsheet would treat as formulas are escaped.
+ * Returns grades.csv: a row for each submission in the given order, and for each member with a grade of her own, then
+ * one for each student who submitted nothing. The output is deterministic. Cells that a spreadsheet would treat as
+ * formulas are escaped.
  */
-export function gradesCsv(grades: readonly Grade[], absent: readonly Absent[] = []): string {
+export function gradesCsv(stored: readonly Grade[], absent: readonly Absent[] = []): string {
+  const grades = splitByMember(stored);
   const labs = grades[0]?.labs.map(({ lab }) => lab) ?? [];
   const hasStudents = absent.length > 0 || grades.some(({ students }) => students !== undefined);
   const isLate = grades.some(({ lateness }) => lateness !== undefined);
@@ -115,7 +118,7 @@ export function gradesCsv(grades: readonly Grade[], absent: readonly Absent[] = 
   ];
   const rows = grades.map((grade) => {
     const { earned, points } = sheetOf(grade);
-    return rowOf(shownLine(grade.submission), grade.students, lateCell(grade), [
+    return rowOf(shownLine(grade.submission), recipientsOf(grade), lateCell(grade), [
       isOneOfSeveral(grade) ? "several submissions" : isWithheld(grade) ? "open" : statusOf(grade),
       hasTotal(grade) ? String(earned) : "",
       points,

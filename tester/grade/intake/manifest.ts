@@ -28,7 +28,8 @@ export function readManifests(folder: string, names: readonly string[]): Downloa
     last = platform.manifest.read(readTextFile(file, platform.manifest.bytesMax).text, file);
     for (const [entry, listed] of last.submissions) {
       const each = { ...listed, platform };
-      if (!isDeepStrictEqual(submissions.get(entry) ?? each, each))
+      const [old, now] = [submissions.get(entry) ?? each, each].map(({ writtenTime: _, ...facts }) => facts);
+      if (!isDeepStrictEqual(old, now))
         throw new FileError(
           `${file}, ${entry}: Another metadata file has other students or another time for it. Keep only the newest export.`,
         );

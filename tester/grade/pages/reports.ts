@@ -13,6 +13,8 @@ import { folderName } from "../candidate/folder-name";
 import { type Absent, type Grade, type TestGrade, isOneOfSeveral, type LabGrade } from "../result";
 import { renderClassPage } from "./class-page";
 import { PAGE_FOLDERS, pageFolder } from "./markup";
+import { memberGradesOf, pageNameOf, splitByMember } from "../students/own-grade";
+import { withTimelinesInside } from "./standalone-page";
 import { renderStudentPage } from "./student-page";
 import { codeFileFor, readExcerpt, timelineFile } from "./timelines";
 import type { FolderFacts } from "./sections/next-section";
@@ -31,6 +33,8 @@ export interface ReportOptions {
   facts?: Omit<FolderFacts, "waiting">;
   /** The version of the kit that made the grades, if they record it. */
   version?: string | undefined;
+  /** The assignment's maximum on the platform, if it is known. */
+  maximum?: number | undefined;
 }
 
 /**
@@ -41,7 +45,16 @@ export interface ReportOptions {
 export function renderReportFiles(
   grades: readonly Grade[],
   folder: string,
-  { showHidden, isWithheld = false, isAnonymous = false, absent = [], facts, outdated, version }: ReportOptions,
+  {
+    showHidden,
+    isWithheld = false,
+    isAnonymous = false,
+    absent = [],
+    facts,
+    outdated,
+    version,
+    maximum,
+  }: ReportOptions,
 ): Map<string, string> {
   const built = (name: OutputName) => readBuiltFile(name).toString("utf8");
   const implOf = (submission: string) =>
@@ -56,9 +69,9 @@ export function renderReportFiles(
   const style = built("student-page.css");
   for (const reader of PAGE_FOLDERS) {
     const isInstructor = reader === "instructor";
-    for (const grade of grades) {
-      const path = pageFolder(reader, grade.submission);
-      const pageDirectory = join(folder, path);
+    // The class report links to each submission's page for the instructor.
+    for (const grade of isInstructor ? [...grades, ...grades.flatMap(memberGradesOf)] : splitByMember(grades)) {
+      const pageDirectory = join(folder, pageFolder(reader, grade.submission));
       const studentFolderLink = isInstructor ? `../../${pageFolder("students", grade.submission)}/` : "";
       // The instructor's page also uses the timelines in the student's folder.
       const placesOf = ({ failure }: TestGrade): string[] => {
@@ -72,6 +85,7 @@ export function renderReportFiles(
       const page = renderStudentPage(isInstructor ? grade : withoutHiddenTests(released), {
         style,
         version,
+        maximum,
         changes: facts?.lastChanges,
         showHidden: showHidden || isInstructor,
         impl,
@@ -81,7 +95,9 @@ export function renderReportFiles(
             .flatMap((place) => readExcerpt(join(pageDirectory, place)) ?? [])
             .at(0),
       });
-      pages.set(`${path}/index.html`, page);
+      // A member's own page can't link to her team's timelines, because she is sent only her folder.
+      const whole = grade.member ? withTimelinesInside(page, pageDirectory) : page;
+      pages.set(`${pageFolder(reader, pageNameOf(grade))}/index.html`, whole);
     }
   }
   return pages;
@@ -111,7 +127,7 @@ export function withoutNames(grades: readonly Grade[]): Grade[] {
     doubts: doubts?.map(({ about, isSettled }) => ({ about, isSettled, text: "" })),
     lateness,
     worth,
-    adjustments: adjustments?.map((each) => ({ ...each, reason: "" })),
+    adjustments: adjustments?.map(({ kind, points, lab }) => ({ kind, points, lab, reason: "" })),
   }));
 }
 

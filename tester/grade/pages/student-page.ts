@@ -9,8 +9,9 @@ import { withoutHiddenRuns } from "../hidden";
 import { shortHash } from "../candidate/submission";
 import { hasTotal, isOneOfSeveral, noGradeWords, testsOf, type Grade } from "../result";
 import { severalSubmissionsInWords } from "../student";
-import { sheetOf, type GradeSheet } from "../sheet";
-import { INSTRUCTOR_TAG, nameMarkup, section, visibleName } from "./markup";
+import { memberGradesOf, pageNameOf, recipientsOf } from "../students/own-grade";
+import { scalePoints, sheetOf, type GradeSheet } from "../sheet";
+import { INSTRUCTOR_TAG, nameMarkup, pageLink, section, visibleName } from "./markup";
 import type { FailedTestOptions } from "./feedback/failed-tests";
 import { renderAllTests } from "./feedback/all-tests";
 import { changeNotice, type DatedChange } from "./feedback/change-notice";
@@ -26,6 +27,8 @@ interface StudentPageOptions extends Omit<FailedTestOptions, "impl" | "folder"> 
   style: string;
   /** The version of the kit that made the grade. */
   version?: string | undefined;
+  /** The assignment's maximum on the platform, if it is known. */
+  maximum?: number | undefined;
   /** The changes of the whole class. */
   changes?: readonly DatedChange[] | undefined;
 }
@@ -41,23 +44,25 @@ export function renderStudentPage(fullGrade: Grade, options: StudentPageOptions)
   const { impl = folder } = options;
   const sheet = sheetOf(grade);
   const isInstructor = options.impl !== undefined;
-  const scoreText = hasTotal(grade) ? `${sheet.earned} of ${sheet.points} points` : noGradeWords(grade);
+  const { maximum = sheet.points } = options;
+  const points = scalePoints(sheet, maximum);
+  const scoreText = hasTotal(grade) ? `${points} of ${maximum} points` : noGradeWords(grade);
   const names = namesOf(grade);
   const { cards, linksTo } = lossCards(grade, sheet, { ...options, impl, folder });
   const change = options.changes?.find(
-    ({ submission, after }) => submission === grade.submission && after === sheet.earned,
+    ({ submission, after }) => submission === pageNameOf(grade) && after === sheet.earned,
   );
-  const score = hasTotal(grade) ? `<b>${sheet.earned}</b> of ${sheet.points} points` : `<b>${scoreText}</b>`;
+  const score = hasTotal(grade) ? `<b>${points}</b> of ${maximum} points` : `<b>${scoreText}</b>`;
   const main = [
     `<div class="title"><h1>${names.map(nameMarkup).join(" and ")}</h1><p class="score">${score}</p>`,
-    `<p class="faint">${summaryOf(grade, cards.length)}</p></div>`,
-    ...(change && hasTotal(grade) ? [changeNotice(change)] : []),
+    `<p class="faint">${scaleOf(grade, sheet, maximum)}${summaryOf(grade, cards.length)}</p></div>`,
+    ...(change && hasTotal(grade) ? [changeNotice(scaleChange(change, sheet, maximum))] : []),
     ...noGradeSection(grade, { isInstructor }),
     ...otherNotes(grade, sheet).map((note) => `<p>${isolate(note)}</p>`),
     ...(isInstructor ? instructorLines(grade) : []),
     ...cards,
     hasResults(grade)
-      ? section("points", "How the points add up", pointsTable(labs, sheet, linksTo), renderAllTests(labs))
+      ? section("points", "How the points add up", pointsTable(labs, sheet, linksTo, maximum), renderAllTests(labs))
       : "",
     ...warningsSection(labs, impl, folder),
   ];
@@ -89,6 +94,18 @@ function footerOf(grade: Grade, hasFailures: boolean, { impl, version }: Student
   ];
 }
 
+/** The rest of the page counts in the lab's own points. */
+function scaleOf(grade: Grade, { earned, points }: GradeSheet, maximum: number): string {
+  return hasTotal(grade) && maximum !== points
+    ? `That is ${earned} of ${points} points in the lab, which this page explains. `
+    : "";
+}
+
+function scaleChange(change: DatedChange, sheet: GradeSheet, maximum: number): DatedChange {
+  const before = scalePoints({ ...sheet, earned: change.before!, share: change.before! / sheet.points }, maximum);
+  return { ...change, before, after: scalePoints(sheet, maximum) };
+}
+
 function summaryOf(grade: Grade, failures: number): string {
   const tests = testsOf(grade);
   const passed = tests.filter(({ verdict }) => verdict === "pass").length;
@@ -97,13 +114,17 @@ function summaryOf(grade: Grade, failures: number): string {
 }
 
 /** Returns whom the page is for. A submission may be named after someone else. */
-function namesOf({ students = [], submission }: Grade): string[] {
-  const names = students.map(fullLabelOf).filter(Boolean);
-  return names.length === 0 ? [submission] : names;
+function namesOf(grade: Grade): string[] {
+  const names = (recipientsOf(grade) ?? []).map(fullLabelOf).filter(Boolean);
+  return names.length === 0 ? [grade.submission] : names;
 }
 
-function instructorLines({ students, submission, timeDispute }: Grade): string[] {
+function instructorLines(grade: Grade): string[] {
+  const { students, submission, timeDispute } = grade;
+  const linkTo = (own: Grade): string =>
+    `<a href="../../${escape(pageLink(pageNameOf(own)))}">${nameMarkup(namesOf(own)[0])}</a>`;
   return [
+    ...memberGradesOf(grade).map((own) => `<p>${linkTo(own)} has a separate grade, with further adjustments.</p>`),
     ...(students === undefined ? [] : [`<p class="faint">The submission is ${nameMarkup(submission)}.</p>`]),
     ...(timeDispute ? [`<p>The time is disputed: ${escape(timeDispute)}.</p>`] : []),
   ];

@@ -78,6 +78,8 @@ export interface ListedSubmission {
   owner: string;
   submitters: Submitter[];
   submittedAtMs?: number | undefined;
+  /** That time as it is written, if its offset may be the course's. */
+  writtenTime?: string | undefined;
   /** Why it can't be graded yet, and how to settle that. */
   problem?: string | undefined;
 }
@@ -93,6 +95,9 @@ export interface ListedPerson extends Submitter {
 
 /** What a download says about the assignment. A grades folder stores all of it, with any further fields. */
 export interface Assignment {
+  /** Identifies the assignment. */
+  url?: string | undefined;
+  title?: string | undefined;
   /** The deadline, which is used if there is no --due. */
   dueMs?: number | undefined;
   maximum?: number | undefined;

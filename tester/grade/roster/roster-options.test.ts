@@ -67,7 +67,7 @@ test.each([
 
 test("the command says what it read, who has two submissions, and whose time is unknown", () => {
   writeFileSync(file, Buffer.from("Systems 2026\nname;login;room\nZo\xeb Lee;zl1;4\n", "latin1"));
-  const late = lateRuleFrom(ASKED);
+  const late = lateRuleFrom({ ...ASKED, latePenalty: 0 });
   const held = ["zl1", "Zoë Lee"].map((name) => ({ name, path: name, isLate: false }));
   const attributed = attributeGrades([], held, { late, roster: loadRoster(file, late, listener) });
   for (const tell of [reportMatchProblems, reportMatchRemarks]) tell(attributed, listener);

@@ -29,13 +29,14 @@ export function computeGrades(
   { hunt, worth, late }: GradesOptions,
   adjustments: Adjustments,
 ): Noticed<ClassGrades> {
-  const { submissions, table: roster } = ledger;
+  const { submissions, table: roster, zoneDependent } = ledger;
   const hashes = new Map(provenance.submissions.map(({ name, hash }) => [name, hash]));
   const attributed = attributeGrades(hunt?.judged(tested, candidates, submissions, roster) ?? tested, submissions, {
     late,
     roster,
     worth,
     hashes,
+    zoneDependent,
   });
   const graded = withAdjustments(
     {

@@ -36,6 +36,8 @@ export interface Ledger {
   waiting: Unclaimed["students"];
   /** Undefined without a roster or a gradebook. */
   table: ClassTable | undefined;
+  /** The submissions whose penalty depends on a time zone that nobody has stated. */
+  zoneDependent?: ReadonlySet<string>;
 }
 
 interface LedgerOptions extends Partial<Pick<Grading, "labs" | "book" | "newMatches">> {

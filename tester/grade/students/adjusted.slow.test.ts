@@ -40,20 +40,14 @@ describe("an adjustment", () => {
       ],
     ],
     [
-      "sets the total of new files",
+      "that sets a total waits after new files",
       [{ ...ANN, ...total("ann,1,Old") }, { "class/ann/raft.ts": `${RAFT};` }],
-      [
-        "exit 0: ann 1",
-        'Ann A (ann)  1 → 1  new files; note: the adjustment was made for other files (total 1, "Old")',
-      ],
+      ["exit 2: no cells", "Ann A (ann)  1 → none  new files; the total was given for other work"],
     ],
     [
-      "sets the total of work that arrives later",
+      "that sets a total waits if work arrives later",
       [{ ...ANN, ...total("bob,0,Old") }, BOTH],
-      [
-        "exit 0: ann 1.5, bob 0",
-        'Bob B (bob)  0 → 0  new files in "bob"; note: the adjustment was made for no submission (total 0, "Old")',
-      ],
+      ["exit 2: ann 1.5", 'Bob B (bob)  0 → none  new files in "bob"; the total was given for other work'],
     ],
     [
       "adds to work that arrives later",
@@ -78,11 +72,11 @@ describe("an adjustment", () => {
       ],
     ],
     [
-      "reaches a new teammate",
+      "doesn't reach a new teammate",
       [{ ...ANN, "roster.csv": "login\nann\nbob", ...added("ann,-1,Old") }, TEAM],
       [
-        "exit 0: ann 0.5, bob 0.5",
-        'Bob B (bob)  none → 0.5  submission: "ann"; adjustment: -1, "Old"',
+        "exit 0: ann 0.5, bob 1.5",
+        'Bob B (bob)  none → 1.5  submission: "ann"',
         "Ann A (ann)  0.5 → 0.5  team: now 2 students",
       ],
     ],

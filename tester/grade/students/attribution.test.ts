@@ -26,6 +26,8 @@ const CLASS = [
   makeSubmission("mallory"),
 ];
 
+const FREE = { ...RULE, percentADay: 0 };
+
 test("each grade lists its students, and a group gets the latest deadline of its members", () => {
   const grades = CLASS.map(({ name }) => gradeOf(name, [labWith([testWith()])]));
   const { grades: found, absent, strangers } = attributeGrades(grades, CLASS, { late: RULE, roster: ROSTER });
@@ -70,7 +72,7 @@ test("a lab part may count for more or less than its points", () => {
 
 test("a student with two submissions is reported in every shard", () => {
   const both = [makeSubmission("al1"), makeSubmission("Ada Lovelace")];
-  const { grades, doubles, untimed } = attributeGrades([gradeOf("al1")], both, { late: RULE, roster: ROSTER });
+  const { grades, doubles, untimed } = attributeGrades([gradeOf("al1")], both, { late: FREE, roster: ROSTER });
   expect(doubles).toMatchObject([{ student: { login: "al1" }, submissions: ["al1", "Ada Lovelace"] }]);
   expect(grades[0].students).toMatchObject([{ login: "al1", submissions: 2 }]);
   expect(grades[0].notes).toEqual([
@@ -108,7 +110,7 @@ test.each(["Grace Hopper_202 + Alan Turing_203", "Alan Turing_203 + Grace Hopper
 
 test("work without a time is reported only if there is a deadline", () => {
   const undated = [makeSubmission("undated")];
-  expect([RULE, { percentADay: 0 }].map((late) => attributeGrades([], undated, { late }).untimed)).toEqual([
+  expect([FREE, { percentADay: 0 }].map((late) => attributeGrades([], undated, { late }).untimed)).toEqual([
     ["undated"],
     [],
   ]);

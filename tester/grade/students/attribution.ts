@@ -10,7 +10,7 @@ import type { HandedIn } from "../intake/handed-in";
 import type { LateRule } from "../time/deadline";
 import type { Grade } from "../result";
 import type { Caution } from "../listener";
-import { lacksTime, MISSING_TIME } from "./missing-time";
+import { latenessDoubt, type UnknownLateness } from "./missing-time";
 import type { Directory } from "./match/directory";
 import { matchInWords } from "./match/match";
 import { matchSubmission } from "./match/owners";
@@ -51,6 +51,8 @@ export interface Attributed {
   doubles: SeveralSubmissions[];
   /** The submissions that count as on time only because nothing says when they were made. */
   untimed: string[];
+  /** The percentage that each submission loses for lateness. */
+  penalties: Map<string, number>;
 }
 
 /** The inputs to a grade that don't come from the tests. */
@@ -61,20 +63,46 @@ interface CourseRecords {
   worth?: Readonly<Record<string, number>>;
   /** The hash of each submission's files. */
   hashes?: ReadonlyMap<string, string>;
+  /** The submissions whose penalty depends on a time zone that nobody has stated. */
+  zoneDependent?: ReadonlySet<string> | undefined;
 }
 
 type OwnedSubmission = HandedIn & Ownership;
 
+type TimedSubmission = OwnedSubmission & { timing: Timing };
+
 /** Returns the doubts that withhold a grade because its time is unusable or missing, if there are any. */
-function findTimeDoubts(
-  { owners, timing }: OwnedSubmission & { timing: Timing },
-  late: CourseRecords["late"],
-  roster: CourseRecords["roster"],
-): Pick<Grade, "doubts"> {
+function findTimeDoubts(each: TimedSubmission, records: CourseRecords, hasAnyTimes: boolean): Pick<Grade, "doubts"> {
+  const { problems } = each.timing;
+  if (problems.length > 0) return { doubts: problems.map((text) => ({ about: "row", text })) };
+  const unknown = whyLatenessIsUnknown(each, records, hasAnyTimes);
+  return unknown === undefined ? {} : { doubts: [latenessDoubt(unknown)] };
+}
+
+function whyLatenessIsUnknown(
+  { name, owners, timing }: TimedSubmission,
+  { late, roster, zoneDependent }: CourseRecords,
+  hasAnyTimes: boolean,
+): UnknownLateness | undefined {
   const isInClass = roster === undefined || owners.some(({ isOffRoster }) => !isOffRoster);
-  const missing = isInClass && lacksTime(timing, late) ? [MISSING_TIME] : [];
-  const doubts = timing.problems.length > 0 ? timing.problems.map((text) => ({ about: "row", text })) : missing;
-  return doubts.length > 0 ? { doubts } : {};
+  if (!isInClass || late.percentADay === 0) return undefined;
+  if (timing.isFlagged && timing.submittedAtMs === undefined) return "flag";
+  if (zoneDependent?.has(name)) return "zone";
+  return hasAnyTimes ? undefined : "no times";
+}
+
+/** Whether an input has a time, a date or a flag for this submission, or would have a flag if it were late. */
+function showsLateness({ platform, datesMs, owners, timing }: TimedSubmission): boolean {
+  const { submittedAtMs, isFlagged, problems } = timing;
+  const hasStatus = owners.some(({ status }) => status?.hasSubmitted);
+  return (
+    submittedAtMs !== undefined ||
+    isFlagged ||
+    hasStatus ||
+    problems.length > 0 ||
+    !!datesMs?.length ||
+    !!platform?.names?.flagsLateWork
+  );
 }
 
 /**
@@ -85,8 +113,9 @@ function findTimeDoubts(
 export function attributeGrades(
   grades: readonly Grade[],
   handedIn: readonly HandedIn[],
-  { late, roster, worth = {}, hashes = new Map() }: CourseRecords,
+  records: CourseRecords,
 ): Attributed {
+  const { late, roster, worth = {}, hashes = new Map<string, string>() } = records;
   const teams = new Teams(roster, handedIn);
   const owned = handedIn.map((each) => ({ ...each, ...teams.ownershipOf(each) }));
   const daysLateOf = (each: OwnedSubmission): number => resolveTiming(each, each.authors, late).lateness?.days ?? 0;
@@ -118,11 +147,13 @@ export function attributeGrades(
   const attempts = new Map([...countedFor.keys()].map((student) => [studentKey(student), attemptsOf(student)]));
   const namesOf = (matches: (each: (typeof attributed)[number]) => boolean): string[] =>
     attributed.filter(matches).map(({ name }) => name);
+  // A roster may have times only for the late students.
+  const hasAnyTimes = attributed.some(showsLateness) || !!roster?.students.some(({ submittedAtMs }) => submittedAtMs);
   const teammates = attributed.flatMap(({ students, authors }) => students.filter((owner) => !authors.includes(owner)));
   return {
     grades: grades.map((grade) => {
       const each = byName.get(grade.submission)!;
-      const timed = { ...withSubmissionFacts(grade, each, late, worth), ...findTimeDoubts(each, late, roster) };
+      const timed = { ...withSubmissionFacts(grade, each, late, worth), ...findTimeDoubts(each, records, hasAnyTimes) };
       return withStudents(timed, each.students.map(studentOf));
     }),
     absent: roster?.students.filter((student) => !countedFor.has(student) && !student.isOffRoster).map(studentOf),
@@ -135,12 +166,13 @@ export function attributeGrades(
     lacksNames: roster?.students.every(({ name }) => name === "") === true && attributed.some(isUnmatchedFullName),
     undecided: roster === undefined ? new Map<string, Caution>() : findUndecidedMatches(attributed, roster),
     doubles: findSeveralSubmissions(countedFor, studentOf),
-    untimed: late.dueMs === undefined ? [] : namesOf(isUntimed),
+    untimed: late.dueMs === undefined || (late.percentADay > 0 && !hasAnyTimes) ? [] : namesOf(isUntimed),
+    penalties: new Map(attributed.map(({ name, timing }) => [name, timing.lateness?.percent ?? 0])),
   };
 }
 
 /** Whether nothing says when the submission was made. If a platform flags each late upload, the others need no time. */
-function isUntimed({ platform, timing, open }: OwnedSubmission & { timing: Timing }): boolean {
+function isUntimed({ platform, timing, open }: TimedSubmission): boolean {
   if (open !== undefined) return false;
   const { submittedAtMs, isFlagged, dispute, problems } = timing;
   return (

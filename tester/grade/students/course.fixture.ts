@@ -12,6 +12,7 @@ import { Hearing } from "./listed.fixture";
 
 export const BOOK = "Student,ID,SIS Login ID,Raft (41)\nPoints Possible,,,3\nAnn A,1,ann,\nBob B,2,bob,\n";
 export const LATE = { due: "2026-12-07 23:59", timeZone: "UTC", latePenalty: 10 };
+const TIME_OR_FLAG = /\d:\d\d|20\d\d[- ]|_\d+_\d+_|\blate\b|submitted for|\.xlsx$/i;
 const USUAL = {
   labs: ["2a/lone-server"],
   seeds: 2,
@@ -60,6 +61,11 @@ export function courseWith(files: Record<string, string>) {
     merge: (...shards: string[]) => {
       const hearing = hear();
       return hearing.checked(mergeFolders(shards.map(at), { out: at("out") }, hearing.listener));
+    },
+    /** The deadline, with a penalty if the inputs have a time or a flag. Otherwise, a penalty withholds all grades. */
+    lateRule(): typeof LATE {
+      const inputs = Object.entries(filesIn(root)).filter(([path]) => /^(class\/|[^/]*$)/.test(path));
+      return inputs.flat().some((text) => TIME_OR_FLAG.test(text)) ? LATE : { ...LATE, latePenalty: 0 };
     },
     /** What the last command printed. */
     said: () => last.said.join("\n"),

@@ -57,6 +57,7 @@ function combineTimes(
   return {
     extension: own.extension || exported.extension,
     submittedAtMs: own.submittedAtMs,
+    writtenTime: own.writtenTime ?? exported.writtenTime,
     status,
     exportedAtMs: lastTime ? Date.parse(lastTime) : exported.submittedAtMs,
     exportError: exported.error,

@@ -4,15 +4,16 @@ import { noListener, type Listener } from "../listener";
 import { hasTotal, type GradesFile } from "../result";
 import { sheetOf } from "../sheet";
 import { studentKey } from "../student";
+import { recipientsOf, splitByMember } from "./own-grade";
 import { gradeFinder, isInOtherShard } from "./published";
 import { labelOfRow } from "./table";
 
 const HEADING = /^(First grading|No (grade|total) changes|\d+ of \d+ grades? changes?):$/;
 
 function totalsIn({ grades }: GradesFile): Map<string, number> {
-  const owned = grades
+  const owned = splitByMember(grades)
     .filter(hasTotal)
-    .flatMap((grade) => (grade.students ?? []).map((student) => ({ grade, student })));
+    .flatMap((grade) => (recipientsOf(grade) ?? []).map((student) => ({ grade, student })));
   const single = owned.filter(({ student }) => student.submissions === undefined);
   return new Map(single.map(({ grade, student }) => [studentKey(student), sheetOf(grade).earned]));
 }

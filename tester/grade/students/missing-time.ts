@@ -1,38 +1,65 @@
-/** Withholds the total of work that the platform flags as late, if a penalty applies and nothing gives its time. */
+/** Withholds a total if a late penalty applies, and the inputs don't say how late the work is. */
 import { isWithheld, rowProblemsOf, type Doubt, type Grade } from "../result";
 import { hasSetTotal } from "../hand-graded";
-import type { Timing } from "./timing";
 import { sheetOf } from "../sheet";
-import type { LateRule } from "../time/deadline";
 
-export const MISSING_TIME: Doubt = {
-  about: "late days",
-  source: "flag",
-  text: "The platform flags it as late, but nothing gives its time.",
+const WAIVER_ADVICE = "To charge a student no penalty, add 0 points with a reason in adjustments.csv.";
+
+/** The reasons why late days are unknown, by the `source` of their doubt. The student reads `why`. */
+const UNKNOWN_LATENESS = {
+  flag: {
+    why: "The platform flags this submission as late, but the grader doesn’t know when it was made.",
+    clause: "flagged as late, without a time",
+    heading: "their work is flagged as late, and has no time",
+    advice: `Enter each time in the roster's column "submitted", and grade the class again. Beside --gradebook, a --roster with "login" and "submitted" for just these students is enough. ${WAIVER_ADVICE}`,
+  },
+  "no times": {
+    why: "Late work costs points, but the grader doesn’t know when this submission was made.",
+    clause: "a late penalty, but no times",
+    heading: "late work costs points, and nothing says who was late",
+    advice:
+      'Enter the time of each late submission in the roster\'s column "submitted", and grade the class again. If nobody was late, add --late-penalty 0.',
+  },
+  zone: {
+    why: "Whether this submission is late depends on the course’s time zone, which the grader doesn’t know.",
+    clause: "the late days depend on the time zone",
+    heading: "their late days depend on the time zone, and the times in your files aren't in this machine's",
+    advice:
+      'Set grading.late.timeZone in raftlab.config.ts, as in "America/Chicago", or add --time-zone, and grade the class again.',
+  },
 };
 
-export const MISSING_TIME_ADVICE =
-  'Enter each time in the roster\'s column "submitted", and grade the class again. Beside --gradebook, a --roster with "login" and "submitted" for just these students is enough. To charge no penalty, add 0 points with a reason in adjustments.csv.';
+export type UnknownLateness = keyof typeof UNKNOWN_LATENESS;
 
-export function lacksTime({ isFlagged, submittedAtMs }: Timing, { percentADay }: LateRule): boolean {
-  return percentADay > 0 && isFlagged && submittedAtMs === undefined;
+export function latenessDoubt(source: UnknownLateness): Doubt {
+  return { about: "late days", source, text: UNKNOWN_LATENESS[source].why };
 }
 
-/**
- * Releases the total if the penalty can't matter, or if an adjustment waives it. It also drops the other doubts of a
- * grade from version 0.9, which named the gradebook as the source of Moodle's flag.
- */
-export function withWaiver({ doubts = [], ...grade }: Grade): Grade {
-  const isFlagged = doubts.some(({ source }) => source === "flag" || source === "gradebook");
-  const isSettled = hasWaiver(grade) || sheetOf({ labs: grade.labs }).earned === 0;
-  const late = isFlagged && grade.times === undefined ? [{ ...MISSING_TIME, ...(isSettled && { isSettled }) }] : [];
+/** A grade from version 0.9 names the gradebook as the source of Moodle's flag, and has other doubts, which are void. */
+function sourceIn({ doubts = [], times }: Grade): UnknownLateness | undefined {
+  const sources = doubts.map(({ source }) => (source === "gradebook" ? "flag" : source));
+  if (sources.includes("zone")) return "zone";
+  return times === undefined ? (["flag", "no times"] as const).find((each) => sources.includes(each)) : undefined;
+}
+
+/** Releases the total if the penalty can't matter, or if an adjustment waives it. */
+export function withWaiver(withDoubts: Grade): Grade {
+  const { doubts = [], ...grade } = withDoubts;
+  const source = sourceIn(withDoubts);
+  // Work with a time is charged for it, so only a total makes its zone irrelevant.
+  const isSettled = (source === "zone" ? hasSetTotal : hasWaiver)(grade) || sheetOf({ labs: grade.labs }).earned === 0;
+  const late = source === undefined ? [] : [{ ...latenessDoubt(source), ...(isSettled && { isSettled }) }];
   const all = [...late, ...rowProblemsOf({ doubts })];
   return all.length === 0 ? grade : { ...grade, doubts: all };
 }
 
-/** Whether the total is withheld because the late work's time is missing. */
-export function waitsForTime({ doubts = [] }: Grade): boolean {
-  return isWithheld({ doubts: doubts.filter((each) => rowProblemsOf({ doubts: [each] }).length === 0) });
+/** If the total waits because the late days are unknown, returns the words for that. */
+export function unknownLatenessOf({ doubts = [] }: Grade): (typeof UNKNOWN_LATENESS)[UnknownLateness] | undefined {
+  const others = doubts.filter((each) => rowProblemsOf({ doubts: [each] }).length === 0);
+  if (!isWithheld({ doubts: others })) return undefined;
+  return UNKNOWN_LATENESS[
+    others.map(({ source }) => source).find((each) => each === "zone" || each === "no times") ?? "flag"
+  ];
 }
 
 function hasWaiver({ adjustments = [] }: Grade): boolean {

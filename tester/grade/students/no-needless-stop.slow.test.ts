@@ -80,9 +80,9 @@ test.each<[string, Record<string, string>]>([
   expect(imported()).toContain("ann,1.5");
 });
 
-test("a total stays if a lab part is added, and gets a note", async () => {
+test("a total waits if a lab part is added", async () => {
   const { grade, listed } = courseWith({ ...ANN, "out/adjustments.csv": "student,total,reason\nann,2,By hand" });
   await grade();
   await grade({ labs: ["2a/lone-server", "2b/even-cluster"], runAll: true });
-  expect(listed().join()).toMatch(/2 → 2 .*the total was set for other lab parts/);
+  expect(listed().join()).toMatch(/2 → none .*the total was given for other work/);
 });

@@ -12,6 +12,7 @@ import { shellWord } from "./match/match";
 import { inQuotes } from "../roster/table/sheet";
 import { NO_SUBMISSION_PREFIX } from "../student";
 import { makeEnrollmentCheck, labelOfRow, personOf, rowsBySubmission } from "./table";
+import { ownGradeOf } from "./own-grade";
 import type { Published, StudentRow } from "./row";
 
 export const UNPUBLISHED: Published = { cells: {}, points: [] };
@@ -19,8 +20,10 @@ export const UNPUBLISHED: Published = { cells: {}, points: [] };
 /** Returns a function that finds the grade of a student's only submission, or the one that an adjustment gave her. */
 export function gradeFinder(grades: readonly Grade[]): (row: StudentRow) => Grade | undefined {
   const byName = indexBy(grades, "submission");
-  return ({ key, submissions, isWaiting }) =>
-    submissions.length > 1 || isWaiting ? undefined : byName.get(submissions.at(0)?.name ?? NO_SUBMISSION_PREFIX + key);
+  return ({ key, submissions, isWaiting }) => {
+    const grade = byName.get(submissions.at(0)?.name ?? NO_SUBMISSION_PREFIX + key);
+    return submissions.length > 1 || isWaiting ? undefined : grade && ownGradeOf(grade, key);
+  };
 }
 
 export interface Decisions {

@@ -95,8 +95,11 @@ describe("Classroom 50's scores", () => {
     ["ann", ["username,role", "ann,student", "bob,hta"], "ann 1.5"],
   ])("give the repositories of %s their times and teams (%#)", async (owners, rows, cells) => {
     const files = owners.split(" ").map((owner) => [`class/ds-raft-${owner}/raft.ts`, `${RAFT} // ${owner}`] as const);
-    const { grade, imported, said } = courseWith({ ...Object.fromEntries(files), "roster.csv": rows.join("\n") });
-    expect([(await grade(LATE)).exitCode, cellsIn(imported())]).toEqual([0, cells]);
+    const { grade, imported, said, lateRule } = courseWith({
+      ...Object.fromEntries(files),
+      "roster.csv": rows.join("\n"),
+    });
+    expect([(await grade(lateRule())).exitCode, cellsIn(imported())]).toEqual([0, cells]);
     expect(said().includes('Left out as staff: "bob"')).toBe(rows.includes("bob,hta"));
   });
 });
@@ -110,19 +113,19 @@ describe("one student's problem withholds only her grade", () => {
     ["roster.csv", "login,extension\nann,1\nann,2\nbob,", "rows 2 and 3"],
     ["roster.csv", "login,name,team\nann,Ann A, Jr.,\nbob,Bob B,", "more cells"],
     ["roster.csv", "login,id\nann,#N/A\nbob,2", "spreadsheet error"],
-    ["book.csv", "login,Grade,submitted\nann,,soon\nbob,,", "cell C2"],
+    ["book.csv", "login,Grade,submitted\nann,,soon\nbob,,2026-12-06 10:00", "cell C2"],
     ["out/adjustments.csv", `${ADJUSTMENTS}ann,minus one,Style`, "cell B2"],
     ["out/adjustments.csv", `${ADJUSTMENTS}ann,-1,`, "enter the reason"],
     ["out/adjustments.csv", `${ADJUSTMENTS}ann,-1,Style, and names`, "more cells"],
     ["out/adjustments.csv", "login,task,add,reason\nann,Lab 2B,1,x", "not a graded lab part"],
   ])("%s: %j", async (file, text, words) => {
-    const { at, grade, write, imported, said } = courseWith({ ...BOTH, [file]: text });
-    expect([(await grade(LATE)).exitCode, cellsIn(imported())]).toEqual([2, "bob 1.5"]);
+    const { at, grade, write, imported, said, lateRule } = courseWith({ ...BOTH, [file]: text });
+    expect([(await grade(lateRule())).exitCode, cellsIn(imported())]).toEqual([2, "bob 1.5"]);
     const written = filesIn(at("out"));
     for (const told of [said(), written["grades.csv"], written["report.html"]]) expect(told).toContain(words);
     expect(written["students/ann/index.html"]).not.toContain(words);
     write({ [file]: file.startsWith("out") ? ADJUSTMENTS : "login,Grade\nann,\nbob," });
-    expect([(await grade(LATE)).exitCode, cellsIn(imported())]).toEqual([0, "ann 1.5, bob 1.5"]);
+    expect([(await grade(lateRule())).exitCode, cellsIn(imported())]).toEqual([0, "ann 1.5, bob 1.5"]);
   });
 
   test("but a problem of most rows is the table's", async () => {
@@ -290,12 +293,12 @@ test("a student's page names the file that she must correct", async () => {
   expect(written["ledger.csv"]).not.toContain("folder");
 });
 
-test.each(["ann", "Ann A_901"])("the row for %s follows her submission when a partner joins", async (word) => {
+test.each(["ann", "Ann A_901"])("the row for %s stays hers when a partner joins", async (word) => {
   const alone = { ...gradescopeExport(["Ann A", "", "ann"]), "class/submission_901/raft.ts": RAFT };
   const { grade, write, imported } = courseWith({ ...alone, "out/adjustments.csv": `${ADJUSTMENTS}${word},-1,Style` });
   await grade();
   write(gradescopeExport(["Ann A", "", "ann"], ["Bob B", "", "bob"]));
-  for (let i = 0; i < 2; i++) expect([(await grade()).exitCode, cellsIn(imported())]).toEqual([0, "ann 0.5, bob 0.5"]);
+  for (let i = 0; i < 2; i++) expect([(await grade()).exitCode, cellsIn(imported())]).toEqual([0, "ann 0.5, bob 1.5"]);
 });
 
 test("the row of a student who joins another submission doesn't pass to it", async () => {
@@ -314,17 +317,18 @@ test("the row of a student who joins another submission doesn't pass to it", asy
   await grade();
   rmSync(at("class/submission_902"), { recursive: true });
   write({ "class/submission_metadata.yml": both });
-  for (let i = 0; i < 2; i++) expect([(await grade()).exitCode, cellsIn(imported())]).toEqual([2, "no cells"]);
-  expect(Object.values(filesIn(at("out/students"))).join()).not.toContain("Copied");
+  for (let i = 0; i < 2; i++) expect([(await grade()).exitCode, cellsIn(imported())]).toEqual([2, "ann 1.5"]);
+  const pages = Object.values(filesIn(at("out/students")));
+  expect(pages.filter((page) => page.includes("Ann A")).map((page) => page.includes("Copied"))).toEqual([false]);
   write({ "out/adjustments.csv": ADJUSTMENTS });
   expect([(await grade()).exitCode, cellsIn(imported())]).toEqual([0, "ann 1.5, bob 1.5"]);
 });
 
-test("equal rows of teammates count once, even if the folder is named after one of them", async () => {
+test("equal rows of teammates count once for each", async () => {
   const { grade, imported } = courseWith({
     ...ANN,
     ...TEAM,
-    "out/adjustments.csv": `${ADJUSTMENTS}ann,-1,Style\nbob,-1,Style`,
+    "out/adjustments.csv": `${ADJUSTMENTS}Ann A,-1,Style\nbob,-1,Style`,
   });
   expect([(await grade()).exitCode, cellsIn(imported())]).toEqual([0, "ann 0.5, bob 0.5"]);
 });

@@ -1,8 +1,8 @@
-/** Plays a few commands on one course, with a late penalty, and checks how the last one ends. */
+/** Plays a few commands on one course, with a deadline, and checks how the last one ends. */
 import { rmSync } from "node:fs";
 import { parse } from "csv-parse/sync";
 import type { GradeOptions } from "../class/resolve-options";
-import { courseWith, LATE, RAFT } from "./course.fixture";
+import { courseWith, RAFT } from "./course.fixture";
 
 type Files = Record<string, string>;
 
@@ -35,15 +35,15 @@ export function cellsIn(csv: string): string {
 }
 
 export async function expectStory(...[, steps, outcome]: Story): Promise<void> {
-  const { at, write, grade, adjust, merge, imported, listed } = courseWith({});
-  const usual: Partial<GradeOptions> = { ...LATE, ...(JSON.stringify(steps).includes("// earns") && { seeds: 5 }) };
+  const { at, write, grade, adjust, merge, imported, listed, lateRule } = courseWith({});
+  const usual: Partial<GradeOptions> = JSON.stringify(steps).includes("// earns") ? { seeds: 5 } : {};
   let exitCode;
   for (const [i, { gone, command, ...step }] of (steps as Command[]).entries()) {
     const entries = Object.entries(step);
     if (gone !== undefined) rmSync(at(gone), { recursive: true });
     write(Object.fromEntries(entries.filter(([key]) => key.includes("."))) as Files);
     if ("roster.csv" in step) usual.roster = at("roster.csv");
-    const options = { ...usual, ...Object.fromEntries(entries.filter(([key]) => !key.includes("."))) };
+    const options = { ...lateRule(), ...usual, ...Object.fromEntries(entries.filter(([key]) => !key.includes("."))) };
     if (command === "merge") {
       for (const number of [1, 2]) await grade({ ...options, out: at(`${i}-${number}`), shard: { number, of: 2 } });
       exitCode = merge(`${i}-1`, `${i}-2`);

@@ -219,7 +219,7 @@ describe("copies of the same files", () => {
     ],
     [
       "keep their own adjustments",
-      [{ ...COPIES, ...trio(TARDY), "out/adjustments.csv": `${ADJUSTMENTS}bob,1,Report` }],
+      [{ ...COPIES, ...trio(TARDY), "out/adjustments.csv": `${ADJUSTMENTS}Bob B,1,Report` }],
       [
         "exit 0: ann 1.2, bob 2.2, cy 1.2",
         "For everyone with a grade: 2 days late.",

@@ -287,10 +287,10 @@ test.each([
   ["Lab", "2B", "9F"],
 ])("a column %s with %s and %s lists sections", async (header, one, other) => {
   const { grade } = courseWith({ ...ANN, "roster.csv": `login,${header},extension\nann,${one},3\nbob,${other},` });
-  expect((await grade(LATE)).exitCode).toBe(0);
+  expect((await grade({ ...LATE, latePenalty: 0 })).exitCode).toBe(0);
 });
 
 test("a note may start and end with a line break", async () => {
   const { grade } = courseWith({ ...ANN, "roster.csv": 'login,notes\nann,"\nill, excused\n"' });
-  expect((await grade(LATE)).exitCode).toBe(0);
+  expect((await grade({ ...LATE, latePenalty: 0 })).exitCode).toBe(0);
 });

@@ -41,6 +41,12 @@ export function parseDeadline(text: string, locale: DateLocale = {}): number | u
   return reading && deadlineOf(reading).toMillis();
 }
 
+/** Returns the time with the offset that its text gives, or undefined if the text has none. */
+export function parseZoned(text: string, locale: DateLocale = {}): DateTime | undefined {
+  const reading = parseUnambiguous(text, locale);
+  return reading?.hasZone ? reading.moment : undefined;
+}
+
 /** Returns the moment at which a zone's clocks show what those in UTC show at `ms`. */
 export function inZone(ms: number, zone?: Zone): number {
   return DateTime.fromMillis(ms, { zone: "utc" })

@@ -12,7 +12,6 @@ import {
   type ChoiceTexts,
 } from "../../../grade/options";
 import { withSettings, type Defaults } from "../../../grade/rules";
-import { zoneNamed } from "../../../grade/time/zone";
 import type { Forgettable } from "../../../grade/folder/saved-options";
 import { chooseJobs } from "../../../run/jobs";
 import { chooseConfinement } from "../../../run/sandbox/choose-confinement";
@@ -67,6 +66,5 @@ export function parseOptionValues<T extends ChoiceTexts>(rawOptions: T): Omit<T,
  * Like {@link parseOptionValues}, for a command without a graded folder: the course's settings give the other rules.
  */
 export function parseRules<T extends ChoiceTexts>(rawOptions: T): Omit<T, ChoiceName> & Choices & Defaults {
-  const options = parseOptionValues(rawOptions);
-  return withSettings(options, zoneNamed(options.timeZone));
+  return withSettings(parseOptionValues(rawOptions));
 }

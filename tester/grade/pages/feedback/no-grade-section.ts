@@ -16,7 +16,8 @@ import {
   type LabGrade,
   isPending,
 } from "../../result";
-import { waitsForTime } from "../../students/missing-time";
+import { hasOutdatedTotal } from "../../students/adjustments/totals";
+import { unknownLatenessOf } from "../../students/missing-time";
 import { labsInWords, NO_GRADE_ANCHOR } from "./words";
 import { section } from "../markup";
 
@@ -61,14 +62,16 @@ const SEVERAL_SUBMISSIONS: Cause = {
   next: "The instructor will choose one. Tell the instructor which one you meant.",
 };
 
-const MISSING_TIME: Cause = {
-  why: "The platform flags this submission as late, but the grader doesn’t know when it was made.",
-  next: "The instructor will enter the time. You don’t need to do anything.",
-};
+const ENTERS_TIME = "The instructor will enter what is missing. You don’t need to do anything.";
 
 const UNUSABLE_ROW: Cause = {
   why: "The grader can’t read your entry in one of the course’s tables.",
   next: "The instructor will correct it. You don’t need to do anything.",
+};
+
+const OUTDATED_TOTAL: Cause = {
+  why: "The instructor set your total before this submission was tested.",
+  next: "The instructor will decide whether that total still holds. You don’t need to do anything.",
 };
 
 const TESTS_SHOWN = 5;
@@ -76,12 +79,13 @@ const TESTS_SHOWN = 5;
 /** Returns nothing if there is a grade. The instructor also gets the lab parts' own reasons. */
 export function noGradeSection(grade: Grade, reader: { isInstructor: boolean }): string[] {
   if (hasTotal(grade)) return [];
+  const late = unknownLatenessOf(grade);
   const causes = [
     ...faultCauses(grade.labs),
     ...noVerdictCauses(grade.labs),
     ...(isOneOfSeveral(grade) ? [SEVERAL_SUBMISSIONS] : []),
-    ...(waitsForTime(grade) ? [MISSING_TIME] : []),
-    ...(rowProblemsOf(grade).length > 0 ? [UNUSABLE_ROW] : []),
+    ...(late ? [{ why: escape(late.why), next: ENTERS_TIME }] : []),
+    ...(rowProblemsOf(grade).length > 0 ? [hasOutdatedTotal(grade) ? OUTDATED_TOTAL : UNUSABLE_ROW] : []),
   ];
   const paragraphs = [...groupBy(causes, ({ next }) => next)].flatMap(([next, same]) => [
     ...same.map(({ why }) => `<p>${why}</p>`),

@@ -7,7 +7,7 @@ import type { Certainty } from "../../../score/sheet";
 import type { Correction } from "../../../score/corrections";
 import { isHandGraded } from "../../hand-graded";
 import { isPending, noGradeWords, type LabGrade } from "../../result";
-import type { GradeSheet, LabSheet } from "../../sheet";
+import { scalePoints, type GradeSheet, type LabSheet } from "../../sheet";
 import { seedsInWords, testTitle } from "./all-tests";
 import { labsInWords, markFor, NO_GRADE_ANCHOR, weightInWords } from "./words";
 
@@ -32,7 +32,7 @@ const CORRECTIONS = { lateness: "Late penalty", adjustment: "Adjustment" };
 const ROUNDING_NOTE = `<p class="foot">The points are rounded so that they add up, which can change a row by 0.01.</p>`;
 
 /** Each lab part that lost points has its own rows. The last rows add up the lab parts, if there is more to add. */
-export function pointsTable(labs: readonly LabGrade[], sheet: GradeSheet, linksTo: LinksTo): string {
+export function pointsTable(labs: readonly LabGrade[], sheet: GradeSheet, linksTo: LinksTo, maximum: number): string {
   const { parts, earned, certainty } = sheet;
   const isSingle = parts.length === 1 && parts[0].weight === 1 && labs[0].status === "graded";
   const labRows = parts.flatMap((part, i) =>
@@ -44,11 +44,18 @@ export function pointsTable(labs: readonly LabGrade[], sheet: GradeSheet, linksT
   const terms = isSingle ? [] : parts.map((part, i) => weightedRow(part, labs[i], linksTo));
   const isTotalAlreadyShown = isSingle && changes.length === 0 && parts[0].certainty === certainty;
   const total: Row[] = isTotalAlreadyShown ? [] : [{ kind: "sum", item: "Total", points: earned, certainty }];
-  const rows = [...labRows, ...terms, ...changes, ...total];
+  const rows = [...labRows, ...terms, ...changes, ...total, ...scaledRows(sheet, maximum)];
   const decimals = rows.every(({ points }) => Number.isInteger(roundPoints(points))) ? 0 : 2;
   const isRounded = parts.some((part) => roundPoints(part.earned * part.weight) !== part.weighted.earned);
   const markup = rows.map((row) => rowMarkup(row, decimals));
   return table('class="rows arithmetic"', HEAD, markup) + (isRounded ? ROUNDING_NOTE : "");
+}
+
+function scaledRows(sheet: GradeSheet, maximum: number): Row[] {
+  const { earned, points, certainty } = sheet;
+  if (maximum === points || certainty !== "final") return [];
+  const why = `${earned} of ${points}, scaled to ${maximum}`;
+  return [{ kind: "sum", item: "In the gradebook", why, points: scalePoints(sheet, maximum) }];
 }
 
 /** Returns the corrections that the table lists. Without a total, there is nothing to correct. */

@@ -7,7 +7,7 @@ import { escape } from "../../../report/markup";
 import { UNSUPPORTED_ADVICE } from "../../hand-graded";
 import { LEDGER_FILE } from "../../intake/ledger";
 import { isGraded, untaken, whyOpen, type Grade, isOneOfSeveral, rowProblemsOf } from "../../result";
-import { MISSING_TIME_ADVICE, waitsForTime } from "../../students/missing-time";
+import { unknownLatenessOf } from "../../students/missing-time";
 import { section } from "../markup";
 import type { ChangeList } from "../../changes/change-list";
 import type { History } from "../../changes/history";
@@ -64,7 +64,8 @@ function stepsToFinish(grades: readonly Grade[], { shard, waiting = 0, knowsStud
     );
   if (grades.some((grade) => rowProblemsOf(grade).length > 0))
     decisions.push("<b>Correct the rows that can’t be used.</b> The warnings above name each cell.");
-  if (grades.some(waitsForTime)) decisions.push(`<b>Give the late work its time.</b> ${escape(MISSING_TIME_ADVICE)}`);
+  for (const advice of new Set(grades.flatMap((grade) => unknownLatenessOf(grade)?.advice ?? [])))
+    decisions.push(`<b>Give the late work its time.</b> ${escape(advice)}`);
   const retried = grades.filter(needsRetry).length;
   if (decisions.length === 0 && retried === 0) return [];
   const why =

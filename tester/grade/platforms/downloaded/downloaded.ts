@@ -43,7 +43,11 @@ function readClassFile(text: string, file: string): Manifest {
     const ownMs = deadlineAt(due) ?? submissions.get(folder)?.submittedAtMs ?? 0;
     return { user, name, id, login, section, team, dueMs: dueMs !== undefined && ownMs > dueMs ? ownMs : undefined };
   });
-  return { submissions, people, assignment: { ...originSchema.parse(contents), dueMs, maximum: contents.maximum } };
+  return {
+    submissions,
+    people,
+    assignment: { ...originSchema.parse(contents), title: contents.title, dueMs, maximum: contents.maximum },
+  };
 }
 
 /** A missing report or video changes no grade. */

@@ -98,5 +98,5 @@ function readExportEntry(folder: string, entry: unknown, place: string): ListedS
   const number = folder.replace(/^submission_/, "");
   const owner = submitters.map(({ name, sid }) => `${name || "submission"}_${sid || number}`).join(TEAM_SEPARATOR);
   const listed = submitters.map(({ name, sid, email }) => ({ name, id: sid, login: email }));
-  return { owner: owner || folder, submitters: listed, submittedAtMs };
+  return { owner: owner || folder, submitters: listed, submittedAtMs, writtenTime: time };
 }

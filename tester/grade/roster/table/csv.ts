@@ -43,7 +43,12 @@ export function parseCsv(text: string, scoreOf: (cells: readonly string[]) => nu
   const body = withoutEmptyEnd(whole, separator);
   checkSize(body, separator);
   const lineEnd = /\r*\n|\r/.exec(whole.replace(/"[^"]*"/g, ""))?.[0] ?? "\n";
-  const layout = { mark, separator, lineEnd, closing: whole.slice(body.length) };
+  const layout = {
+    mark,
+    separator,
+    lineEnd,
+    closing: whole.slice(body.length).replace(/(?<=[\r\n])[^\r\n\x1a][^]*/, ""),
+  };
   return { rows: parseRows(body, separator, line === "" ? 1 : 2), layout };
 }
 

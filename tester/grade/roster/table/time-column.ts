@@ -121,7 +121,7 @@ export class TimeColumn {
   }
 
   /** An unreadable cell says nothing about its column. Its error is reported when its row is read. */
-  private tryParseCell(row: Row): TimeReading[] {
+  tryParseCell(row: Row): TimeReading[] {
     try {
       return this.parseCell(row);
     } catch (error) {

@@ -42,6 +42,8 @@ export interface Times {
   /** `3 days`, `48 hours`, a time with its UTC offset, or "" for no extension. */
   extension: string;
   submittedAtMs?: number | undefined;
+  /** That time with its offset, if the offset is written and isn't the class's. */
+  writtenTime?: string | undefined;
   status?: SubmissionStatus | undefined;
   /** Set if a cell of the student's row is unreadable or ambiguous. It says which, and what to do. */
   problem?: string | undefined;
@@ -172,7 +174,14 @@ export class RosterTimes {
     const submittedAtMs = this.readCommonValue(row, this.submissions, (column) =>
       this.submittedIn(row, column, extension),
     );
-    return { extension, submittedAtMs, status };
+    return { extension, submittedAtMs, status, ...(submittedAtMs !== undefined && this.writtenTimeIn(row)) };
+  }
+
+  private writtenTimeIn(row: Row): Pick<Times, "writtenTime"> {
+    const zone = this.options.zone ?? SystemZone.instance;
+    const moments = this.submissions.flatMap(({ columns }) => columns).flatMap((column) => column.tryParseCell(row));
+    const other = moments.find(({ moment }) => moment.offset !== zone.offset(moment.toMillis()));
+    return other ? { writtenTime: other.moment.toISO()! } : {};
   }
 
   /** Returns the later of an extension and the student's own deadline, because neither may take time away. */

@@ -46,7 +46,7 @@ test("adjustment rows add up, a total overrides the score, and each reason appea
   expect(grades.map((grade) => sheetOf(grade).earned)).toEqual([21.5, 15, 20]);
   expect(grades[1].notes).toEqual(["The instructor set the total to 15 points: oral exam."]);
   expect(applyAdjustments(grades, read(text))).toEqual(grades);
-  expect(adjustmentsOf(grades)).toEqual(read(text));
+  expect([...adjustmentsOf(grades)]).toMatchObject([...read(text)]);
   expect(applyAdjustments(grades, new Map())[1]).toStrictEqual(gradeOf("team-4"));
   expect(read("student,add,reason\n").size).toBe(0);
 });
@@ -59,9 +59,8 @@ test.each([
   ["Dov Tal,1,,x", '"Dov Tal" submitted nothing'],
   ["Kim Lee,1,,x", '"Kim Lee" matches 2 students'],
   ["Hal Reed,1,,x", 'has several submissions: name one of "hal", "hal-again"'],
-  ["Cyd Fenn,1,,x\nBob Marsh,2,,x", 'the rows for "Cyd Fenn", "Bob Marsh" conflict'],
-  ["Cyd Fenn,1,,x\nBob Marsh,1,,y", "conflict"],
-  ["Cyd Fenn,1,,x\nteam-4,,2,x", 'name "team-4" in the others'],
+  ["Cyd Fenn,1,,x\nCyd Fenn,,2,y", "is a second adjustment"],
+  ["aq1,,12 of 0,x", "is not a number of points"],
   ["aq1,five,,x", 'cell B2 ("add"): "five" is not a number of points'],
   ["aq1,10%,,x", '"10%" is not a number of points'],
   ['aq1,"1,000",,x', '"1,000" is not a number of points'],
@@ -79,17 +78,13 @@ test.each(["aq1,,,", "aq1,,,Fine", "aq1,0,,", "aq1,0.0,,-", "aq1,-,-,", "aq1", "
   (row) => expect(read(`student,add,total,reason\n${row}\n`).size).toBe(0),
 );
 
-test.each([
-  ["Cyd Fenn,-1,Style", [-1]],
-  ["Cyd Fenn,-1,Style\nBob Marsh,-1,style", [-1]],
-  ["Cyd Fenn,0,Fine\nBob Marsh,-1,Style\nBob Marsh,2,Bonus", [-1, 2]],
-  ["team-4,3,Bonus\nCyd Fenn,-1,Style\nBob Marsh,,", [3, -1]],
-])("the rows %j give the team %j", (rows, points) => {
-  expect(
-    read(`student,add,reason\n${rows}`)
-      .get("team-4")!
-      .map((each) => each.points),
-  ).toEqual(points);
+test("a row is for the team, or for the one member whom it names", () => {
+  const rows = read("submission,name,add,reason\nteam-4,,3,Bonus\n,Cyd Fenn,-1,Style\nteam-4,Bob Marsh,-2,Style");
+  expect(rows.get("team-4")!.map(({ points, member }) => [points, member !== undefined])).toEqual([
+    [3, false],
+    [-1, true],
+    [-2, true],
+  ]);
 });
 
 test("a 0 to add doesn't conflict with a total", () => {
@@ -118,10 +113,11 @@ test("an adjustment may have two decimals, and keeps the grade's other notes", (
   ).toEqual(["It was late.", "The instructor added 0.25 points: good report."]);
 });
 
-test("a submission that is named after one member adjusts the whole team", () => {
+test("a submission that is named after one member leaves a row with that name in doubt", () => {
   const list = new ClassList([{ submission: "2", students: [student("Bob", "2"), student("Cyd", "3")] }]);
-  const { adjustments } = new AdjustmentsTable("student,add,reason\n2,1,x", list);
-  expect([...adjustments]).toEqual([["2", [{ kind: "add", points: 1, reason: "x" }]]]);
+  expect(() => read("student,add,reason\n2,1,x", list)).toThrow(
+    'for the team, write "submissions/2", and for the member alone, write "Bob"',
+  );
 });
 
 test("a missing column is named", () => {

@@ -14,7 +14,9 @@ import { quotedList, Table, type Column, type TableSource } from "../../roster/t
 import { type ClassList, type NameKind, type NameLookup } from "./class-list";
 import { describeAdjustment, type Adjustment } from "../../../score/corrections";
 import { listUnder } from "../../listener";
-import { teamAdjustments, type MemberRows } from "./team-rows";
+import { studentKey } from "../../student";
+import { sheetOf } from "../../sheet";
+import { givenFor } from "./totals";
 import { rowAboveHeaderError } from "../../roster/table/layout";
 
 export const ADJUSTMENTS_FILES = ["adjustments.csv", "adjustments.xlsx"];
@@ -30,8 +32,9 @@ export type Adjustments = ReadonlyMap<string, readonly Adjustment[]> & { problem
 
 const SUBMISSION = "submission";
 
-/** Allows at most two decimals, so that `1,000` is rejected instead of being read as 1. */
-const POINTS = /^'?([+\-−–]?) ?(\d{1,6}(?:[.,]\d\d?)?)(?: ?(?:pts?\.?|points?))?$/;
+/** Allows at most two decimals, so that `1,000` is rejected instead of being read as 1. `12 of 20` names its scale. */
+const POINTS =
+  /^'?([+\-−–]?) ?(\d{1,6}(?:[.,]\d\d?)?)(?: (?:out )?of ([1-9]\d{0,5}(?:[.,]\d\d?)?))?(?: ?(?:pts?\.?|points?))?$/;
 
 /** Matches what a TA types where nothing changes. */
 const NO_AMOUNT = /^([-−–—]*|n\/a)$/i;
@@ -44,8 +47,6 @@ const NO_AMOUNT = /^([-−–—]*|n\/a)$/i;
 export class AdjustmentsTable {
   readonly adjustments = new Map<string, Adjustment[]>();
   readonly problems: RowProblem[] = [];
-  /** The rows that name members of a team, by submission and by member. */
-  readonly members = new Map<string, Map<string, MemberRows>>();
   readonly cautions: readonly string[];
   /** Messages that report which parts of the file were used and which were ignored. */
   readonly summary: readonly string[];
@@ -61,12 +62,14 @@ export class AdjustmentsTable {
 
   /**
    * @param parts the graded lab parts, if the column "lab" should be checked
+   * @param wasApplied whether the folder has already applied a member's row, which settles what its name means
    * @throws TableError
    */
   constructor(
     source: TableSource,
     private readonly list: ClassList,
     private readonly parts?: readonly string[],
+    private readonly wasApplied: (submission: string, row: Adjustment) => boolean = () => false,
   ) {
     const shifted = new Map<number, RowError>();
     this.table = new Table(source, [SUBMISSION], shifted);
@@ -80,16 +83,12 @@ export class AdjustmentsTable {
     this.checkRowsAboveHeader();
     const rows = this.table.rows.filter((row) => shifted.has(row.number) || !this.isBlank(row));
     const usedAmountColumns = new Set(rows.flatMap((row, i) => this.read(row, rows[i - 1], shifted.get(row.number))));
-    this.addTeamRows();
     const filled = new Set(rows);
     const reasons = this.table.rows.filter((row) => !filled.has(row)).map((row) => this.table.peek(row, this.reason));
-    this.cautions = [
-      ...listUnder(
-        "These reasons have no points, and no effect",
-        quotedList([...new Set(reasons)].filter((each) => !NO_AMOUNT.test(each))),
-      ),
-      ...listUnder("One member's row counts for the whole team", quotedList([...this.members.keys()])),
-    ];
+    this.cautions = listUnder(
+      "These reasons have no points, and no effect",
+      quotedList([...new Set(reasons)].filter((each) => !NO_AMOUNT.test(each))),
+    );
     const texts = rows.flatMap((row) => this.studentColumns.map((column) => this.table.peek(row, column)));
     this.words = new Map(texts.filter(Boolean).map((text) => [text, list.keysOf(text) ?? []]));
     const amounts = this.amounts.filter((column) => isPlainAmount(column) || usedAmountColumns.has(column));
@@ -131,28 +130,21 @@ export class AdjustmentsTable {
     }
   }
 
-  private addTeamRows(): void {
-    for (const [submission, members] of this.members) {
-      const all = teamAdjustments([...members.values()], this.adjustments.get(submission));
-      const words = quotedList([...members.values()].map(({ word }) => word));
-      const text = `the rows for ${words} conflict with the one grade of their team: remove those that aren't for the team, and name ${inQuotes(submission)} in the others`;
-      if (all === undefined) this.problems.push({ text, submissions: [submission] });
-      else if (all.length > 0) this.adjustments.set(submission, all);
-    }
-  }
-
-  /**
-   * Returns the list of adjustments that a row adds to. A row that names one member of a team goes into that member's
-   * own list, which `addTeamRows` merges later. Any other row goes into its submission's list.
-   */
-  private listFor(row: Row, submission: string): Adjustment[] {
+  /** Says whether a row is for a team, or for one member alone. @throws RowError if its name fits both */
+  private scopeOf(row: Row, submission: string, adjustment: Adjustment): Pick<Adjustment, "member" | "namesTeam"> {
     const filled = this.studentColumns.filter((column) => this.table.peek(row, column) !== "");
-    const members = filled.map((column) => this.list.memberNamed(this.table.peek(row, column), nameKindOf(column)));
-    if (members.includes(undefined)) return getOrInsert(this.adjustments, submission, () => []);
-    const { key, isNewcomer } = members[0]!;
-    const team = getOrInsert(this.members, submission, () => new Map<string, MemberRows>());
-    return getOrInsert(team, key, () => ({ word: this.table.peek(row, filled[0]), isNewcomer, adjustments: [] }))
-      .adjustments;
+    const named = filled.flatMap((column) => {
+      const member = this.list.memberNamed(this.table.peek(row, column), nameKindOf(column));
+      return member ? { ...member, column } : [];
+    });
+    if (named.length === 0) return this.list.isShared(submission) ? { namesTeam: true } : {};
+    const [first] = named;
+    const other = named.find(({ key }) => key !== first.key);
+    if (other !== undefined) throw this.table.conflictAt(row, other.column, first.column);
+    const own = { member: first.key };
+    if (named.some(({ doubt }) => doubt === undefined) || this.wasApplied(submission, { ...adjustment, ...own }))
+      return own;
+    throw this.table.errorAt(row, first.column, first.doubt!);
   }
 
   /** @throws RowError if a row above the header is a whole adjustment */
@@ -211,13 +203,17 @@ export class AdjustmentsTable {
         `conflicts with the value in ${inQuotes(column.name)}: fill in only one of the two`,
       );
     const kind = kindOfAmount(column);
-    const points = this.pointsIn(row, column, kind);
+    const amount = this.amountIn(row, column, kind);
     this.findFilled(row, [this.reason], "enter the reason for the adjustment");
     const filled = this.labs.filter((each) => this.table.text(row, each) !== "");
     const [lab = "", otherLab] = new Set(filled.map((each) => this.labIn(row, each, kind)).filter(Boolean));
     if (otherLab !== undefined) throw this.table.conflictAt(row, filled.at(-1)!, filled[0]);
-    const submissionAdjustments = this.listFor(row, submission);
     const reason = this.table.text(row, this.reason).replace(/\s+/g, " ");
+    const adjustment = { kind, ...amount, reason, ...(lab !== "" && { lab }) };
+    const scope = this.scopeOf(row, submission, adjustment);
+    const submissionAdjustments = (this.adjustments.get(submission) ?? []).filter(
+      ({ member }) => member === scope.member,
+    );
     if (
       submissionAdjustments.length > 0 &&
       row.cells[column.index].isRepeat &&
@@ -230,7 +226,7 @@ export class AdjustmentsTable {
         column,
         `is a second adjustment for ${inQuotes(submission)}, but a "total" can't be combined with other adjustments`,
       );
-    submissionAdjustments.push({ kind, points, reason, ...(lab !== "" && { lab }) });
+    getOrInsert(this.adjustments, submission, () => []).push({ ...adjustment, ...scope });
   }
 
   /** Returns the lab part that a row names, or "". @throws RowError */
@@ -298,17 +294,22 @@ export class AdjustmentsTable {
     return names[0];
   }
 
-  private pointsIn(row: Row, column: Column, kind: Adjustment["kind"]): number {
-    const [, sign, digits] = POINTS.exec(this.table.text(row, column)) ?? [];
+  private amountIn(row: Row, column: Column, kind: Adjustment["kind"]): Pick<Adjustment, "points" | "written"> {
+    const [, sign, digits, outOf] = POINTS.exec(this.table.text(row, column)) ?? [];
     if (digits === undefined)
-      throw this.table.errorAt(row, column, "is not a number of points with at most two decimals, such as 5 or 2.5");
+      throw this.table.errorAt(
+        row,
+        column,
+        "is not a number of points with at most two decimals, such as 5, 2.5 or 12 of 20",
+      );
     if (kind === "total" && sign !== "")
       throw this.table.errorAt(
         row,
         column,
         `has a sign, but a total can't have one: to add or subtract points, use the "add" column`,
       );
-    return Number(digits.replace(",", ".")) * (sign === "" || sign === "+" ? 1 : -1);
+    const points = Number(digits.replace(",", ".")) * (sign === "" || sign === "+" ? 1 : -1);
+    return outOf === undefined ? { points } : { points, written: { points, outOf: Number(outOf.replace(",", ".")) } };
   }
 }
 
@@ -331,24 +332,48 @@ function nameKindOf({ name, meaning }: Column): NameKind {
 }
 
 export function isSameAdjustment(one: Adjustment, other: Adjustment): boolean {
-  return (["kind", "points", "reason", "lab"] as const).every((field) => one[field] === other[field]);
+  const [first, second] = [one, other].map(({ kind, points, written, reason, lab, member }) =>
+    JSON.stringify([kind, written ?? points, reason, lab, member]),
+  );
+  return first === second;
 }
 
 export function areSameAdjustments(one: readonly Adjustment[] = [], other: readonly Adjustment[] = []): boolean {
   return one.length === other.length && one.every((each, i) => isSameAdjustment(each, other[i]));
 }
 
+/** Returns a grade's adjustments, and then those of single members. */
+export function adjustmentsIn(grade: Grade): Adjustment[] {
+  return [...(grade.adjustments ?? []), ...(grade.memberAdjustments ?? [])].map((each) => givenFor(grade, each));
+}
+
 /** Returns the adjustments that these grades have. */
 export function adjustmentsOf(grades: readonly Grade[]): Adjustments {
-  return new Map(grades.flatMap(({ submission, adjustments }) => (adjustments ? [[submission, adjustments]] : [])));
+  return new Map(
+    grades.map((grade) => [grade.submission, adjustmentsIn(grade)] as const).filter(([, all]) => all.length),
+  );
 }
 
 /** Returns the grades with these adjustments instead of their old ones. The last notes repeat the adjustments. */
 export function applyAdjustments(grades: readonly Grade[], all: Adjustments): Grade[] {
-  return grades.map(({ adjustments: before = [], ...grade }) => {
-    const adjustments = all.get(grade.submission);
-    const notes = grade.notes.slice(0, grade.notes.length - before.length);
-    if (adjustments === undefined) return { ...grade, notes };
-    return { ...grade, notes: [...notes, ...adjustments.map(describeAdjustment)], adjustments: [...adjustments] };
+  return grades.map(({ adjustments: before = [], memberAdjustments: _, ...grade }) => {
+    const rows = (all.get(grade.submission) ?? []).map((each) => givenFor(grade, inPointsOf(grade, each)));
+    // If teammates hand in copies, a member may turn out to have hers to herself.
+    const isAlone = grade.students?.length === 1;
+    const isShared = ({ member }: Adjustment): boolean =>
+      member === undefined || (isAlone && member === studentKey(grade.students![0]));
+    const adjustments = rows.filter(isShared).map(({ member: _key, ...each }) => each);
+    const memberAdjustments = rows.filter((each) => !isShared(each));
+    return {
+      ...grade,
+      notes: [...grade.notes.slice(0, grade.notes.length - before.length), ...adjustments.map(describeAdjustment)],
+      ...(adjustments.length > 0 && { adjustments }),
+      ...(memberAdjustments.length > 0 && { memberAdjustments }),
+    };
   });
+}
+
+function inPointsOf(grade: Grade, adjustment: Adjustment): Adjustment {
+  const { written } = adjustment;
+  return written ? { ...adjustment, points: (written.points * sheetOf(grade).points) / written.outOf } : adjustment;
 }

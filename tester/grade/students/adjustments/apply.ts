@@ -1,16 +1,19 @@
 /**
  * Applies the instructor's adjustments (added points, or a set total) to a class. A student who submitted nothing gets
- * a grade as long as an adjustment names her. If an unmatched submission may be hers, only a set total counts, because
- * there is nothing to add to.
+ * a grade from a total or a bonus, but never from a deduction. If an unmatched submission may be hers, only a total
+ * counts, because there is nothing to add to.
  *
- * An adjustment still counts after a resubmission, because a bonus for finding a mistake in the handout holds for any
+ * Added points still count after a resubmission, because a bonus for finding a mistake in the handout holds for any
  * files.
  */
+import { sumBy } from "../../../base/sum";
+import type { Adjustment } from "../../../score/corrections";
 import { type Absent, type Grade, type GradesFile, type LabGrade } from "../../result";
 import { withHandGrades } from "../../hand-graded";
 import { withWaiver } from "../missing-time";
 import { absenteeName, studentKey } from "../../student";
-import { applyAdjustments, type Adjustments } from "./adjustments-file";
+import { adjustmentsOf, applyAdjustments, areSameAdjustments, type Adjustments } from "./adjustments-file";
+import { withTotalChecked } from "./totals";
 
 const NOTHING_SUBMITTED = "Nothing was submitted.";
 
@@ -20,17 +23,26 @@ export function withAdjustments(file: GradesFile, adjustments: Adjustments): Gra
   const previouslyAdjusted = file.grades.flatMap(({ isAbsent, students = [] }) => (isAbsent ? students : []));
   const absent: Absent[] = [...previouslyAdjusted, ...(file.absent ?? [])];
   const mayHaveWork = makeMayHaveWorkCheck(file);
+  const stored = adjustmentsOf(file.grades);
   const adjustedAbsentees = absent.filter((student) => {
     const own = adjustments.get(absenteeName(student));
     if (own === undefined || submitted.length === 0 || student.open !== undefined) return false;
+    // A stored grade changes only with its rows, or in a regrade.
+    if (isDeduction(own) && !areSameAdjustments(own, stored.get(absenteeName(student)))) return false;
     return !mayHaveWork(student) || own.some(({ kind }) => kind === "total");
   });
   const grades = [...submitted, ...adjustedAbsentees.map((student) => emptyGrade(student, submitted[0]))];
   return withHandGrades({
     ...file,
-    grades: applyAdjustments(grades, adjustments).map((grade) => withWaiver(withProblems(grade, adjustments))),
+    grades: applyAdjustments(grades, adjustments).map((grade) =>
+      withTotalChecked(withWaiver(withProblems(grade, adjustments))),
+    ),
     absent: file.absent && absent.filter((student) => !adjustedAbsentees.includes(student)),
   });
+}
+
+export function isDeduction(rows: readonly Adjustment[]): boolean {
+  return sumBy(rows, ({ points }) => points) < 0;
 }
 
 /** Returns a function that says whether a student without a submission may have made one. */

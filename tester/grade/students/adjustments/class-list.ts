@@ -3,7 +3,7 @@
  * or login.
  */
 import { groupBy } from "../../../base/group-by";
-import type { GradesFile, LedgerRow } from "../../result";
+import type { Grade, GradesFile, LedgerRow } from "../../result";
 import { Directory, type KnownStudent } from "../match/directory";
 import { fullLabelsOf, headcountOf } from "../match/match";
 import { normalizeHandle } from "../../roster/spellings";
@@ -49,6 +49,7 @@ export class ClassList {
    * @param absent the students who submitted nothing, and may get points by an adjustment
    * @param others further students, whose names could be confused with those
    * @param ledger the download's entries, whose names count if a text means nothing else
+   * @param adjustedMembers the keys of the members of teams who had rows of their own in the last grading
    */
   constructor(
     private readonly entries: readonly ClassEntry[],
@@ -56,6 +57,7 @@ export class ClassList {
     private readonly others: readonly KnownStudent[] = [],
     private readonly ledger: readonly LedgerRow[] = [],
     private readonly lookUpEarlier: EarlierNameLookup = () => undefined,
+    private readonly adjustedMembers: readonly (string | undefined)[] = [],
   ) {
     for (const student of [...absent, ...others]) this.byStudent.set(student, []);
     for (const entry of entries)
@@ -68,14 +70,17 @@ export class ClassList {
    * Returns the list with an entry for each student who submitted nothing, and with a lookup of the names in earlier
    * gradings.
    */
-  forAdjustments(earlier?: EarlierNameLookup): ClassList {
+  forAdjustments(earlier?: EarlierNameLookup, before: readonly Grade[] = []): ClassList {
     const added = this.absent.map((student) => ({ submission: absenteeName(student), students: [student] }));
-    return new ClassList([...this.entries, ...added], [], this.others, this.ledger, earlier);
+    const members = before.flatMap(({ memberAdjustments = [] }) => memberAdjustments.map(({ member }) => member));
+    return new ClassList([...this.entries, ...added], [], this.others, this.ledger, earlier, members);
   }
 
   /** Returns the keys of the students whom a text fits, or undefined if it has never fitted anything. */
   keysOf(text: string): readonly string[] | undefined {
     const lookup = this.resolveName(text);
+    const member = this.memberNamed(text, "either");
+    if (member !== undefined) return [member.key];
     if ("entries" in lookup) return lookup.entries.flatMap(({ students }) => students.map(studentKey));
     return lookup.isUnknown ? undefined : (this.lookUpEarlier(text) ?? this.directory.lookUp(text).map(studentKey));
   }
@@ -96,18 +101,45 @@ export class ClassList {
     return this.entriesWith(keys).map(({ submission }) => submission);
   }
 
+  /** Whether several students share the submission. */
+  isShared(submission: string): boolean {
+    return this.submissionsNamed(submission).some(({ students }) => students.length > 1);
+  }
+
   /**
-   * Returns the student whom a text names, if she shares her submission with a team. She is a newcomer if a teammate's
-   * last grade was for this submission, but hers wasn't.
+   * Returns the student whom a text names, if she shares her submission with a team. `doubt` is a clause, if the text
+   * also names the team or its submission.
    */
-  memberNamed(text: string, kind: NameKind): { key: string; isNewcomer: boolean } | undefined {
+  memberNamed(text: string, kind: NameKind): { key: string; doubt?: string } | undefined {
     const lookup = this.resolveName(text, kind);
-    const [student] = kind === "submission" ? [] : this.directory.lookUp(text);
     const [entry] = "entries" in lookup ? lookup.entries : [];
-    if (!entry?.students.includes(student) || entry.students.length < 2) return undefined;
-    const isNewcomer =
-      !this.wasGradedFor(student, entry) && entry.students.some((each) => this.wasGradedFor(each, entry));
-    return { key: studentKey(student), isNewcomer };
+    if (kind === "submission" || text.startsWith(SUBMISSION_PREFIX) || !(entry?.students.length > 1)) return undefined;
+    const student = this.directory.lookUp(text).find((each) => entry.students.includes(each));
+    if (student === undefined) {
+      const [key, other] = this.namesTeam(text) ? [] : (this.lookUpEarlier(text) ?? []);
+      return key === undefined || other !== undefined ? undefined : { key };
+    }
+    if (kind === "student" || !this.namesTeam(text)) return { key: studentKey(student) };
+    const own = this.clearNameOf(student);
+    const alone = own === undefined ? 'put it in a column "login" or "id"' : `write "${own}"`;
+    const team = `write "${SUBMISSION_PREFIX}${entry.submission}"`;
+    return {
+      key: studentKey(student),
+      doubt: `names both a team and one member: for the team, ${team}, and for the member alone, ${alone}`,
+    };
+  }
+
+  /** Whether a text is the name of a team, a submission or a file in the download. */
+  private namesTeam(text: string): boolean {
+    const isEntry = this.ledger.some(({ entry }) => entry === text);
+    return isEntry || this.submissionsNamed(text).length > 0 || this.directory.team(text).length > 0;
+  }
+
+  /** Returns a text that names only this student, if there is one. */
+  private clearNameOf({ login, name, id, handles = [] }: KnownStudent): string | undefined {
+    return [login, name, id, ...handles].find(
+      (text) => this.directory.lookUp(text).length === 1 && !this.namesTeam(text),
+    );
   }
 
   /** Whether a student's last grade was for this submission. On Gradescope, a new partner changes its name. */
@@ -172,9 +204,10 @@ export class ClassList {
     const keys = members.length > 0 ? members.map(studentKey) : this.lookUpEarlier(text);
     const namedEntries = this.entries.filter((each) => each.submission === submission);
     // The adjustment still applies if a new partner has joined these students. It must not apply if they have joined
-    // somebody else's submission.
+    // somebody else's submission. A member's own row follows her.
     const isTheirs = (entry: ClassEntry): boolean =>
       members.length > 0 ||
+      (keys!.length === 1 && this.adjustedMembers.includes(keys![0])) ||
       entry.students.every((each) => keys!.includes(studentKey(each)) || !this.wasGradedFor(each, entry));
     const entries = namedEntries.length > 0 ? namedEntries : this.entriesWith(keys ?? []).filter(isTheirs);
     if (entries.length > 0) return { entries, isByStudent: false };
@@ -199,12 +232,9 @@ export class ClassList {
 
   /** Returns a clause that suggests an unambiguous name for each of these students and submissions. */
   private adviceFor(students: readonly KnownStudent[], namedEntries: readonly ClassEntry[]): string {
-    const isClear = (text: string): boolean =>
-      text !== "" && this.directory.lookUp(text).length === 1 && this.submissionsNamed(text).length === 0;
     const choices = students.slice(0, CHOICES_SHOWN).map((student) => {
-      const { login, name, id, handles = [] } = student;
       const own = this.entriesOf(student).at(0)?.submission ?? absenteeName(student);
-      return `"${[login, name, id, ...handles].find(isClear) ?? SUBMISSION_PREFIX + own}" for ${fullLabelsOf([student])}`;
+      return `"${this.clearNameOf(student) ?? SUBMISSION_PREFIX + own}" for ${fullLabelsOf([student])}`;
     });
     const files = namedEntries.map(({ submission }) => `"${SUBMISSION_PREFIX}${submission}" for that submission`);
     return `write ${[...choices, ...files].join(", or ")}`;

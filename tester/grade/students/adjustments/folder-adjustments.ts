@@ -20,6 +20,9 @@ import {
   ADJUSTMENTS_FILES,
   AdjustmentsTable,
 } from "./adjustments-file";
+import { AppliedRows } from "./applied-rows";
+import { splitByMember } from "../own-grade";
+import { isDeduction } from "./apply";
 import { isConverted } from "../shards/shard-tables";
 import type { RememberedOptions } from "../../folder/memory-file";
 import { buildClassList, type ClassList, type EarlierNameLookup } from "./class-list";
@@ -94,11 +97,12 @@ export function readAdjustmentsFile(
 ): Pick<AdjustmentsTable, "adjustments" | "words" | "problems"> {
   if (file === undefined || (isFile(file) && statSync(file).size === 0))
     return { adjustments: new Map(), words: new Map(), problems: [] };
-  const known = list.forAdjustments(makeEarlierLookup(folder.memory, folder.before));
+  const known = list.forAdjustments(makeEarlierLookup(folder.memory, folder.before), folder.before?.grades);
+  const applied = new AppliedRows(folder.before?.grades ?? [], known);
   const { table, summary, cautions } = readTable(
     file,
     "table of adjustments",
-    (source) => new AdjustmentsTable(source, known, folder.parts),
+    (source) => new AdjustmentsTable(source, known, folder.parts, (name, row) => applied.has(name, row)),
   );
   const count = counted(table.adjustments.size, "grade");
   noteSummary({ ...tableHeading("Adjustments", file, count), details: summary }, listener);
@@ -109,7 +113,8 @@ export function readAdjustmentsFile(
     quotedList([...table.skipped]),
   );
   const problems = table.problems.map((each) => ({ ...each, text: `${file}, ${each.text}.` }));
-  return { adjustments: table.adjustments, words: table.words, problems };
+  const adjustments = new Map([...table.adjustments].map(([name, rows]) => [name, applied.complete(name, rows)]));
+  return { adjustments, words: table.words, problems };
 }
 
 function findUnaccountedTables(folder: string, choices: Choices): string[] {
@@ -216,18 +221,24 @@ export function reportUnusedAdjustments(
     ({ submissions }) => !submissions.some((name) => byName.has(name)),
   );
   for (const { text } of problemsWithoutGrade) listener.result(`${text} That row has no effect.`);
-  for (const [reason, names] of groupBy([...adjustments.keys()], (name) => whyUnused(name, byName.get(name))))
+  for (const [reason, names] of groupBy([...adjustments.keys()], (name) =>
+    whyUnused(name, adjustments.get(name)!, byName.get(name)),
+  ))
     if (reason !== undefined)
       listener.result(`These adjustments have no effect, because ${reason}: ${quotedList(names)}.`);
   return problemsWithoutGrade.length > 0 ? EXIT.unknown : EXIT.pass;
 }
 
-function whyUnused(name: string, grade: Grade | undefined): string | undefined {
+function whyUnused(name: string, rows: readonly Adjustment[], grade: Grade | undefined): string | undefined {
   if (grade === undefined && name.startsWith(NO_SUBMISSION_PREFIX))
-    return "it isn't settled which submission is this student's";
+    return isDeduction(rows)
+      ? "there is no submission to deduct from"
+      : "it isn't settled which submission is this student's";
   if (grade === undefined) return "the submission is in another shard, or no longer in the class";
   if (grade.isForNobody) return "the submission counts for nobody";
-  return hasTotal(grade) || rowProblemsOf(grade).length > 0 ? undefined : "the submission has no grade yet";
+  return splitByMember([grade]).some(hasTotal) || rowProblemsOf(grade).length > 0
+    ? undefined
+    : "the submission has no grade yet";
 }
 
 export interface Shard extends EarlierGrading {

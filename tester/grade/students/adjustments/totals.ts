@@ -1,0 +1,29 @@
+/** A total that the instructor sets is a judgment of certain files in certain lab parts. For other work, it waits. */
+import type { Adjustment } from "../../../score/corrections";
+import type { Doubt, Grade } from "../../result";
+
+export const OUTDATED_TOTAL: Doubt = {
+  about: "adjustment row",
+  source: "total",
+  text: 'The "total" in the adjustments was given for other files or lab parts. Remove its row, or change its reason to give it for these.',
+};
+
+function workOf({ labs, submissionHash }: Grade): string {
+  return `${labs.map(({ lab }) => lab).join()} ${submissionHash}`;
+}
+
+/** Records that a total is for this grade's work, unless it was given earlier. */
+export function givenFor(grade: Grade, adjustment: Adjustment): Adjustment {
+  return adjustment.kind === "total" ? { ...adjustment, givenFor: adjustment.givenFor ?? workOf(grade) } : adjustment;
+}
+
+/** Withholds a grade whose total was given for other work. */
+export function withTotalChecked({ doubts = [], ...grade }: Grade): Grade {
+  const isOutdated = grade.adjustments?.some((each) => each.givenFor !== undefined && each.givenFor !== workOf(grade));
+  const all = [...doubts.filter(({ source }) => source !== "total"), ...(isOutdated ? [OUTDATED_TOTAL] : [])];
+  return all.length === 0 ? grade : { ...grade, doubts: all };
+}
+
+export function hasOutdatedTotal({ doubts = [] }: Grade): boolean {
+  return doubts.some(({ source }) => source === "total");
+}
