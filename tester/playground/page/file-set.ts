@@ -44,9 +44,8 @@ export class FileSet {
 
   replace(changes: FileChanges): void {
     const replaced = this.exchange(changes);
-    if (Object.keys(replaced).length === 0) return;
-    this.stacks.undo.push(replaced);
-    this.stacks.redo.clear();
+    // The redo stack stays, because it may have the only copy of later work.
+    if (Object.keys(replaced).length > 0) this.stacks.undo.push(replaced);
   }
 
   /** Returns the names of the files that an undo or a redo would change. */

@@ -24,10 +24,6 @@ export class StoredStack<Entry> {
     this.group.store({ [this.name]: JSON.stringify(this.entries.slice(0, -1)) });
   }
 
-  clear(): void {
-    this.group.store({ [this.name]: undefined });
-  }
-
   private get entries(): Entry[] {
     return JSON.parse(this.group.load()[this.name] ?? "[]") as Entry[];
   }
