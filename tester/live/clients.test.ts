@@ -13,6 +13,26 @@ test("an append ends if a new leader accepts another command at its index", asyn
   expect(await Promise.race([Promise.all([first, second]), setImmediate("still waiting")])).toEqual([undefined, 1]);
 });
 
+test("a client tries its old leader once more, gives up, and then goes to the new one", async () => {
+  jest.useFakeTimers();
+  const [old, next] = [0, 1].map((id) => ({ id, isLeader: true, applied: 0 }));
+  const asked: number[] = [];
+  const startCommand = (id: number) => Promise.resolve({ isLeader: true, index: asked.push(id) });
+  const cluster = { leader: old, startCommand };
+  const client = new LogClient(cluster as unknown as LiveCluster);
+  const first = client.append("a");
+  await jest.advanceTimersByTimeAsync(0);
+  client.handleEffect(0, ["apply", 1, '"a"']);
+  expect(await first).toBe(1);
+  cluster.leader = next;
+  const second = client.append("b");
+  await jest.advanceTimersByTimeAsync(1_000);
+  expect(await second).toBeUndefined();
+  void client.append("c");
+  expect(asked).toEqual([0, 0, 1]);
+  jest.useRealTimers();
+});
+
 test("a queued operation gets a new clerk if all the busy ones have exited", async () => {
   let booted = 0;
   const cluster = {

@@ -5,6 +5,7 @@
 import type { Effect } from "../engine/runtime/mailbox";
 import type { ClerkRequest } from "../engine/trace/operations";
 import type { JsonText, NodeId } from "../engine/trace/event";
+import type { ServerView } from "./cluster-status";
 import type { LiveCluster } from "./live-cluster";
 
 /** The maximum number of clerks. Adding more doesn't increase throughput. */
@@ -56,18 +57,36 @@ interface PendingEntry {
   applied: (isCommitted: boolean) => void;
 }
 
-/** A client for a plain log. It passes a command to the leader's `start`, and waits until the leader applies it. */
+/** How long a client waits for a leader that a newer one has replaced. */
+const DEPOSED_WAIT_MS = 1_000;
+
+/**
+ * A client for a plain log. It passes a command to the leader's `start`, and waits until the leader applies it. Like a
+ * clerk, it stays with its leader until that one fails it, so a leader that is cut off gets an entry that never
+ * commits.
+ */
 export class LogClient {
   /** The applied commands, by log index. Index 0 is unused. */
   readonly entries: JsonText[] = [""];
   private readonly pendingEntries = new Map<number, PendingEntry>();
+  /** The server that committed the last command. */
+  private lastLeader: ServerView | undefined;
 
   constructor(private readonly cluster: LiveCluster) {}
 
   /** Returns the entry's index, or undefined if no leader has committed it. The entry may still commit later. */
   async append(command: string): Promise<number | undefined> {
-    const { leader } = this.cluster;
+    const { lastLeader } = this;
+    const leader = lastLeader?.isLeader && !lastLeader.isPaused ? lastLeader : this.cluster.leader;
     if (leader === undefined) return undefined;
+    this.lastLeader = undefined;
+    if (leader !== this.cluster.leader) setTimeout(() => this.failPending(leader.id), DEPOSED_WAIT_MS).unref();
+    const index = await this.appendAt(leader, command);
+    if (index !== undefined) this.lastLeader = leader;
+    return index;
+  }
+
+  private async appendAt(leader: ServerView, command: string): Promise<number | undefined> {
     const json = JSON.stringify(command);
     const started = await this.cluster.startCommand(leader.id, json);
     if (!started?.isLeader) return undefined;

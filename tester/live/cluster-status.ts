@@ -42,6 +42,8 @@ export interface ClusterStatus {
   requests: number;
   servers: (ServerView & { name: string })[];
   laws: { isBroken: boolean; text: string };
+  /** Set while no leader can commit. */
+  progress?: { isOverdue: boolean; text: string } | undefined;
   /** The links that are cut, such as `S0 → S1`. */
   cut: string[];
   /** The changes in server status since the last update. */

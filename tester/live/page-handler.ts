@@ -5,6 +5,7 @@ import { formatSeconds } from "../engine/trace/event";
 import { renderDocument, topBar } from "../report/markup";
 import { readPageParts } from "../report/page-parts";
 import { answer, type HttpHandler } from "./http-service";
+import { LeaderWatch } from "./leaderless";
 import type { Session } from "./session";
 import type { Guard } from "./record/guard";
 import { conditionOf, type StatusMoment, type ClusterStatus } from "./cluster-status";
@@ -18,6 +19,7 @@ const BODY = `${topBar([], `<h1 class="crumb">Your servers, live</h1><span id="p
 <section id="cluster" class="card" aria-label="The cluster"></section>
 <div id="side" class="card" role="region" aria-label="Commands and faults" tabindex="0">
 <p id="laws" role="status"></p>
+<p id="progress" hidden></p>
 <form id="client" aria-label="Send a command"></form>
 <h2>Break it</h2>
 <p class="faint help">Click a server or a link in the picture, or use these buttons. The bar under each server shows its last minute, and is thickest while it leads.</p>
@@ -38,7 +40,7 @@ function describeLawStatus(lastCheck: Guard["lastCheck"]): ClusterStatus["laws"]
     return { isBroken: false, text: "The run is too long to check live. Record it and replay it to check the laws." };
   const { events, breach } = lastCheck;
   if (breach === undefined)
-    return { isBroken: false, text: events === 0 ? "" : `No law was broken in ${events} events.` };
+    return { isBroken: false, text: events === 0 ? "" : `No safety law was broken in ${events} events.` };
   return { isBroken: breach.unknown === undefined, text: describeViolation(breach) };
 }
 
@@ -78,8 +80,10 @@ export class PageHandler {
   guard: Guard | undefined;
   private readonly notices = new Feed<string>();
   private readonly moments = new Feed<StatusMoment>();
+  private readonly leaderWatch: LeaderWatch;
 
   constructor(private readonly session: Session) {
+    this.leaderWatch = new LeaderWatch(session.cluster);
     setInterval(() => this.recordStatusChange(), UPDATE_EVERY_MS).unref();
   }
 
@@ -100,6 +104,7 @@ export class PageHandler {
   /** Records each server's status, if any has changed. */
   private recordStatusChange(): void {
     const { cluster } = this.session;
+    if (this.guard !== undefined) this.leaderWatch.look(cluster.clock.nowUs);
     const conditions = cluster.servers.map(conditionOf);
     if (conditions.join() === this.moments.last?.conditions.join()) return;
     this.moments.add({ atUs: cluster.clock.nowUs, conditions });
@@ -135,6 +140,8 @@ export class PageHandler {
       .filter(([from, to]) => !cluster.isOpen(from.id, to.id))
       .map(([from, to]) => `${from.name} → ${to.name}`);
     const { protocol = "raft", role } = options.program;
-    return { protocol, role, atUs: cluster.clock.nowUs, requests: cluster.calls.rpcs, servers, laws, cut };
+    const atUs = cluster.clock.nowUs;
+    const progress = this.leaderWatch.describe(atUs);
+    return { protocol, role, atUs, requests: cluster.calls.rpcs, servers, laws, progress, cut };
   }
 }

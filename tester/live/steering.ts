@@ -25,11 +25,21 @@ function forEachServer(resultState: string, act: (cluster: LiveCluster, id: Node
   };
 }
 
+/** Separates a server from the others. Clients still reach it, so a deposed leader takes commands that never commit. */
+function cutOff(cluster: LiveCluster, id: NodeId): void {
+  const all = cluster.servers.map((server) => server.id);
+  const areLinked = (a: NodeId, b: NodeId): boolean => cluster.isOpen(a, b) || cluster.isOpen(b, a);
+  // A partition replaces the one before, so it must list the servers that are alone already.
+  const alone = all.filter((each) => each === id || all.every((other) => other === each || !areLinked(each, other)));
+  const rest = all.filter((each) => !alone.includes(each));
+  cluster.partition(...alone.map((each) => [each]), ...(rest.length > 0 ? [rest] : []));
+}
+
 function cut(cluster: LiveCluster, args: readonly string[]): string {
   const from = parseServer(cluster, args[0]);
   if (args.length === 1) {
-    cluster.disconnect(from);
-    return `${cluster.name(from)} is cut off.`;
+    cutOff(cluster, from);
+    return `${cluster.name(from)} is cut off from the other servers. Clients still reach it.`;
   }
   const to = parseServer(cluster, args[1]);
   cluster.cut(from, to);

@@ -75,7 +75,7 @@ let previousStatus: ClusterStatus | undefined;
 let view: LiveView | undefined;
 
 function show(status: ClusterStatus): void {
-  const { atUs, requests, servers, laws, moments, cut, notices } = status;
+  const { atUs, requests, servers, laws, progress, moments, cut, notices } = status;
   if (view === undefined) fillClientForm(find("client"), status.role);
   const termWord = pictureOf(status.protocol).numbers?.term ?? "term";
   view ??= new LiveView(
@@ -96,6 +96,8 @@ function show(status: ClusterStatus): void {
   find("cut").textContent = cut.length === 0 ? "All links are open." : `Cut: ${cut.join(", ")}`;
   find("laws").textContent = shownLines(laws.text);
   find("laws").classList.toggle("broken", laws.isBroken);
+  Object.assign(find("progress"), { hidden: progress === undefined, textContent: progress?.text ?? "" });
+  find("progress").classList.toggle("broken", progress?.isOverdue === true);
   for (const text of notices) addMessage(text);
   previousStatus = status;
 }
