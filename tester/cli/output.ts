@@ -28,7 +28,7 @@ import {
 import { isInEdition, editionLabNumbers } from "../course/editions";
 import { formatSeeds, type SeedChoice } from "../course/tiers";
 import { paintOfOutput, print, rowsLeft, sayToStderr, takeStderrLines, widthOfOutput } from "./say";
-import { findFirstGap } from "./student-suite/unwritten";
+import { findFirstGap, findGapBehind } from "./student-suite/unwritten";
 import type { CourseEdition } from "../submission/language";
 import { detectEdition } from "./course-numbers";
 import { SuiteOutput, type SuiteOutputOptions } from "./suite-output";
@@ -87,6 +87,7 @@ export function createTerminalReport(
       reminders: (suite) => takeReminder(impl, passedParts(suite)),
       // A gap is a `todo` call that is still in the student's code.
       gapIn: (lab) => findFirstGap(impl, lab, screen.protocol),
+      gapBehind: (failure) => findGapBehind(impl, failure, screen.protocol),
     }),
     testCount: (lab) => scenariosOf(lab).length,
     after: (lab) => nextLab(lab, edition),

@@ -46,6 +46,8 @@ export function adviceFor(
   // those parts.
   const needs = [first.rule, ...past.flatMap(ruleBehind)];
   const teachingLabs = [...new Set(needs)].map((rule) => findTeachingLab(rule, name));
+  // A handout may lack one of them. The tests of its other parts then can't show the mistake.
+  if (teachingLabs.includes(undefined)) return { readAgain };
   const lab = labsAbout(name).findLast((each) => teachingLabs.includes(each));
   const needsNoEarlierLab = first.isHint === true || layer !== undefined || readAgain === "";
   return needsNoEarlierLab || wholeLabOf(lab!) === wholeLabOf(run.lab) ? { readAgain } : { readAgain, earlierLab: lab };

@@ -5,8 +5,10 @@
  */
 import { labPart, partsBelow } from "../../course/registry";
 import { serviceFiles } from "../../course/roles";
+import { traceOf } from "../../explain/parsed-trace";
 import type { ReachedGap } from "../../report/terminal/not-started";
 import { interfaceOf } from "../../run/gate/compile";
+import type { ScenarioResult } from "../../run/result";
 import { findGapsInFile } from "../../submission/gaps";
 import { Sources } from "../../submission/sources";
 
@@ -28,6 +30,20 @@ export function findFirstGap(impl: string, lab: string, protocol: string | undef
   // `todo`.
   if (!partsBelow(lab, protocol).some((part) => labPart(part).role === role)) return undefined;
   return findGaps(impl, protocol).find(({ todo }) => todo?.lab === lab);
+}
+
+/**
+ * Returns the `todo` in `persist` if the failed run has restarted a server. Nothing calls that stub, and its lab part
+ * may be one that the student has skipped, or that her handout lacks.
+ */
+export function findGapBehind(
+  impl: string,
+  { shown, trace }: Pick<ScenarioResult, "shown" | "trace">,
+  protocol: string | undefined,
+): ReachedGap | undefined {
+  if (shown === undefined || trace === undefined) return undefined;
+  const hasRestart = traceOf(shown, trace).events.some((event) => event.kind === "boot" && event.incarnation > 1);
+  return hasRestart ? findGaps(impl, protocol).find(({ todo }) => todo?.what.endsWith(".persist")) : undefined;
 }
 
 /** Whether a `todo` remains in a lab part, or in one that it depends on. */

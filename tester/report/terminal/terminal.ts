@@ -70,6 +70,8 @@ export interface TerminalOptions extends Omit<SummaryOptions, "first"> {
   hasTimelineKey?: boolean | undefined;
   /** Returns the first `todo` of a lab part that is still in the submission's source. */
   gapIn?: (lab: string) => ReachedGap | undefined;
+  /** Returns a `todo` of any lab part that this failure's run needed, although it didn't reach it. */
+  gapBehind?: (failure: ExplainedResult) => ReachedGap | undefined;
 }
 
 /** The minimum number of rows for a failure, however many lab parts and notices share its screen. */
@@ -269,7 +271,8 @@ export class TerminalReport {
    */
   private gapBefore(first: ExplainedResult): ReachedGap | undefined {
     if (first.verdict === "not-started") return first.shown?.violation;
-    return this.partResults.at(0)?.verdict === "fail" ? this.options.gapIn?.(first.lab) : undefined;
+    const inPart = this.partResults.at(0)?.verdict === "fail" ? this.options.gapIn?.(first.lab) : undefined;
+    return inPart ?? this.options.gapBehind?.(first);
   }
 
   private printFirst(first: ExplainedResult): void {
