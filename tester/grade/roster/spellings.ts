@@ -1,4 +1,5 @@
 /** Normalizes ids, logins, names and team names, so that different spellings compare as equal. */
+import { plainSpellingsOf } from "../../base/text/plain-spellings";
 import { keyOf } from "./table/columns";
 import { cleanCell } from "./table/sheet";
 
@@ -36,32 +37,6 @@ const WORDS_MAX = 12;
 export function rotationsOf(name: string): string[] {
   const words = name.split(/[\s,/]+/).map(keepAlphanumerics);
   return words.slice(0, WORDS_MAX).map((_, i) => [...words.slice(i), ...words.slice(0, i)].join(""));
-}
-
-/** The ASCII spellings of letters that Unicode doesn't split into a base letter and an accent. */
-const ASCII_SPELLINGS: Readonly<Record<string, string>> = {
-  ß: "ss",
-  æ: "ae",
-  œ: "oe",
-  ø: "o",
-  ł: "l",
-  đ: "d",
-  ð: "d",
-  þ: "th",
-  ı: "i",
-};
-
-/**
- * Returns a name's spellings without accents: `Müller` gives `muller` and `mueller`. Marks outside U+0300-036F are
- * kept.
- */
-export function plainSpellingsOf(name: string): string[] {
-  const letters = name
-    .toLowerCase()
-    .normalize("NFD")
-    .replace(/[ßæœøłđðþı]/g, (letter) => ASCII_SPELLINGS[letter]);
-  const spellings = [letters, letters.replace(/(?<=[aou])\u0308/g, "e")];
-  return [...new Set(spellings.map((each) => each.replace(/[\u0300-\u036f]/g, "")))];
 }
 
 /** Compares two names, ignoring accents and which word comes first. */

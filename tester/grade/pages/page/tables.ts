@@ -1,4 +1,5 @@
 /** Sorts and filters the tables of the class report. */
+import { plainSpellingsOf } from "../../../base/text/plain-spellings";
 import { find } from "../../../report/element";
 
 function valueOf(row: HTMLTableRowElement, column: number): string {
@@ -32,13 +33,14 @@ export function filterSubmissions(): void {
   const counter = find("filter-count");
   const rows = [...find<HTMLTableElement>("submissions-table").tBodies[0].rows];
   const show = (): void => {
-    const query = name.value.trim().toLowerCase();
+    // The words may come in any order, since platforms write both "Ada Lovelace" and "Lovelace, Ada".
+    const words = plainSpellingsOf(name.value)[0].split(/[\s,]+/);
     let shownCount = 0;
     for (const row of rows) {
       const kinds = row.dataset.kinds!.split(",");
       const isShown =
         (status.value === "all" || kinds.includes(status.value)) &&
-        row.cells[0].dataset.value!.toLowerCase().includes(query);
+        words.every((word) => row.dataset.search!.includes(word));
       row.hidden = !isShown;
       if (isShown) shownCount++;
     }

@@ -22,17 +22,21 @@ function rowOf(change: Change, { isFirst }: ChangeList): string {
   return tableRow(cell(name, "name"), ...points, cell(isolate(shownLine(formatCauses(change))), "faint because"));
 }
 
+const ONLY_EXCEPTIONS = `<p>These students have something unusual. <a href="#submissions">Everybody's points</a> are below.</p>`;
+
 /** @param date the day of the command that made the list */
 export function changesSection(list: ChangeList, date?: string): string {
   const { heading, shared, changes, isFirst } = list;
   const sentences = shared.length + changes.length === 0 && isFirst ? [`In this grading, ${NOTHING_UNUSUAL}.`] : shared;
+  const title = isFirst ? `${heading}: exceptions` : heading;
   const numbers = isFirst ? ["Points"] : ["Was", "Now", "Change"];
   const rows = changes.map((each) => rowOf(each, list));
   const head = headCells(["Student", ...numbers, "Why"], numbers);
   return section(
     "changes",
-    date === undefined ? heading : `${heading} <small>on ${escape(date)}</small>`,
+    date === undefined ? title : `${title} <small>on ${escape(date)}</small>`,
     ...sentences.map((sentence) => `<p>${escape(shownLine(sentence))}</p>`),
+    ...(isFirst && rows.length > 0 ? [ONLY_EXCEPTIONS] : []),
     ...(rows.length === 0 ? [] : [scrollable("Changes", table('class="lines"', head, rows))]),
   );
 }

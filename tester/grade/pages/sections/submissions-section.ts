@@ -8,6 +8,7 @@ import { nameLink, visibleName, section, faint } from "../markup";
 import { hasAllPoints, sheetOf } from "../../sheet";
 import { cell, headCells, numberCell, scrollable, sortHead, tableRow } from "./section";
 import { describeAdjustment } from "../../../score/corrections";
+import { plainSpellingsOf } from "../../../base/text/plain-spellings";
 import { groupBy } from "../../../base/group-by";
 
 export function submissionsSection(grades: readonly Grade[]): string {
@@ -22,7 +23,7 @@ export function submissionsSection(grades: readonly Grade[]): string {
     ...(hasLate ? [sortHead("days late", "number")] : []),
   ];
   const controls = `<div class="controls">
-<label>Search by name <input type="search" id="filter-name" autocomplete="off" spellcheck="false"></label>
+<label>Name, id or login <input type="search" id="filter-name" autocomplete="off" spellcheck="false"></label>
 <label>Show <select id="filter-status">${filterOptions(grades)}</select></label>
 <span id="filter-count" class="faint" aria-live="polite"></span>
 </div>`;
@@ -49,8 +50,19 @@ function kindsOf(grade: Grade): string[] {
     hasTotal(grade) ? statusOf(grade) : noGradeWords(grade),
     ...(hasAllPoints(grade) ? ["full points"] : []),
     ...(isPartlyRun ? ["labs not run"] : []),
-    ...(grade.adjustments === undefined ? [] : ["adjusted"]),
+    ...remarksOn(grade),
   ];
+}
+
+function remarksOn({ lateness, adjustments, isForNobody }: Grade): string[] {
+  return [lateness && "late", adjustments && "adjusted", isForNobody && "for nobody"].flatMap((each) => each ?? []);
+}
+
+/** Returns everything by which the search finds a submission, in lowercase and without accents. */
+function searchTextOf({ submission, students = [], submitters = [] }: Grade): string {
+  const people = [...students, ...submitters].flatMap(({ name, id, login }) => [name, id, login]);
+  const texts = [visibleName(submission), ...people, ...students.flatMap(({ aliases = [] }) => aliases)];
+  return [...new Set(texts.flatMap(plainSpellingsOf))].join(" ");
 }
 
 /** Returns the students' names from the roster, which may differ from the submission's name. */
@@ -74,7 +86,7 @@ function rowOf(grade: Grade, extraCells: readonly ((grade: Grade) => string)[]):
     : numberCell(-1, "?");
   const student = studentsOf(grade);
   const name = `<td class="name" data-value="${escape(`${visibleName(grade.submission)} ${student}`.trim())}">${nameLink(grade.submission)}${student === "" ? "" : ` ${faint(student)}`}</td>`;
-  return `<tr data-kinds="${kinds.join(",")}">${name}${total}${grade.labs.map(labCell).join("")}<td>${kinds[0]}${grade.adjustments === undefined ? "" : ", adjusted"}</td>${extraCells.map((cellOf) => cellOf(grade)).join("")}</tr>`;
+  return `<tr data-kinds="${kinds.join(",")}" data-search="${escape(searchTextOf(grade))}">${name}${total}${grade.labs.map(labCell).join("")}<td>${[kinds[0], ...remarksOn(grade)].join(", ")}</td>${extraCells.map((cellOf) => cellOf(grade)).join("")}</tr>`;
 }
 
 function labCell(lab: LabGrade): string {

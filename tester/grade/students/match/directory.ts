@@ -9,13 +9,13 @@
  * A match by a whole name gives the grade, as a guess, because downloads from Canvas and Moodle often share nothing
  * else with a roster.
  */
+import { plainSpellingsOf } from "../../../base/text/plain-spellings";
 import type { Student } from "../../student";
 import type { Person } from "../../roster/table/person";
 import { participantNumberOf } from "../../platforms/platform";
 import {
   normalizeHandle,
   mailboxOf,
-  plainSpellingsOf,
   keepAlphanumerics,
   normalizeTeamName,
   rotationsOf,
