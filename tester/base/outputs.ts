@@ -77,6 +77,7 @@ const TABLE = {
   "history-page.css": { entry: "tester/history/views/page/page.css", runner: "page", shippedIn: FOR_STUDENTS },
   "timeline-page.js": { entry: "tester/report/timeline/page/main.ts", runner: "page", shippedIn: FOR_STUDENTS },
   "timeline-page.css": { entry: "tester/report/timeline/page/page.css", runner: "page", shippedIn: FOR_STUDENTS },
+  "performance-page.css": { entry: "tester/report/performance/page.css", runner: "page", shippedIn: FOR_STUDENTS },
   "live-page.js": { entry: "tester/live/page/main.ts", runner: "page", shippedIn: FOR_STUDENTS },
   "live-page.css": { entry: "tester/live/page/page.css", runner: "page", shippedIn: FOR_STUDENTS },
   "class-page.js": { entry: "tester/grade/pages/page/main.ts", runner: "page", shippedIn: ["kit"] },

@@ -14,6 +14,7 @@ import type { RunOutcome } from "../run/outcome";
 import type { ScenarioResult, SuiteResult } from "../run/result";
 import { timelinePath, writeTimeline, type FailureFiles } from "./failure-files";
 import { saveCoverage } from "./saved-coverage";
+import { savePerformance } from "./saved-performance";
 import { deleteFixedFailures } from "./saved-failure";
 
 export interface SuiteOutputOptions extends TerminalOptions {
@@ -109,7 +110,8 @@ export class SuiteOutput extends TerminalReport {
   override end(suite: SuiteResult): void {
     this.endPart();
     const coverageNote = saveCoverage(suite, this.settings.width ?? WIDTH);
-    const notes = this.hasFailed ? [] : [coverageNote ?? [], this.settings.reminders?.(suite) ?? []].flat();
+    const page = savePerformance(suite);
+    const notes = this.hasFailed ? [] : [coverageNote ?? [], this.settings.reminders?.(suite) ?? [], page ?? []].flat();
     super.end(suite, notes.length === 0 ? undefined : paragraph(notes));
     if (this.savedRunFailure !== undefined) this.reportSavedRunFailure(this.savedRunFailure, suite);
     this.tidyUp(suite);

@@ -12,6 +12,7 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
   base: ["*", "platform/*", "text/*"],
   score: ["*"],
   engine: [
+    "cluster/bounds",
     "cluster/budget",
     "cluster/clerk",
     "cluster/cluster",
@@ -149,6 +150,7 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
     "cluster-view/player",
     "cluster-view/sprite",
     "narrative/*",
+    "performance/*",
     "terminal/*",
     "timeline/page-content",
     "timeline/run-page",

@@ -41,8 +41,8 @@ function publicWarning(warning: SeenWarning, { seedsPlanned }: TestGrade): SeenW
   return law === undefined ? [] : [harmlessWarning({ law, title: wordsOfLaw(law).title }, HIDDEN_TOKEN)];
 }
 
-/** Drops what a program could write into the warnings and the missed goals of hidden runs. */
-function withPublicRemarks({ warnings = [], notExercised, ...test }: TestGrade): TestGrade {
+/** Drops what a program could write into the warnings, the missed goals and the times of hidden runs. */
+function withPublicRemarks({ warnings = [], notExercised, curves, ...test }: TestGrade): TestGrade {
   const publicWarnings = warnings.flatMap((each) => publicWarning(each, test));
   const isPublic = test.openSeeds?.planned === test.seedsPlanned;
   return {

@@ -11,6 +11,7 @@ import * as z from "zod";
 import { CLARITIES } from "../explain/ease-of-fixing";
 import { sumBy } from "../base/sum";
 import { deductionSchema, problemSchema, thoroughnessSchema, violationSchema } from "../report/results-schema";
+import { curveSchema } from "../report/performance/curve";
 import { provenanceSchema } from "./provenance";
 import { studentSchema, type Student } from "./student";
 import { FAMILIES } from "../score/families";
@@ -126,6 +127,8 @@ const plainTestSchema = z.strictObject({
    * lack it.
    */
   isUnrepeatable: z.literal(true).optional(),
+  /** For a test of failovers: their times. Absent in older grades. */
+  curves: z.array(curveSchema).optional(),
   /** Findings that cost no points. Of those from hidden seeds, students see only the law. */
   warnings: z
     .array(

@@ -264,8 +264,9 @@ export class ClusterEngine implements Cluster {
     return Math.ceil(this.nowMs + limitMs) * 1_000 < overtimeFromUs ? limitMs : OVERTIME_FACTOR * limitMs;
   }
 
-  /** Notes how long a wait with a time limit took. @param what completes "ms until" */
+  /** Notes how long a wait with a time limit took, if any time at all. @param what completes "ms until" */
   noteWait(what: string, sinceMs: number, limit: number): void {
+    if (this.nowMs === sinceMs) return;
     const where = this.isLossy ? ", if messages are lost" : this.network.profile.isSlow ? ", on slow links" : "";
     this.limitUses.note({ what: `ms until ${what}${where}`, value: this.nowMs - sinceMs, limit });
   }

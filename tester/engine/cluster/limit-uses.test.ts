@@ -12,7 +12,12 @@ test("the value that uses the largest share of its limit stays, which needn't be
 });
 
 test("a reason identifies a limit, and its lower bound keeps the smallest value", () => {
-  const on = (link: string, value: number) => ({ what: `messages ${link}`, value, limit: 30, why: "heartbeats" });
+  const on = (link: string, value: number) => ({
+    what: `messages ${link}`,
+    value,
+    limit: 30,
+    why: `after ${value} ms`,
+  });
   const atLeast = (value: number) => ({ ...on("to S1", value), limit: 3, isLower: true as const });
   expect(nearestOf(on("to S1", 10), on("to S2", 12), atLeast(10), atLeast(8))).toEqual([on("to S2", 12), atLeast(8)]);
 });

@@ -30,7 +30,8 @@ export class LimitUses<Use extends LimitUse = LimitUse> {
   note(use: Use): void {
     // A scenario may switch a limit off with Infinity, which JSON can't carry.
     if (!Number.isFinite(use.value) || !Number.isFinite(use.limit)) return;
-    const key = `${use.isLower} ${use.why ?? use.what}`;
+    // A reason may quote figures that vary from run to run.
+    const key = `${use.isLower} ${use.why?.replace(/\d+/g, "") ?? use.what}`;
     const before = this.nearest.get(key);
     const isNearer = before ? shareOfLimit(use) > shareOfLimit(before) : this.nearest.size < LIMIT_USES_MAX;
     if (isNearer) this.nearest.set(key, use);

@@ -1,5 +1,6 @@
 /** Turns the runs of one test into its result in a grade. */
 import { sha256 } from "../../base/platform/sha256";
+import { curvesOf } from "../../report/performance/curve";
 import { findUnreachedGoals } from "../../run/order/schedule";
 import { collectWarnings, type RunOutcome } from "../../run/outcome";
 import type { ScenarioResult } from "../../run/result";
@@ -21,6 +22,7 @@ export function buildTestGrade(result: ScenarioResult, plan: LabPlan, failure: T
   const warnings = collectWarnings(runs);
   const notExercised = result.verdict === "pass" ? findUnreachedGoals(runs) : [];
   const reason = whyPointsUnknown(result);
+  const curves = curvesOf(runs);
   return {
     scenario,
     title,
@@ -38,6 +40,7 @@ export function buildTestGrade(result: ScenarioResult, plan: LabPlan, failure: T
     reason,
     failure: reason === undefined ? failure : undefined,
     ...(warnings.length > 0 && { warnings }),
+    ...(curves.length > 0 && { curves }),
     hash: hashOf(runs),
   };
 }

@@ -61,6 +61,18 @@ describe("the points", () => {
     );
     expect(sentences.join(" ")).toContain(`leaves out ${300 - graded.length} submissions without a grade`);
   });
+
+  test("a submission that counts for nobody is in neither the median nor the histogram", () => {
+    const best = CLASS.find((grade) => sheetOf(grade).earned === 600)!;
+    const other = CLASS.find((grade) => isGraded(grade) && sheetOf(grade).earned < 300)!;
+    const grades = [other, { ...best, isForNobody: true as const }];
+    const { title, sentences } = headlineOf(grades);
+    expect(title).toBe(headlineOf([other]).title);
+    expect(sentences.join(" ")).toContain(
+      "0 have full points. The median leaves out 1 submission that counts for nobody.",
+    );
+    expect(renderClassPage(grades, { ...PARTS, implOf })).toContain('"0 submissions with 600 points"');
+  });
 });
 
 describe("tests, laws and causes", () => {

@@ -9,6 +9,7 @@ import { adjustmentsSection, submissionsSection } from "./sections/submissions-s
 import { attentionSection } from "./sections/attention-section";
 import { changesSection } from "./sections/changes-section";
 import { causesSection } from "./sections/causes-section";
+import { failoversSection } from "./sections/failovers-section";
 import { clusterFailures } from "./failure-clusters";
 import { heatSection, lawsSection, testsSection } from "./sections/tests-section";
 import { warningsSection } from "./sections/warnings-section";
@@ -48,16 +49,18 @@ export function renderClassPage(
   const clusters = clusterFailures(grades);
   const { title, sentences } = headlineOf(grades, absent.length);
   const namedAbsentees = isAnonymous ? [] : absent;
+  const ofStudents = grades.filter(({ isForNobody }) => !isForNobody);
   const lead = [
     facts.changes === undefined ? "" : changesSection(facts.changes, facts.changedOn),
-    pointsSection(grades),
+    pointsSection(ofStudents),
     causesSection(clusters, { grades, implOf }),
     grades.length === 0 ? "" : attentionSection(grades, namedAbsentees, facts),
   ];
   const all: PageSection[] = [
     ["next", "", isAnonymous ? "" : nextSection(grades, facts)],
     ["submissions", "Submissions", grades.length === 0 ? "" : submissionsSection(grades)],
-    ["labs", "Lab parts", labPointsSection(grades)],
+    ["failovers", "Failovers", failoversSection(ofStudents)],
+    ["labs", "Lab parts", labPointsSection(ofStudents)],
     ["tests", "Tests", testsSection(tests)],
     ["laws", "Laws", lawsSection(grades)],
     ["heat", "Heat map", heatSection(grades.length, tests)],
@@ -91,7 +94,8 @@ ${main}
  * @param absent the number of students who submitted nothing
  */
 export function headlineOf(grades: readonly Grade[], absent = 0): { title: string; sentences: string[] } {
-  const graded = grades.filter(hasTotal);
+  const ofStudents = grades.filter(({ isForNobody }) => !isForNobody);
+  const graded = ofStudents.filter(hasTotal);
   const median = medianOf(graded.map((grade) => sheetOf(grade).earned));
   const title =
     median === undefined
@@ -99,8 +103,12 @@ export function headlineOf(grades: readonly Grade[], absent = 0): { title: strin
       : `The median is ${roundPoints(median)} of ${sheetOf(grades[0]).points} points`;
   const full = graded.filter(hasAllPoints);
   const sentences = [`${counted(grades.length, "submission")}.`, `${counted(full.length, "has", "have")} full points.`];
-  const ungraded = grades.length - graded.length;
-  if (ungraded > 0) sentences.push(`The median leaves out ${counted(ungraded, "submission")} without a grade.`);
+  const [ungraded, unowned] = [ofStudents.length - graded.length, grades.length - ofStudents.length];
+  const leftOut = [
+    ...(ungraded > 0 ? [`${counted(ungraded, "submission")} without a grade`] : []),
+    ...(unowned > 0 ? [`${counted(unowned, "submission that counts", "submissions that count")} for nobody`] : []),
+  ];
+  if (leftOut.length > 0) sentences.push(`The median leaves out ${leftOut.join(", and ")}.`);
   if (absent > 0) sentences.push(`${counted(absent, "student")} submitted nothing.`);
   return { title, sentences };
 }

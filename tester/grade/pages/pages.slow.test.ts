@@ -7,6 +7,7 @@ import type { Browser, Page } from "playwright-core";
 import type { Grade } from "../result";
 import { hasChromium, launchChromium, UNOPTIMIZED } from "../../report/chromium";
 import { graveFaults } from "../../report/accessibility.fixture";
+import { curveWith } from "../../report/performance/curves.fixture";
 import { gradeOf, labWith, MIXED_GRADE, testWith, UNJUDGED_GRADE } from "../grade.fixture";
 import { writeReports } from "./reports.fixture";
 import { sampleGrades } from "./class-grades.fixture";
@@ -35,7 +36,12 @@ describeIf(hasChromium, "no Chromium")("in Chromium", () => {
       writeFileSync(join(own, "timelines", `${token.replaceAll("/", "-")}.html`), "<title>here</title>");
     writeReports(CLASS, folder, { showHidden: true });
     const thoroughness = { runs: 9, situations: 8, once: 7, unseen: 0.1 };
-    const passing = gradeOf("grace", [labWith([testWith()], { points: 100, earned: 100, thoroughness })]);
+    const curves = [curveWith(300, 600), curveWith(300, 600, { links: "slow", limitMs: 20_000 })];
+    const passing: Grade = {
+      ...gradeOf("grace", [labWith([testWith({ curves })], { points: 100, earned: 100, thoroughness })]),
+      students: [{ name: "María Sørensen", id: "20417", login: "msoren", section: "" }],
+      lateness: { days: 1, percent: 0 },
+    };
     writeReports([passing, MIXED_GRADE, UNJUDGED_GRADE], join(folder, "small"), { showHidden: true });
     browser = await launchChromium(UNOPTIMIZED);
     page = await browser.newPage({ viewport: { width: 1400, height: 900 } });
@@ -98,6 +104,23 @@ describeIf(hasChromium, "no Chromium")("in Chromium", () => {
     expect(await shown()).toBe(CLASS.filter(({ labs }) => labs[0].status === "rejected").length);
     await page.selectOption("#filter-status", "all");
     expect(await shown()).toBe(300);
+  });
+
+  test("the search finds ids, logins and names however they are typed, and the filter finds late work", async () => {
+    const small = await browser.newPage();
+    await small.goto(pathToFileURL(join(folder, "small", "report.html")).href);
+    const names = () => small.locator("#submissions-table tbody tr:visible a").allTextContents();
+    for (const query of ["20417", "MSOREN", "maria", "Mari\u0301a", "Sørensen, María", "sorensen"]) {
+      await small.fill("#filter-name", query);
+      expect([query, await names()]).toEqual([query, ["grace"]]);
+    }
+    await small.fill("#filter-name", "");
+    await small.selectOption("#filter-status", "late");
+    expect(await names()).toContain("grace");
+    expect(await names()).not.toContain(UNJUDGED_GRADE.submission);
+    await small.getByRole("button", { name: "Full screen" }).click();
+    await small.waitForSelector("#failovers:fullscreen");
+    await small.close();
   });
 
   /** Whether the heat map's canvas shows more than its background. */

@@ -15,14 +15,15 @@ import { createTerminalReport } from "../../output";
 import { widthOfOutput } from "../../say";
 import { buildSuiteOptions, type TestOptions } from "../test";
 import { saveCoverage } from "../../saved-coverage";
+import { savePerformance } from "../../saved-performance";
 
 /**
  * A part is `unfinished` if a test failed or reached a `todo`: `first` is the result to work on, and `headlines` are
- * the report's opening lines about it. It is `undecided` if its code doesn't compile, if a run has no verdict, or if
- * the check was aborted.
+ * the report's opening lines about it. If it has `passed`, `page` is the line that names the page of performance. It is
+ * `undecided` if its code doesn't compile, if a run has no verdict, or if the check was aborted.
  */
 export type PartStatus =
-  | { kind: "passed"; warnings: Shown[] }
+  | { kind: "passed"; warnings: Shown[]; page: Shown | undefined }
   | { kind: "unfinished"; first: ExplainedResult; headlines: readonly Shown[] }
   | { kind: "undecided" };
 
@@ -94,6 +95,7 @@ function runCheck(
       const suiteToSave =
         suiteOptions.edits === undefined ? suite : { ...suite, scenarios: suite.scenarios.map(markAuditsMissing) };
       saveLatestResults(suiteToSave);
+      const page = savePerformance(suite);
       report.endPart();
       report.tidyUp(suiteToSave);
       if (suiteOptions.edits === undefined) saveCoverage(suite, widthOfOutput());
@@ -103,6 +105,7 @@ function runCheck(
         return {
           kind: "passed",
           warnings: [...renderSuiteWarnings(suite, impl, widthOfOutput()), ...describeUntriedLocks(suite)],
+          page,
         };
       report.end(suite);
       return { kind: "undecided" };

@@ -146,7 +146,7 @@ class Guide {
       // The result belongs on a terminal's first page, and at the end of a file.
       if (!process.stdout.isTTY) showWarnings(status.warnings);
       const isStaying = !skipsPassed || this.next === undefined || !process.stdout.isTTY;
-      showPassed(this.part, this.next, this.options, { isStaying });
+      showPassed(this.part, this.next, this.options, { isStaying, page: status.page });
       if (process.stdout.isTTY) showWarnings(status.warnings);
       this.actions = [
         { key: line`g`, label: line`rehearse`, run: (signal) => this.rehearse(signal) },

@@ -55,13 +55,14 @@ export function showPassed(
   part: WatchedPart,
   next: WatchedPart | undefined,
   options: TestOptions,
-  { isStaying }: { isStaying: boolean },
+  { isStaying, page }: { isStaying: boolean; page: Shown | undefined },
 ): void {
   const { lab, tests } = part;
   const { impl, protocol } = options;
   const isWhole = scenariosOf(lab).every((test) => test.points === 0 || tests.includes(test));
   const passed = isWhole ? line`all its graded tests` : line`the ${counted(tests.length, "test")} that you selected`;
   say(paintOfOutput().good(line`${titleOf(lab, impl)} passes ${passed}.`));
+  if (page !== undefined) say(page);
   const offer = process.stdin.isTTY
     ? line`The grader may use other seeds. Press g to rehearse your grade on new ones.`
     : rehearsalOffer([lab], impl, protocol);

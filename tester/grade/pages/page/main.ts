@@ -4,6 +4,7 @@ import { HeatMap } from "./heat-map";
 import { filterSubmissions, makeSortable } from "./tables";
 import { enableMoreButtons } from "./names";
 import { enableFolds } from "./folds";
+import { enableFullScreen } from "./full-screen";
 
 const data = JSON.parse(document.getElementById("data")!.textContent!) as ClassData;
 
@@ -13,6 +14,7 @@ if (data.submissions.length > 0) filterSubmissions();
 enableFolds();
 if (data.tests.length > 0) new HeatMap(data);
 enableMoreButtons(data);
+enableFullScreen();
 
 // On a phone, tables have no columns, so class.css shows each number with its heading.
 for (const cell of document.querySelectorAll<HTMLTableCellElement>("td.number")) {

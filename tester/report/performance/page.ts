@@ -1,0 +1,126 @@
+/** Renders the page that shows a student how her program performs. It has no script. */
+import { counted } from "../../base/text/counted";
+import { shareOfLimit } from "../../engine/cluster/limit-uses";
+import { escape, renderDocument, table, topBar } from "../markup";
+import { renderChart, type Panel } from "./chart";
+import { timersOf, type Curve } from "./curve";
+import { describeHeartbeats, describeTimeouts, formatFailover, formatNumber, formatShare } from "./numbers";
+import type { CostRow, LimitRow, PartFigures } from "./part-figures";
+import type { Version } from "./versions";
+
+/** What is known about one lab part. */
+export interface PartPerformance {
+  /** Such as `Lab 2A: elections`. */
+  title: string;
+  /** The latest comes first. Empty if the part plays no failovers. */
+  versions: readonly Version[];
+  /** From the last time that all its tests passed. */
+  figures?: PartFigures | undefined;
+  /** Whether the code has changed since then. */
+  isOlderCode: boolean;
+}
+
+/** Formats a local time as `Jan 5, 16:04`. */
+function formatTime(ms: number): string {
+  const [, month, day, , time] = new Date(ms).toString().split(" ");
+  return `${month}\u00a0${Number(day)},\u00a0${time?.slice(0, 5)}`;
+}
+
+function describeCurve(curve: Curve): string[] {
+  const { quantilesMs, limitMs, misses, splitVotes, failovers } = curve;
+  const worst = formatFailover(quantilesMs.at(-1)!, limitMs);
+  return [
+    formatFailover(curve.medianMs, limitMs),
+    misses === 0 ? worst : `${worst} in ${formatShare(misses / failovers)}`,
+    formatShare(splitVotes / failovers),
+  ];
+}
+
+function buildPanel(versions: readonly Version[], links: Curve["links"]): Panel {
+  const drawn = versions.flatMap(({ curves, testedAtMs }, series) => {
+    const timers = timersOf(curves);
+    const when = series === 0 ? "latest" : formatTime(testedAtMs);
+    const label = describeTimeouts(timers);
+    const detail = [describeHeartbeats(timers), when].filter(Boolean).join(", ");
+    return curves.filter((curve) => curve.links === links).map((curve) => ({ curve, series, label, detail }));
+  });
+  return {
+    lines: drawn.map(({ curve, series, label }) => ({ curve, series, title: label })).reverse(),
+    legend: drawn.map(({ curve, ...row }) => ({ ...row, values: describeCurve(curve) })),
+  };
+}
+
+function failoversPart(versions: readonly Version[]): string {
+  if (versions.length === 0) return "";
+  const counts = versions[0].curves.map(({ failovers, links }) => `${failovers} times on ${links} links`);
+  return `<h3>Time without a leader</h3>
+<p>The tests took your leader away ${counts.join(" and ")}. The further left a curve is, the sooner there is a new leader. A long tail comes
+from split votes. Change your timers and test again: your last few versions stay here, with the timers that the tests saw.</p>
+${renderChart((links) => buildPanel(versions, links), ["your version", "median", "worst", "split votes"])}`;
+}
+
+function numbersTable(kind: string, titles: readonly string[], rows: readonly (readonly string[])[]): string {
+  const head = titles.map((title) => `<th scope="col">${title}</th>`).join("");
+  const drawRow = ([first, ...rest]: readonly string[]): string =>
+    `<tr><th scope="row">${first}</th>${rest.map((cell) => `<td>${cell}</td>`).join("")}</tr>`;
+  return table(`class="numbers ${kind}"`, head, rows.map(drawRow));
+}
+
+function costsPart(costs: readonly CostRow[]): string {
+  if (costs.length === 0) return "";
+  const isCommit = costs[0].op === undefined;
+  const rows = costs.map(({ op, servers, samples, answerUs, everywhereUs, messages, saves }) => [
+    `${op === undefined ? "" : `<code>${escape(op)}</code> with `}${counted(servers, "server")}<small>median of ${samples}</small>`,
+    ...[answerUs, everywhereUs].flatMap((us) => (us === undefined ? [] : `${formatNumber(us / 1_000)}\u00a0ms`)),
+    formatNumber(messages),
+    formatNumber(saves),
+  ]);
+  const times = isCommit ? ["first server applies", "all have applied"] : ["answered after"];
+  return `<div><h3>What ${isCommit ? "a commit" : "an operation"} costs</h3>
+<p>One at a time, on ordinary links, with no faults. The messages are all requests and replies until ${isCommit ? "all servers have applied it" : "the answer"}, heartbeats included.</p>
+${numbersTable("costs", [isCommit ? "cluster" : "operation", ...times, "messages", "saves"], rows)}</div>`;
+}
+
+function limitsTable(limits: readonly LimitRow[]): string {
+  const rows = limits
+    .toSorted((a, b) => shareOfLimit(b) - shareOfLimit(a))
+    .map((row) => {
+      const { what, value, limit, isLower, why, token } = row;
+      const share = shareOfLimit(row);
+      return [
+        `${escape(what)}<small>${escape(why === undefined ? token : `${token}: ${why}`)}</small>`,
+        `<b>${formatNumber(value)}</b>`,
+        `${isLower ? "≥" : "≤"}\u00a0${formatNumber(limit)}`,
+        `${escape(formatShare(share))}<span class="gauge" style="--share:${Math.min(1, share).toFixed(3)}"></span>`,
+      ];
+    });
+  return numbersTable("limits", ["what, and in which run", "yours", "limit", "used"], rows);
+}
+
+function limitsPart({ limits, budgets, runs }: PartFigures): string {
+  return `<div><h3>Limits</h3>
+<p>Your value that came nearest to each limit, in ${counted(runs, "run")}. A wait begins when a test demands progress. Extra runs aren't counted.</p>
+${limits.length === 0 ? "" : limitsTable(limits)}
+<details><summary>Limits that stop a runaway program</summary>${limitsTable(budgets)}</details></div>`;
+}
+
+function partSection({ title, versions, figures, isOlderCode }: PartPerformance): string {
+  const note = `<p><span class="tag cause">older code</span> Your code has changed since the tables below were measured.</p>`;
+  const tables = figures && `<div class="tables">${costsPart(figures.costs)}${limitsPart(figures)}</div>`;
+  return `<section>
+<h2>${escape(title)}</h2>
+${failoversPart(versions)}
+${tables === undefined ? "" : `${isOlderCode ? note : ""}${tables}`}
+</section>`;
+}
+
+/** @param parts in the order in which the page shows them */
+export function renderPerformancePage(name: string, parts: readonly PartPerformance[], style: string): string {
+  const title = "How your program performs";
+  const body = `${topBar([name, "Performance"])}
+<main>
+<div class="title"><h1>${title}</h1><p class="faint">All times are virtual, so they don't depend on your computer. Reload this page after you have tested again.</p></div>
+${parts.map(partSection).join("\n")}
+</main>`;
+  return renderDocument({ title, style, body });
+}

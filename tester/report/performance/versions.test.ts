@@ -1,0 +1,34 @@
+import type { Curve } from "./curve";
+import { curveWith } from "./curves.fixture";
+import { addVersion, type Version } from "./versions";
+
+function versionsAfter(...tested: [program: string, ...curves: Curve[]][]): Version[] {
+  return tested.reduce<Version[]>(
+    (versions, [program, ...curves], testedAtMs) => addVersion(versions, { program, testedAtMs, curves }),
+    [],
+  );
+}
+
+const programsOf = (versions: readonly Version[]): string => versions.map(({ program }) => program).join("");
+const tuned = (program: string, shortestMs: number): [string, Curve] => [
+  program,
+  curveWith(shortestMs, 2 * shortestMs),
+];
+
+test("the last five versions stay, the latest first", () => {
+  expect(programsOf(versionsAfter(...[..."abcdef"].map((name, i) => tuned(name, 200 + 100 * i))))).toBe("fedcb");
+});
+
+test("an edit that leaves the failovers as they were adds no version", () => {
+  expect(programsOf(versionsAfter(tuned("a", 300), tuned("b", 500), tuned("c", 300)))).toBe("cb");
+});
+
+test("versions with the same timers stay while there is room, and make way before an experiment does", () => {
+  const edited = [..."cdef"].map((name, i): [string, Curve] => [name, curveWith(500 + i, 1_000)]);
+  expect(programsOf(versionsAfter(tuned("a", 200), tuned("b", 300), ...edited))).toBe("fedba");
+});
+
+test("the two tests of one program, run one at a time, make one version", () => {
+  const slow = curveWith(300, 600, { links: "slow" });
+  expect(versionsAfter(tuned("a", 300), ["a", slow])).toMatchObject([{ curves: [slow, { links: "ordinary" }] }]);
+});
