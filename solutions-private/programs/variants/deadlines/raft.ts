@@ -287,9 +287,13 @@ export class Raft {
   private async atender(i: number, mandato: number): Promise<void> {
     while (this.sigoSiendoLider(mandato)) {
       const llamada = this.enviarLoQueFalta(i, mandato);
-      const contestado = await Promise.race([llamada, sleep(LATIDO_MS).then(() => false)]);
+      const latido = sleep(LATIDO_MS).then(() => false);
+      const contestado = await Promise.race([llamada, latido]);
       if (!this.sigoSiendoLider(mandato)) return;
-      if (!contestado) continue;
+      if (!contestado) {
+        await latido;
+        continue;
+      }
       const hayMas = this.siguienteIndice[i] <= this.bitacora.ultimoIndice();
       if (hayMas) await sleep(10);
       else await Promise.race([sleep(LATIDO_MS), this.trabajoNuevo(i)]);
