@@ -15,6 +15,7 @@ export default service({
   walk: {
     read: ["get", "x"],
     write: (unique) => ["append", "x", `(${unique})`],
+    writeApart: (unique) => ["put", unique.slice(0, 40), unique],
     others: (unique) => [
       ["put", "x", `(${unique})`],
       ["put", "y", `(${unique})`],

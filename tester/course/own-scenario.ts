@@ -43,6 +43,7 @@ const SETTINGS: readonly (keyof MySettings)[] = [
   "faults",
   "bootWithinMs",
   "isPunctual",
+  "hasCloseDraws",
   "asksOnce",
   "snapshotEvery",
   "snapshotBytes",

@@ -18,7 +18,7 @@ import { dimensionsOf } from "../stories/generator/dimensions/list";
 import { DIMENSIONS, type DimensionName } from "../engine/trace/dimensions";
 import type { TestTraits } from "../stories/test-traits";
 import { SERVERS_MIN } from "../stories/story";
-import { NARROW_WALK_VERSION } from "../stories/versions";
+import { featuresOf } from "../stories/versions";
 import type { WalkState } from "../stories/generator/moves";
 
 /**
@@ -64,7 +64,8 @@ export function whyUnwalkable(test: Scenario, edit: EditOf<"walk"> | undefined):
   // Only a large walk has an `extent`: its dimension and its size.
   if (edit?.extent === undefined) return undefined;
   const { dimension } = edit.extent;
-  const allowed = edit.version === NARROW_WALK_VERSION ? [] : dimensionsOf(walkTraitsOf(test, edit.servers));
+  const traits = walkTraitsOf(test, edit.servers);
+  const allowed = featuresOf(edit, traits).isWide ? dimensionsOf(traits) : [];
   return allowed.includes(dimension)
     ? undefined
     : `This extra run can't have "${dimension}": copy the whole token again.`;

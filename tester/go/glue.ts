@@ -22,6 +22,10 @@ var raftlabWait = raftlabRealm.Wait
 func raftlabTurn() { raftlabRealm.Turn() }
 func raftlabCompute(loop *raftlabLoop) { raftlabRealm.Compute(loop) }
 func raftlabPoll(loop *raftlabLoop) { raftlabRealm.Poll(loop) }
+type raftlabInteger = int64
+func raftlabBound(bound int64) int64 { return raftlabRealm.Bound(bound) }
+func raftlabDrawn(value int64) int64 { return raftlabRealm.Drawn(value) }
+func raftlabFraction(value float64) float64 { return raftlabRealm.Fraction(value) }
 var raftlabNotify = raftlabRealm.Notify
 var raftlabNotifyContext = raftlabRealm.NotifyContext
 var raftlabStartProfile = raftlabRealm.StartProfile

@@ -141,6 +141,13 @@ export class ClerkWorkload implements Workload {
     for (let i = 0; i < atOnce; i++) await this.startOnIdleClerk(this.readOrFallback());
   }
 
+  async writeAtOnce(count: number, bytes: number): Promise<void> {
+    const { cluster, traits, label } = this;
+    while (this.clerks.length < count) this.clerks.push(await this.newClerk());
+    for (let i = 0; i < count; i++)
+      await this.startOnIdleClerk(traits.walk!.writeApart!(cluster.command(label, bytes)), count);
+  }
+
   mustComplete({ op }: EventOf<"invoke">): boolean {
     return this.traits.outlastsFaults && (this.cluster.groups?.length ?? 1) === 1 && this.isPlainOperation(op);
   }

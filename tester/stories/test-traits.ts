@@ -11,6 +11,11 @@ export interface Walk {
   read: OperationCall;
   /** Returns a write operation that includes `unique`, so that it differs from all other writes. It may have 100 KB. */
   write(unique: string): OperationCall;
+  /**
+   * @internal Like `write`, but to a key of its own. Only such writes may overlap in large numbers, because the time to
+   * check a history grows quickly with the concurrent writes to one key.
+   */
+  writeApart?(unique: string): OperationCall;
   /** @internal Returns other operations that a walk may issue as its write number `count`, from 0. */
   others?(unique: string, count: number): OperationCall[];
   /** @internal The one of the service's `otherClients` that issues these operations, in place of its clerk. */

@@ -3,33 +3,46 @@
  * from one version of the kit to the next (docs/reference/stability.md), so this file tells which version can replay a
  * token that this one can't.
  */
-import { filterEdits, type Edit } from "../engine/trace/edit";
-import type { OptionalRequirement } from "./test-traits";
+import { filterEdits, type Edit, type EditOf } from "../engine/trace/edit";
+import type { TestTraits } from "./test-traits";
 
 /** The minor version that last changed what any walk does. */
-export const WALK_VERSION = 11;
-
-/** The first version whose walks demand that a change of voters is accepted. */
-export const CHANGING_WALK_VERSION = 11;
+export const WALK_VERSION = 13;
 
 /** The walks of this version demand only progress, in one shape of network, and are all small. */
-export const NARROW_WALK_VERSION = 7;
-
-/** The first version whose walks may keep commands from a server. */
-export const STARVING_WALK_VERSION = 9;
+const NARROW_VERSION = 7;
 
 /** The versions whose walks this one can repeat. */
-const WALK_VERSIONS = [NARROW_WALK_VERSION, 8, STARVING_WALK_VERSION, WALK_VERSION];
+const WALK_VERSIONS = [NARROW_VERSION, 8, 9, 11, WALK_VERSION];
 
-/** Returns the version that last changed the walks of a lab part. Each walk's token ends in it: `g3.17v9`. */
-export function walkVersionOf({ hasWideWalks, requires }: WalkDemands): number {
-  if (!hasWideWalks) return NARROW_WALK_VERSION;
-  return requires?.includes("change") ? CHANGING_WALK_VERSION : STARVING_WALK_VERSION;
+/** What a walk may do. One that lacks a feature makes none of its random draws, so its token keeps its run. */
+export interface WalkFeatures {
+  /** It draws among all requirements, shapes of the network, and sizes. */
+  isWide: boolean;
+  /** It may keep commands from a server. */
+  starves: boolean;
+  /** It may demand that a change of voters is accepted. */
+  demandsChanges: boolean;
+  /** It may look at servers that get no further work. */
+  rests: boolean;
+  /** It may make a server's random draws unlucky. */
+  hastens: boolean;
 }
 
-interface WalkDemands {
-  hasWideWalks?: boolean | undefined;
-  requires?: readonly OptionalRequirement[] | undefined;
+/** Returns the features of a walk, from the version in its token. */
+export function featuresOf({ version = 0 }: EditOf<"walk">, { requires }: TestTraits): WalkFeatures {
+  return {
+    isWide: version !== NARROW_VERSION,
+    starves: version >= 9,
+    demandsChanges: version === 11 || (version > 11 && requires.includes("change")),
+    rests: version >= 13,
+    hastens: version >= 13,
+  };
+}
+
+/** Returns the version of a test's new walks. Each walk's token ends in it: `g3.17v13`. */
+export function walkVersionOf({ hasWideWalks }: { hasWideWalks?: boolean | undefined }): number {
+  return hasWideWalks ? WALK_VERSION : NARROW_VERSION;
 }
 
 /** The names under which `raftlab search` played its walks until 0.6. */

@@ -55,6 +55,8 @@ export interface Workload {
   readAt?(server: NodeId): Promise<void>;
   /** Lets `count` new clerks write one after another. Then `atOnce` of them start a read together. */
   crowd?(count: number, atOnce: number): Promise<void>;
+  /** Lets `count` clerks start one write of `bytes` each, in the same instant. The service must have `writeApart`. */
+  writeAtOnce?(count: number, bytes: number): Promise<void>;
   /** Whether a leader with a healthy majority must complete this operation, whatever other clients do. */
   mustComplete?(invoke: EventOf<"invoke">): boolean;
 }

@@ -9,13 +9,14 @@ import { disconnectLeader } from "../../shared/cluster-steps";
 const PATIENCE_MS = 30_000;
 
 /**
- * All servers boot at the same instant, every timer fires exactly on time, and all messages have the same latency. Only
- * a random election timeout keeps the votes from being split forever (Raft §5.2).
+ * All servers boot at the same instant, every timer fires exactly on time, and all messages have the same latency. The
+ * servers' first random numbers are almost equal too. Only a timeout that is drawn anew for each election keeps the
+ * votes from being split forever (Raft §5.2).
  */
 export default scenario(
   "servers with identical timing",
   {
-    plan: "hold two elections among servers with the same boot time, exact timers and equal network delays.",
+    plan: "hold two elections among servers with the same boot time, timers, delays and first random numbers.",
     points: 2,
     goals: ["re-election"],
     servers: 3,
@@ -23,6 +24,7 @@ export default scenario(
     faults: ["disconnect"],
     bootWithinMs: 1,
     isPunctual: true,
+    hasCloseDraws: true,
   },
   async (context) => {
     const { cluster, demands } = context;

@@ -21,6 +21,8 @@ export const clerksPause = lawForFailedCheck({
   what: "A clerk sent too many requests while there was no leader.",
 });
 
+const putNewKey = (unique: string) => ["put", unique.slice(0, 40), unique, 0] as const;
+
 /** The counter of Lab 4A is a second service on the same state machine layer. Only Lab 4C needs it. */
 const store = service({
   name: "replicated-store",
@@ -38,7 +40,8 @@ const store = service({
   // A random workload doesn't track versions, so `write` creates a new key, and `others` guesses the version.
   walk: {
     read: ["get", "k0"],
-    write: (unique) => ["put", unique.slice(0, 40), unique, 0],
+    write: putNewKey,
+    writeApart: putNewKey,
     others: (unique, count) => [["put", `k${Math.floor(count / 4)}`, unique, count % 4]],
   },
   languages: { go: withCounterInGo(REPLICATED_STORE_IN_GO) },

@@ -25,6 +25,7 @@ function anyFault(list: StepList, rng: Stream): Step[] {
     [{ kind: "commands", node, count: rng.pick([1, 2, 30]), bytes: 0 }],
     [{ kind: "snapshot", node, behind: rng.int(0, 3) }],
     [{ kind: "slow", node }],
+    [{ kind: "hasty", node }],
     [{ kind: "timer", node, isLeader: false, withinMs: 1_000, until: "state" }],
     [{ kind: "wait", us: rng.pick([3_000, 200_000, 1_500_000]), nodes: someServers(list, rng, 0) }],
     [{ kind: "wait", us: 8_000_000, nodes: [] }],

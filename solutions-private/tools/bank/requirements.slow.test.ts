@@ -32,9 +32,10 @@ async function walk(source: Changed, lab: string, ending: string, draws: number)
 test("ordinary walks demand every requirement, and the reference meets them", async () => {
   const spies = Object.entries(REQUIREMENTS).map(([name, each]) => ({ name, spy: jest.spyOn(each, "demand") }));
   expect(await walk(REFERENCE, "2a", "v8", 20)).toBeUndefined();
-  expect(await walk(REFERENCE, "2d", "v8", 6)).toBeUndefined();
+  expect(await walk(REFERENCE, "2d", "v13", 6)).toBeUndefined();
   expect(await walk(REFERENCE, "3a", "v8", 1)).toBeUndefined();
-  expect(await walk(membersBank.variants[0], "6a", "v11", 3)).toBeUndefined();
+  expect(await walk(REFERENCE, "3b", "v13", 4)).toBeUndefined();
+  expect(await walk(membersBank.variants[0], "6a", "v13", 3)).toBeUndefined();
   expect(spies.filter(({ spy }) => spy.mock.calls.length === 0).map(({ name }) => name)).toEqual([]);
   jest.restoreAllMocks();
 });

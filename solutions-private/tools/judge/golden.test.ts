@@ -1,7 +1,9 @@
 /**
  * Pins the traces of short runs of the reference solutions, so that no change to the simulated world goes unnoticed. If
  * you meant to change these runs, `make golden` rewrites golden.json. To pin another run, add its token there first.
- * If a walk of a released version changes, raise `EDITION` instead, so that its old tokens say so.
+ *
+ * stored-walks.json holds the hashes that a release gave to walks of its own versions. Nothing rewrites it: a walk that
+ * changes needs a new version (tester/stories/versions.ts).
  */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -13,6 +15,7 @@ import { bankOfLab } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import { referenceOf } from "../../programs/references";
 import golden from "./golden.json";
+import storedWalks from "./stored-walks.json";
 
 const isWriting = process.env.GOLDEN === "write";
 const hashes: Record<string, string> = { ...golden };
@@ -26,12 +29,21 @@ async function referenceFor(lab: string) {
   return programs.get(key)!;
 }
 
-test.each(Object.keys(golden))("%s keeps its trace (make golden accepts a change)", async (token) => {
+async function traceHashOf(token: string): Promise<string> {
   const run = parseToken(token)!;
   const { outcome } = await handleRequest(await referenceFor(run.lab), { ...run, trace: "never" });
   expect(outcome.verdict).toBe("pass");
-  if (isWriting) hashes[token] = outcome.traceHash;
-  expect(outcome.traceHash).toBe(hashes[token]);
+  return outcome.traceHash;
+}
+
+test.each(Object.keys(golden))("%s keeps its trace (make golden accepts a change)", async (token) => {
+  const hash = await traceHashOf(token);
+  if (isWriting) hashes[token] = hash;
+  expect(hash).toBe(hashes[token]);
+});
+
+test.each(Object.entries(storedWalks))("the stored walk %s replays unchanged", async (token, hash) => {
+  expect(await traceHashOf(token)).toBe(hash);
 });
 
 afterAll(() => {

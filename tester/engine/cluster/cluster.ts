@@ -12,6 +12,7 @@ import type { Edits } from "../trace/edits";
 import type { NetworkProfile } from "../net/profile";
 import { endOfEvent } from "../../base/platform/end-of-event";
 import type { Mailbox } from "../runtime/mailbox";
+import { drawCloseLuck, FAIR, HASTY } from "../sim/luck";
 import { randomnessOf, type Randomness, type Stream } from "../sim/random";
 import { Simulator, type RunClock } from "../sim/simulator";
 import type { DemandName, EventOf, Fault, Group, JsonText, NodeId, Role, TraceEvent } from "../trace/event";
@@ -59,6 +60,8 @@ export interface ClusterSetting {
   bootWithinMs?: number | undefined;
   /** Makes timers fire exactly on time. By default they are up to 1 ms late. */
   isPunctual?: true | undefined;
+  /** Makes the first three random numbers of each server almost equal to those of the others. */
+  hasCloseDraws?: true | undefined;
   /** Prevents the network from duplicating a clerk's requests. */
   asksOnce?: true | undefined;
   /** Makes the tester act as the service above Raft, and give each server a snapshot every `snapshotEvery` entries. */
@@ -199,6 +202,9 @@ export class ClusterEngine implements Cluster {
     if (options.service?.neverTwice !== undefined) this.network.neverTwice = options.service.neverTwice;
     if (options.asksOnce) this.network.neverTwiceFrom = servers;
     if (durable !== undefined) this.inherit(durable);
+    else if (options.hasCloseDraws)
+      for (const [id, luck] of drawCloseLuck(this.randomness.stream("luck"), servers).entries())
+        this.host.servers[id].newLuck = luck;
   }
 
   /** Continues the clock, the command count and the snapshots from before a power cut. */
@@ -869,6 +875,13 @@ export class ClusterEngine implements Cluster {
   slowDown(id: NodeId, forMs: number): void {
     this.options.record({ kind: "step", text: `the service on ${this.name(id)} is slow for ${forMs} ms`, slows: id });
     this.host.servers[id].slowUntilUs = this.nowUs + forMs * 1_000;
+  }
+
+  /** Makes this server's next random draws low, and those of all others fair. A crash ends that. */
+  hasten(id: NodeId): void {
+    const text = `${this.name(id)}'s next ${HASTY.draws} random numbers are all low, so it picks its shortest timeouts`;
+    this.options.record({ kind: "step", text, hastens: id });
+    for (const server of this.host.servers) server.newLuck = server.id === id ? HASTY : FAIR;
   }
 
   resume(id: NodeId): void {

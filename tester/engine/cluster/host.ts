@@ -409,6 +409,11 @@ export class Host implements Nodes {
     if (this.stalls.isOn) realm.chooseStall ??= this.stalls.choose.bind(this.stalls, server);
     if (server.slowUntilUs > sim.nowUs)
       realm.deliver(sim.nowUs + server.aheadUs, ["slow", server.slowUntilUs - sim.nowUs]);
+    if (server.newLuck !== undefined) {
+      const { draws, low, width } = server.newLuck;
+      server.newLuck = undefined;
+      realm.deliver(sim.nowUs + server.aheadUs, ["luck", draws, low, width]);
+    }
     realm.deliver(sim.nowUs + server.aheadUs, event);
     // The turn ends once the node's pending promise callbacks have run. If that can't be done synchronously, wait for
     // them.

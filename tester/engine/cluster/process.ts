@@ -5,6 +5,7 @@
 import type { Effect, EventIn, Mailbox } from "../runtime/mailbox";
 import type { EventLoop } from "../runtime/event-loop";
 import type { NodeId } from "../trace/event";
+import type { Luck } from "../sim/luck";
 
 export type { Effect } from "../runtime/mailbox";
 
@@ -35,6 +36,9 @@ export class Process {
 
   /** The service above the replica runs slowly until this time. */
   slowUntilUs = 0;
+
+  /** The luck that the realm gets before its next event. */
+  newLuck: Readonly<Luck> | undefined;
 
   /** The realm's timers and immediates, or undefined while the process is down. */
   loop: EventLoop | undefined;
@@ -82,6 +86,7 @@ export class Process {
     this.realm = undefined;
     this.paused = false;
     this.slowUntilUs = 0;
+    this.newLuck = undefined;
     this.starting = undefined;
     this.crashPlan = undefined;
     this.loop?.clearAll();

@@ -73,6 +73,8 @@ export type EventIn =
    * `leftUs`. The host sends this just before another event, and collects no effects for it.
    */
   | [kind: "slow", leftUs: number]
+  /** Sets the realm's next random draws (sim/luck.ts). Like `slow`, it precedes another event, even the boot. */
+  | [kind: "luck", draws: number, low: number, width: number]
   /** Releases a stalled thread. */
   | [kind: "unstall", stall: number]
   /** The two forms of a clerk's operation (trace/operations.ts). */

@@ -56,6 +56,8 @@ export interface Streams {
    * segment.
    */
   stalls: [number, number, number];
+  /** Where the close draws of a test lie. */
+  luck: [];
   /** Random edits for testing the kit. */
   edits: [];
 }

@@ -193,7 +193,7 @@ export type EventData =
   /**
    * The scenario's description of its next step. `owns` lists what each group owns from now on, such as its shards.
    * `endsEarly` is set if the program's behavior keeps the scenario from continuing. `slows` is the server whose
-   * service now lags.
+   * service now lags, and `hastens` the one whose next random draws are low.
    */
   | {
       kind: "step";
@@ -201,6 +201,7 @@ export type EventData =
       owns?: Readonly<Record<string, readonly string[]>> | undefined;
       endsEarly?: true | undefined;
       slows?: NodeId | undefined;
+      hastens?: NodeId | undefined;
     }
   /** A node boots. If `runs` is set, it says which of the service's `otherClients` the node runs. */
   | { kind: "boot"; server: NodeId; incarnation: number; runs?: string | undefined }

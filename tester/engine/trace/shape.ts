@@ -75,7 +75,7 @@ const FIELDS: { readonly [K in EventData["kind"]]: Readonly<Record<string, Valid
         hasOwnHandout: optional(flag),
       }),
   },
-  step: { text, owns: optional(owns), endsEarly: optional(flag), slows: optional(node) },
+  step: { text, owns: optional(owns), endsEarly: optional(flag), slows: optional(node), hastens: optional(node) },
   boot: { server: node, incarnation: serial, runs: optional(text) },
   crash: { server: node, incarnation: count, kept: count, cut: count },
   pause: { server: node },

@@ -22,6 +22,7 @@ const STORED: [string, Step][] = [
   ["b1", { kind: "restart", node: 1 }],
   ["s1.2", { kind: "snapshot", node: 1, behind: 2 }],
   ["z1", { kind: "slow", node: 1 }],
+  ["u1", { kind: "hasty", node: 1 }],
   ["h1.77.2", { kind: "stall", node: 1, segment: 77, nth: 2 }],
   ["f1.4", { kind: "unstall", node: 1, step: 4 }],
   ["enew-work.0-1.2", { kind: "check", demand: "new-work", nodes: [0, 1], apart: [2] }],

@@ -101,6 +101,7 @@ const FORMS: Readonly<Record<Step["kind"], { letter: string; fields: Fields }>> 
   restart: { letter: "b", fields: { node: NUMBER } },
   snapshot: { letter: "s", fields: { node: NUMBER, behind: NUMBER } },
   slow: { letter: "z", fields: { node: NUMBER } },
+  hasty: { letter: "u", fields: { node: NUMBER } },
   stall: { letter: "h", fields: { node: NUMBER, segment: NUMBER, nth: NUMBER } },
   unstall: { letter: "f", fields: { node: NUMBER, step: NUMBER } },
   check: { letter: "e", fields: { demand: oneOf(FINAL_DEMANDS), nodes: NUMBERS, apart: NUMBERS } },

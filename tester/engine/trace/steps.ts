@@ -27,6 +27,9 @@ export const FINAL_DEMANDS = [
   "short-log",
   "slow-links",
   "change",
+  "rest",
+  "retries",
+  "burst",
 ] as const;
 
 /** The text of the trace's `step` event that marks the start of that final check. */
@@ -78,6 +81,8 @@ export type Step =
   | { kind: "snapshot"; node: NodeId; behind: number }
   /** The service on a server reads no entries for a while. */
   | { kind: "slow"; node: NodeId }
+  /** A server's next random numbers are low, so it picks its shortest timeouts. */
+  | { kind: "hasty"; node: NodeId }
   /** After `nth` threads have passed a segment of the code, the next one will be held there. */
   | { kind: "stall"; node: NodeId; segment: number; nth: number }
   | { kind: "unstall"; node: NodeId; step: number }

@@ -24,6 +24,8 @@ export interface BootState {
   readonly skewNs: number;
   /** Returns this many seeded random bytes. */
   draw(bytes: number): Uint8Array;
+  /** Returns the unlucky fraction that replaces this one of the program's random draws, or −1 if it stays fair. */
+  unlucky(fair: number): number;
   /** Writes to the console. Descriptor 2 is reserved for Go's runtime, and all of the submission's output goes to 1. */
   write(descriptor: number, bytes: Buffer): void;
   readonly files: Descriptors;
@@ -206,6 +208,7 @@ function kitImports(caller: CallingInstance): Functions {
       caller.world.effect(kind, [a, b, c, text(at, length), text(nextAt, nextLength)]);
     },
     pass: (point: number, goroutine: number) => caller.world.pass(point, goroutine),
+    unlucky: (fair: number) => caller.world.unlucky(fair),
     note: (...note: NoteArguments) => caller.world.note?.(note, caller.bytes),
     textSize: (position: number) => Buffer.byteLength(given(position)),
     readText: (position: number, at: number) => void caller.bytes.write(given(position), at),

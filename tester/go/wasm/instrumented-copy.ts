@@ -37,6 +37,7 @@ class StepScript {
   lastNs = 0;
   readonly anchors: Anchor[] = [];
   readonly draws: Uint8Array[] = [];
+  readonly fractions: number[] = [];
   readonly stalls: number[] = [];
   readonly effects: string[] = [];
 }
@@ -87,6 +88,7 @@ export class InstrumentedCopy implements BootState {
         graded.idle(delayNs);
       },
       draw: (bytes: number) => appendTo(this.script.draws, graded.draw(bytes)),
+      unlucky: (fair: number) => appendTo(this.script.fractions, graded.unlucky(fair)),
       pass: (point: number, goroutine: number) => appendTo(this.script.stalls, graded.pass(point, goroutine)),
       effect: (kind: number, raw: RawEffect) => {
         this.script.effects.push(keyOf(kind, raw));
@@ -147,6 +149,10 @@ export class InstrumentedCopy implements BootState {
 
   draw(bytes: number): Uint8Array {
     return this.script.draws.shift()?.subarray(0, bytes) ?? new Uint8Array(bytes);
+  }
+
+  unlucky(): number {
+    return this.script.fractions.shift() ?? -1;
   }
 
   pass(): number {

@@ -86,7 +86,7 @@ export function nodeStep(boot: Boot, service: ServiceInterface): GoStep {
   );
 }
 
-export function encodeEvent(event: Exclude<EventIn, ["boot", ...unknown[]]>): GoStep {
+export function encodeEvent(event: Exclude<EventIn, ["boot" | "luck", ...unknown[]]>): GoStep {
   switch (event[0]) {
     case "request":
       return step("request", [event[1]], event[2], event[3]);

@@ -21,6 +21,7 @@ import {
   type Mailbox,
   type RunWarning,
 } from "../../engine/runtime/mailbox";
+import { FAIR, takeUnlucky, type Luck } from "../../engine/sim/luck";
 import { GoClock } from "./clock";
 import { Descriptors } from "./descriptors";
 import { environmentWith } from "./environment";
@@ -119,6 +120,7 @@ class GoRealm implements Mailbox, BootState {
   private instrumented: InstrumentedCopy | undefined;
   private randomKey = "";
   private draws = 0;
+  private luck: Luck = { ...FAIR };
   /**
    * The current event's unvalidated effects, and their size in characters. The `state` effect is stored separately
    * because it must come last.
@@ -151,6 +153,11 @@ class GoRealm implements Mailbox, BootState {
   }
 
   deliver(nowUs: number, event: EventIn): void {
+    if (event[0] === "luck") this.luck = { draws: event[1], low: event[2], width: event[3] };
+    else this.handle(nowUs, event);
+  }
+
+  private handle(nowUs: number, event: Exclude<EventIn, ["luck", ...unknown[]]>): void {
     this.nowUs = nowUs;
     this.waitedNs += Math.min(this.clock.advanceTo(nowUs), CHECK_EVERY_NS);
     // A call may be waiting for a stalled goroutine, so its time starts when the last one is released.
@@ -282,6 +289,10 @@ class GoRealm implements Mailbox, BootState {
     return createHash("shake256", { outputLength: bytes })
       .update(`${this.randomKey} ${this.draws++}`)
       .digest();
+  }
+
+  unlucky(fair: number): number {
+    return takeUnlucky(this.luck, fair) ?? -1;
   }
 
   idle(delayNs: number): void {

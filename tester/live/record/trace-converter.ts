@@ -85,8 +85,9 @@ export class TraceConverter {
       case "ask":
         return this.invoke(server, event[1], { op: event[2], key: "", args: event[3], isWrite: event[4] });
       case "slow":
+      case "luck":
       case "unstall":
-        throw new Error("only the simulator can slow a service down or stall a thread");
+        throw new Error("only the simulator can slow a service down, bias random draws or stall a thread");
       default:
         return buildCallEvent(server, event);
     }

@@ -33,11 +33,11 @@ export function collectActions(run: NarratedRun, from: number, to: number): Acti
 
 /**
  * Converts a turn, or a lone event such as a crash, to an action. Returns [] for an item that concerns no node, and for
- * a pause. A `step` event counts only if the tester `slows` a server's service in it.
+ * a pause. A `step` event counts only if the tester `slows` or `hastens` a server in it.
  */
 function actionOf(item: NarratedRun["items"][number]): Action | [] {
   if (isTurn(item)) return { node: item.server, cause: item.trigger, effects: [...item.effects] };
-  const node = item.kind === "step" ? item.slows : "server" in item ? item.server : undefined;
+  const node = item.kind === "step" ? (item.slows ?? item.hastens) : "server" in item ? item.server : undefined;
   return node === undefined || item.kind === "pause" ? [] : { node, cause: item, effects: [] };
 }
 

@@ -189,9 +189,12 @@ export class Narrator {
     }
   }
 
-  private describeTesterAction({ kind }: TraceEvent): string {
-    // The only `step` event that becomes an action is one in which the tester slows a server's service.
-    if (kind === "step") return "has a slow service for a while";
+  private describeTesterAction(event: TraceEvent): string {
+    const { kind } = event;
+    if (kind === "step")
+      return event.hastens === undefined
+        ? "has a slow service for a while"
+        : "draws only low random numbers for a while";
     if (kind !== "kill") return `gets a call to ${kind}()`;
     // The tester may cut the links before it kills the servers.
     const isCut = this.run.events[this.run.startOfKills].kind === "fault";

@@ -17,7 +17,7 @@ const COMMENT_WIDTH = 110;
  * course/listed.ts).
  */
 function deriveSettings(scenario: Scenario, list: StepList, { seed, stats }: RunOutcome): MySettings {
-  const { groups, snapshotEvery, maxRaftState, asksOnce, bootWithinMs, isPunctual } = scenario;
+  const { groups, snapshotEvery, maxRaftState, asksOnce, bootWithinMs, isPunctual, hasCloseDraws } = scenario;
   // The list may use faults that the test's own script doesn't, because it may come from an audit (a passing run given
   // new faults) or a walk (random faults).
   const faults = new Set(faultsOf(scenario));
@@ -35,6 +35,7 @@ function deriveSettings(scenario: Scenario, list: StepList, { seed, stats }: Run
     asksOnce,
     bootWithinMs,
     isPunctual,
+    hasCloseDraws,
   };
 }
 

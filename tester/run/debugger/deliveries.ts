@@ -59,7 +59,7 @@ class WatchedMailbox implements Mailbox {
 
   deliver(nowUs: number, event: EventIn): void {
     this.node ??= lastBootedNode(this.trace);
-    if (event[0] !== "slow") this.onBefore(this.node, event, nowUs);
+    if (event[0] !== "slow" && event[0] !== "luck") this.onBefore(this.node, event, nowUs);
     this.realm.deliver(nowUs, event);
   }
 

@@ -30,7 +30,7 @@ const CHECKS: Readonly<Partial<Record<DemandName, readonly Check["demand"][]>>> 
   recovery: ["progress"],
   calm: ["calm"],
   "same-term": ["calm"],
-  "state-size": ["short-log"],
+  "state-size": ["short-log", "burst"],
 };
 
 /** The events with which the tester changes a run. The wait for a deadline begins at the last of them. */
@@ -97,7 +97,7 @@ function* listsWithCheck(run: FailedRun, pacing: Pacing): Generator<Step[]> {
 function finalChecksFor({ events, violation }: FailedRun): readonly Check["demand"][] {
   const last = events.at(-1)!;
   // Only the bounds on an idle cluster's traffic hold after any faults.
-  if (violation.traffic?.isIdle) return ["heartbeats"];
+  if (violation.traffic?.isIdle) return ["heartbeats", "rest", "retries"];
   if (violation.law === CHANGES_ARE_MADE) return ["change"];
   if (last.kind === "unmet") return checksFor(last.demand, (events[0] as EventOf<"run">).edits);
   // A run that exceeded a budget is usually stuck, or holds endless elections.

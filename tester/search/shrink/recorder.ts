@@ -117,6 +117,7 @@ class Recorder implements Recording {
     this.waitUntil(event.atUs);
     if (event.kind === "pause") this.running.delete(event.server);
     if (event.kind === "step" && event.slows !== undefined) this.steps.push({ kind: "slow", node: event.slows });
+    if (event.kind === "step" && event.hastens !== undefined) this.steps.push({ kind: "hasty", node: event.hastens });
     if (event.kind === "crash") this.addCrash(event.server);
     if (event.kind !== "fault" || event.verb !== "disconnect") return;
     // A lab may promise that a controller which is cut off never comes back. Lists have no partitions, so that becomes

@@ -21,7 +21,7 @@ import {
 } from "../kit";
 import { mustProgress } from "../workload";
 import type { WalkState } from "./moves";
-import { demand } from "../requirements/list";
+import { demand, REQUIREMENTS, type RequirementName } from "../requirements/list";
 import { applyRandomShape } from "./shapes";
 import { BACK_OFF_MAX_MS } from "../../engine/cluster/bounds";
 import { writeUntilSnapshots } from "../requirements/short-log";
@@ -53,20 +53,38 @@ export function checkMajority(walk: WalkState): Promise<void> {
 export async function check(walk: WalkState, members: readonly NodeId[]): Promise<void> {
   const { context, late, mix, moves } = walk;
   const { cluster, rng } = context;
+  maybeHasten(walk, members);
   await restoreMajority(walk, members);
-  // The walks of version 0.7 aren't wide: they demand only progress.
   await (walk.isWide ? demandRandomRequirements(walk, COSTLY_CHECK_PPM) : demandProgress(walk));
   if (rng.chance(USUALLY)) {
     late.release("all");
     if (rng.chance(EVENLY)) await late.repeat(rng.pick(members));
     await cluster.sleep(ROUND_TRIP_MS);
+    await maybeDemandAtRest(walk, "rest", USUALLY);
     if (rng.chance(USUALLY)) await demandProgress(walk);
   }
+  await maybeDemandAtRest(walk, "retries", SOMETIMES);
   if (rng.chance(cluster.hasService ? EVENLY : RARELY)) {
     await rng.pick(moves)(walk, rng.pick(members));
     return checkMajority(walk);
   }
   cluster.become(mix.network);
+}
+
+async function maybeDemandAtRest({ context, rests }: WalkState, name: RequirementName, ppm: number): Promise<void> {
+  if (rests && REQUIREMENTS[name].applies(context) && context.rng.chance(ppm)) await demand(name, context);
+}
+
+/**
+ * If the members need a leader, one that lags may time out first in every round. It can't win, and must not keep the
+ * others from trying. A service is spared, because its servers may draw many ids.
+ */
+function maybeHasten({ context, hastens }: WalkState, members: readonly NodeId[]): void {
+  const { cluster, rng, traits } = context;
+  if (!hastens || traits.subject !== "log" || context.latestLeader(members) !== undefined || !rng.chance(EVENLY))
+    return;
+  const [laggard] = rng.shuffle(members).sort((a, b) => cluster.server(a).applied - cluster.server(b).applied);
+  if (cluster.isUp(laggard)) cluster.hasten(laggard);
 }
 
 /** Checks these servers for every requirement. This is for a walk that was expensive to bring to this point. */

@@ -1,7 +1,7 @@
 /**
  * Generates a walk for any protocol, service and language. A walk is an extra run that consists of a short series of
  * random faults and work, with checks of progress among them (docs/internals/search.md#walks). A change to what a walk
- * does needs a new `WALK_VERSION`.
+ * does needs a new version, and a feature of it (versions.ts).
  *
  * A walk plays in rounds, and each round injects one fault (a move). Its `mix` holds its random parameters, with
  * chances in parts per million (ppm). A walk with an `extent` is large in one dimension, such as the length of the log.
@@ -16,9 +16,9 @@ import { drawMix } from "./mix";
 import { drawMoves, type WalkState } from "./moves";
 import type { Extent } from "../../engine/trace/dimensions";
 import type { EditOf } from "../../engine/trace/edit";
-import { REQUIREMENTS } from "../requirements/list";
+import { demand, REQUIREMENTS } from "../requirements/list";
 import { SERVERS_MIN } from "../story";
-import { CHANGING_WALK_VERSION, NARROW_WALK_VERSION, STARVING_WALK_VERSION } from "../versions";
+import { featuresOf } from "../versions";
 import { GROWTHS } from "./dimensions/list";
 import { interruptCatchingUp } from "./catching-up";
 
@@ -34,22 +34,23 @@ const STARVING_PPM = percent(40);
 /** Rounds cost more in a large walk, so it has only this many before it grows, and as many afterward. */
 const ROUNDS_AROUND_GROWTH = 3;
 
-function createWalkState(context: StoryContext, { version = 0, extent }: EditOf<"walk">): WalkState {
+function createWalkState(context: StoryContext, walk: EditOf<"walk">): WalkState {
   const { cluster, rng, servers, traits, voters } = context;
-  const isWide = version !== NARROW_WALK_VERSION;
+  const { extent } = walk;
+  const features = featuresOf(walk, traits);
   // A lab with groups has its own rules about late requests from clients, so only the replicas' messages are late.
   const nodes = traits.subject === "groups" ? servers : undefined;
   const mix = drawMix(rng, nodes === undefined);
   const isSlow = extent?.dimension === "delay";
   return {
+    ...features,
     context,
     mix: isSlow ? { ...mix, network: withDelay(mix.network, extent.size) } : mix,
     moves: drawMoves(context),
-    late: new LateMessages(context, nodes, isWide),
+    late: new LateMessages(context, nodes, features.isWide),
     // An operation costs several times as much as a command.
     burstsLeft: extent ? 0 : cluster.hasService ? 1 : 2,
-    isWide,
-    demandsChanges: voters.mayChange && version >= CHANGING_WALK_VERSION,
+    demandsChanges: voters.mayChange && features.demandsChanges,
     healthy: isSlow ? withDelay(reliable, extent.size) : reliable,
   };
 }
@@ -64,7 +65,7 @@ export async function playWalk(context: StoryContext, walk: EditOf<"walk">): Pro
   cluster.become(mix.network);
   if (traits.subject === "log" && rng.chance(RARELY)) void pollFollowers(context);
   if (extent) await playLarge(state, extent);
-  else if (mayStarve(context, walk) && rng.chance(STARVING_PPM)) await playStarved(state);
+  else if (mayStarve(state) && rng.chance(STARVING_PPM)) await playStarved(state);
   else await playRounds(state, mix.rounds);
   await maybePlayStep(context, ALL_PPM, () => waitForMessages(state));
   await maybePlayStep(context, 2 * RARELY, () => checkMajority(state));
@@ -78,11 +79,21 @@ export async function playWalk(context: StoryContext, walk: EditOf<"walk">): Pro
   return state;
 }
 
-/** Sometimes kills the servers, amid new faults or while one catches up. Nothing can follow that. */
+/**
+ * Ends a walk with a kill or a burst, if the lab part has them. A service gets few walks, so all that aren't killed get
+ * the burst.
+ */
 export async function endWalk(state: WalkState): Promise<void> {
-  const { context, isWide } = state;
+  const { context, isWide, rests } = state;
+  const { rng } = context;
+  if (isWide && REQUIREMENTS.kill.applies(context) && rng.chance(SOMETIMES)) await killAmidFaults(state);
+  else if (rests) await demand("burst", context);
+}
+
+/** Kills the servers, amid new faults or while one catches up. */
+async function killAmidFaults(state: WalkState): Promise<void> {
+  const { context } = state;
   const { cluster, rng } = context;
-  if (!isWide || !REQUIREMENTS.kill.applies(context) || !rng.chance(SOMETIMES)) return;
   if (rng.chance(EVENLY)) await playRounds(state, rng.int(0, ROUNDS_AROUND_GROWTH));
   else await interruptCatchingUp(state, rng.pick(context.servers), rng.int(1, 2));
   cluster.callOffCrashes();
@@ -112,8 +123,8 @@ async function playLarge(state: WalkState, { dimension, size }: Extent): Promise
 }
 
 /** In a larger cluster, starving finds far fewer bugs for its cost. */
-function mayStarve({ traits, servers }: StoryContext, { version = 0 }: EditOf<"walk">): boolean {
-  return version >= STARVING_WALK_VERSION && traits.subject === "log" && servers.length === SERVERS_MIN;
+function mayStarve({ context: { traits, servers }, starves }: WalkState): boolean {
+  return starves && traits.subject === "log" && servers.length === SERVERS_MIN;
 }
 
 /**

@@ -9,21 +9,15 @@ import { ELECTION_MS, EVENLY, HEARTBEAT_MS, OFTEN, USUALLY, type NodeId, type St
 import type { LateMessages } from "./late-messages";
 import type { Mix } from "./mix";
 import type { NetworkProfile } from "../../engine/net/profile";
+import type { WalkFeatures } from "../versions";
 
 /** The state of one walk, which its moves share. */
-export interface WalkState {
+export interface WalkState extends WalkFeatures {
   context: StoryContext;
   mix: Mix;
   moves: readonly Move[];
   late: LateMessages;
   burstsLeft: number;
-  /**
-   * Whether the walk draws among all requirements, network shapes and sizes. It is false for a token of version 0.7,
-   * whose replay must make no random draw that was added later.
-   */
-  isWide: boolean;
-  /** Whether a check may demand a change of voters. It is false for a token before 0.11. */
-  demandsChanges: boolean;
   /** The network during a check. */
   healthy: NetworkProfile;
 }

@@ -5,31 +5,9 @@
  */
 import { BACK_OFF_MAX_MS, ELECTION_GRACE_MS, LEADER_WITHIN_MS, SETTLE_MS } from "../../engine/cluster/bounds";
 import { Demands } from "../../engine/cluster/demands";
-import { heartbeatLimit } from "../../engine/cluster/idle-limits";
 import { CALL_DEADLINE_MS } from "../../engine/net/calls";
-import { ELECTION_MS, type NodeId, type StoryContext } from "../kit";
-import type { Message } from "../../engine/net/message";
-
-/** The requests that one server has sent to another while they were counted, and the limits for that time. */
-interface Traffic {
-  from: NodeId;
-  to: NodeId;
-  count: number;
-  /** How many of them carry the latest command, which every healthy server has already. */
-  copies: number;
-  least: number;
-  most: number;
-}
-
-const COUNTED_SECONDS = 3;
-const COPIES_MAX = 3;
-
-/** Returns a function that tells whether a healthy server's term or role has changed since this call. */
-function watchTerms({ cluster }: StoryContext): () => boolean {
-  const states = cluster.healthy()!.map((id) => cluster.server(id));
-  const before = states.map(({ term, isLeader }) => ({ term, isLeader }));
-  return () => states.some(({ term, isLeader }, i) => term !== before[i].term || isLeader !== before[i].isLeader);
-}
+import { ELECTION_MS, type StoryContext } from "../kit";
+import { countTraffic, demandIdleTraffic, isWithinLimits, watchTerms } from "./traffic";
 
 /** Waits until the healthy servers have a leader, and are in its term. Returns false on timeout. */
 function untilSettled({ cluster }: StoryContext, withinMs: number): Promise<boolean> {
@@ -57,10 +35,6 @@ export async function demandCalm(context: StoryContext): Promise<void> {
     await demandCalmAfterRecovery(context);
 }
 
-function isWithinLimits({ count, copies, least, most }: Traffic): boolean {
-  return least <= count && count <= most && copies <= COPIES_MAX;
-}
-
 /** Returns false if an election interrupted the count. */
 export async function demandHeartbeats(context: StoryContext): Promise<boolean> {
   const { cluster, workload } = context;
@@ -71,41 +45,5 @@ export async function demandHeartbeats(context: StoryContext): Promise<boolean> 
   // A leader isn't idle while it repairs a log, or while it retries the calls that the faults have delayed.
   await workload.demandProgress();
   await cluster.sleep(CALL_DEADLINE_MS + BACK_OFF_MAX_MS);
-  const demands = new Demands(cluster);
-  const links = await countTraffic(context, COUNTED_SECONDS);
-  for (const { from, to, count, copies, least, most } of links) {
-    const text = `messages from ${cluster.name(from)} to ${cluster.name(to)} in ${COUNTED_SECONDS} idle seconds`;
-    const what = { text, unit: "messages", link: { from, to }, isIdle: true } as const;
-    const withCommand = { ...what, text: `${text} with an applied command` };
-    demands.atMost(COPIES_MAX, copies, withCommand, "send each command to each peer about once");
-    demands.atLeast(least, count, what, "a follower that gets no heartbeats starts an election");
-    demands.atMost(most, count, what, heartbeatLimit(COUNTED_SECONDS).why);
-  }
-  return links.length > 0;
-}
-
-/** Counts the requests on each link among the healthy servers. Returns no link if they held an election meanwhile. */
-async function countTraffic(context: StoryContext, seconds: number): Promise<Traffic[]> {
-  const { cluster } = context;
-  const members = cluster.healthy()!;
-  const leader = cluster.claimant(members);
-  const requests = cluster.capture({ from: members, to: members, part: "request" });
-  const hasElection = await cluster.until(watchTerms(context), seconds * 1_000);
-  requests.close();
-  if (hasElection || leader === undefined) return [];
-  const latest = cluster.allows("resent-commands") ? undefined : cluster.taken.at(-1);
-  const isCopy = ({ text }: Message): boolean => latest !== undefined && text.includes(JSON.stringify(latest.command));
-  const sent = (from: NodeId, to: NodeId): Message[] =>
-    requests.seen.filter((each) => each.from === from && each.to === to);
-  return members.flatMap((from) =>
-    members.map((to) => ({
-      from,
-      to,
-      count: sent(from, to).length,
-      copies: sent(from, to).filter(isCopy).length,
-      // The count may start just before or after a heartbeat.
-      least: from === leader && to !== leader ? Math.max(1, seconds - 1) : 0,
-      most: heartbeatLimit(seconds).most,
-    })),
-  );
+  return demandIdleTraffic(context);
 }

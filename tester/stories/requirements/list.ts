@@ -14,6 +14,7 @@ import { demandsOn, mustProgress } from "../workload";
 import { demandChange } from "./change";
 import { demandCalm, demandHeartbeats, demandSameTerm } from "./idle";
 import { killInTurn } from "./kill";
+import { demandPausedRetries, demandRest, demandShortLogAfterBurst } from "./rest";
 import { demandShortLog } from "./short-log";
 
 interface Requirement {
@@ -23,11 +24,18 @@ interface Requirement {
   demand(context: StoryContext): unknown;
 }
 
-export type RequirementName = OptionalRequirement | "leader" | "old-work" | "agreement" | "answer" | "same-term";
+type ProgressRequirement = "leader" | "old-work" | "agreement" | "answer";
+
+export type RequirementName = OptionalRequirement | ProgressRequirement | "same-term" | "rest" | "retries" | "burst";
 
 /** The lab part's README must state the requirement. On slow links, only progress is required. */
 function isStated(name: OptionalRequirement, { traits, cluster }: StoryContext): boolean {
   return traits.requires.includes(name) && !cluster.network.profile.isSlow;
+}
+
+/** The limits on messages beside heartbeats hold in the lab parts with a log. */
+function limitsMessages(context: StoryContext): boolean {
+  return isStated("heartbeats", context) && context.traits.subject === "log";
 }
 
 export const REQUIREMENTS: Readonly<Record<RequirementName, Requirement>> = {
@@ -59,6 +67,21 @@ export const REQUIREMENTS: Readonly<Record<RequirementName, Requirement>> = {
     applies: (context) => isStated("heartbeats", context),
     demand: demandHeartbeats,
   },
+  rest: {
+    applies: limitsMessages,
+    demand: demandRest,
+  },
+  retries: {
+    applies: limitsMessages,
+    demand: demandPausedRetries,
+  },
+  burst: {
+    applies: (context) =>
+      isStated("short-log", context) &&
+      context.traits.maxRaftState > 0 &&
+      context.traits.walk?.writeApart !== undefined,
+    demand: demandShortLogAfterBurst,
+  },
   "short-log": {
     applies: (context) => isStated("short-log", context) && context.traits.compacts,
     demand: demandShortLog,
@@ -67,7 +90,7 @@ export const REQUIREMENTS: Readonly<Record<RequirementName, Requirement>> = {
     applies: (context) => isStated("no-snapshot", context) && !context.traits.compacts,
     demand: ({ cluster }) => new Demands(cluster).noSnapshot(),
   },
-  // A walk's version says whether it asks for this, so that its token replays under any defaults.
+  // A walk's version says whether it asks for this.
   change: {
     applies: ({ voters, cluster }) => voters.mayChange && !cluster.network.profile.isSlow,
     demand: demandChange,

@@ -90,6 +90,9 @@ const FINAL_CHECKS: Record<Check["demand"], (context: StoryContext, rules: StepR
   "new-work": demandNewWork,
   heartbeats: async (context, { isWide }) => isWide && demand("heartbeats", context),
   "short-log": async (context, { isWide }) => isWide && (await demandAllWork(context)) && demand("short-log", context),
+  rest: async (context, { isWide }) => isWide && demand("rest", context),
+  retries: async (context, { isWide }) => isWide && (await demand("leader", context)) && demand("retries", context),
+  burst: async (context, { isWide }) => isWide && (await demandAllWork(context)) && demand("burst", context),
   change: async (context) => (await demand("leader", context)) && demand("change", context),
   async "slow-links"(context, { isWide }) {
     if (!isWide) return false;

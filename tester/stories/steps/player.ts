@@ -140,6 +140,10 @@ export class Player {
           cluster.server(node).slowUntilUs === 0 &&
           this.giveInput(node, () => cluster.slowDown(node, SLOW_MS))
         );
+      case "hasty":
+        if (!rules.isWide || rules.subject !== "log") return false;
+        cluster.hasten(node);
+        return true;
       case "stall":
         this.stalls!.expect(step, this.number);
         return true;

@@ -33,6 +33,7 @@ import {
   operate,
   start,
 } from "./submission";
+import { setLuck } from "./random";
 import { reportError } from "./thrown";
 import { fire } from "./timers";
 
@@ -58,6 +59,8 @@ function deliver(nowUs: number, kind: EventIn[0], a: WireField, b: WireField, c:
         return ask(a as number, b as string, c as string);
       case "slow":
         return slowDown(a as number);
+      case "luck":
+        return setLuck(a as number, b as number, c as number);
       case "unstall":
         // JavaScript has no threads to stall.
         return;

@@ -107,6 +107,7 @@ export class NodeState {
   readonly randomKey = new WordsBuiltin(KEY_WORDS);
   readonly randomBlock = new WordsBuiltin(BLOCK_WORDS);
   wordsDrawn = 0;
+  luck = { draws: 0, low: 0, width: 1 };
 
   // Used by thrown.ts.
   /** The errors that have been reported. A misuse would otherwise be reported again as an uncaught TypeError. */

@@ -3,6 +3,7 @@
  * values.
  */
 import { BLOCK_WORDS, drawBlock, KEY_WORDS } from "../../sim/chacha";
+import { takeUnlucky } from "../../sim/luck";
 import type { Entropy } from "../../sim/random";
 import { charCodeAt, ErrorBuiltin, install, put, realm, setHas, TypeErrorBuiltin } from "./builtins";
 import { BytesBuiltin, isView, byteRangeOf, typedArrayName } from "./views";
@@ -25,6 +26,10 @@ export function seedRandom(entropy: Entropy): void {
   }
 }
 
+export function setLuck(draws: number, low: number, width: number): void {
+  node.luck = { draws, low, width };
+}
+
 function uint32(): number {
   const drawn = node.wordsDrawn++;
   const at = drawn % BLOCK_WORDS;
@@ -34,7 +39,8 @@ function uint32(): number {
 
 /** Returns a number in [0, 1) with 53 random bits, like `Math.random`. */
 function random(): number {
-  return ((uint32() >>> 5) * 67_108_864 + (uint32() >>> 6)) / 9_007_199_254_740_992;
+  const fair = ((uint32() >>> 5) * 67_108_864 + (uint32() >>> 6)) / 9_007_199_254_740_992;
+  return takeUnlucky(node.luck, fair) ?? fair;
 }
 
 const QUOTA_BYTES = 65_536;

@@ -53,6 +53,11 @@ func gobSize(text string) int32
 //go:wasmimport raftlab pass
 func pass(point, goroutine int32) int32
 
+// Unlucky returns the fraction that replaces a fair random one in [0, 1), or a negative number if that stays as it is.
+//
+//go:wasmimport raftlab unlucky
+func Unlucky(fair float64) float64
+
 // Pass reports that a goroutine is at a scheduling point. It returns the number of a stall if the host wants to delay
 // the goroutine there, or 0 if it may continue.
 func Pass(point int, goroutine uintptr) int {

@@ -95,6 +95,7 @@ func Program(request Request) Answer {
 			p.announceStatefulConstructors()
 			p.announceCounters()
 		}
+		p.exposeDraws()
 		if len(request.Noted) > 0 {
 			answer.Notes = p.addNotes(request.Noted)
 		}

@@ -1,0 +1,46 @@
+/**
+ * Unlucky values for a server's next random draws. A few bugs about timeouts show only after a rare series of draws, so
+ * some runs supply one. Each series ends, and its values keep their random low bits. So a correct program still elects
+ * a leader, and its ids still differ.
+ */
+import type { Stream } from "./random";
+
+/** The next `draws` fractions that a server draws lie in the interval of this `width` that starts at `low`. */
+export interface Luck {
+  draws: number;
+  low: number;
+  width: number;
+}
+
+export const FAIR: Readonly<Luck> = { draws: 0, low: 0, width: 1 };
+
+/**
+ * A hasty server picks about its shortest timeout each time. The series lasts for enough elections to exceed every time
+ * limit. With two hasty servers, no program could avoid split votes.
+ */
+export const HASTY: Readonly<Luck> = { draws: 200, low: 0, width: 1 / 64 };
+
+/** Each close draw may cost a correct program one split vote. */
+const CLOSE_DRAWS = 3;
+
+/** Timeouts from neighboring intervals drift apart by less than a message's delay in a hundred elections. */
+const CLOSE_INTERVALS = 2 ** 17;
+
+/** Returns each server's luck for almost equal first draws. No two share an interval, so seeds still differ. */
+export function drawCloseLuck(rng: Stream, servers: number): Luck[] {
+  // Leave out the last interval, whose values may round to 1 in a narrower type.
+  const first = rng.int(0, CLOSE_INTERVALS - servers - 1);
+  const intervals = rng.shuffle(Array.from({ length: servers }, (_, i) => first + i));
+  return intervals.map((interval) => ({
+    draws: CLOSE_DRAWS,
+    low: interval / CLOSE_INTERVALS,
+    width: 1 / CLOSE_INTERVALS,
+  }));
+}
+
+/** Turns a fair fraction in [0, 1) into the next value of the series. Returns undefined once that has ended. */
+export function takeUnlucky(luck: Luck, fair: number): number | undefined {
+  if (luck.draws === 0) return undefined;
+  luck.draws--;
+  return luck.low + luck.width * fair;
+}
