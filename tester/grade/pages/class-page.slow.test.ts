@@ -9,6 +9,7 @@ import { medianOf } from "../../base/median";
 import { buildHistogram } from "./distribution";
 import { buildClassData, buildTestColumns } from "./test-column";
 import { ODD_NAMES, sampleGrades } from "./class-grades.fixture";
+import { withoutNames } from "./reports";
 import { visibleName } from "./markup";
 import { visibleLines } from "./feedback/visible-text.fixture";
 import { sheetOf } from "../sheet";
@@ -68,6 +69,7 @@ describe("the points", () => {
     const grades = [other, { ...best, isForNobody: true as const }];
     const { title, sentences } = headlineOf(grades);
     expect(title).toBe(headlineOf([other]).title);
+    expect(headlineOf(withoutNames(grades)).title).toBe(title);
     expect(sentences.join(" ")).toContain(
       "0 have full points. The median leaves out 1 submission that counts for nobody.",
     );

@@ -118,13 +118,14 @@ function orderOf({ submission, submissionHash }: Grade): string {
 export function withoutNames(grades: readonly Grade[]): Grade[] {
   const digits = String(grades.length).length;
   const inOrder = grades.map(withoutCounterexamples).sort((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1));
-  return inOrder.map(({ labs, lateness, worth, adjustments, students, doubts }, i) => ({
+  return inOrder.map(({ labs, lateness, worth, adjustments, students, doubts, isForNobody }, i) => ({
     submission: `student-${String(i + 1).padStart(digits, "0")}`,
     submissionHash: "",
     notes: [],
     ...withholdRuns({ labs: labs.map(labWithoutHiddenTests).map(withoutReasons) }, () => true),
     ...(isOneOfSeveral({ students }) && { students: [PLACEHOLDER_WITH_SEVERAL] }),
     doubts: doubts?.map(({ about, isSettled }) => ({ about, isSettled, text: "" })),
+    isForNobody,
     lateness,
     worth,
     adjustments: adjustments?.map(({ kind, points, lab }) => ({ kind, points, lab, reason: "" })),
