@@ -23,6 +23,8 @@ import oneWayCuts from "./scenarios/one-way-cuts";
 import lossyNetwork from "./scenarios/lossy-network";
 import repeatedAndLateMessages from "./scenarios/repeated-and-late-messages";
 import randomFaults from "./scenarios/random-faults";
+import failovers from "./scenarios/failovers";
+import failoversOnSlowLinks from "./scenarios/failovers-on-slow-links";
 import absentFollowers from "./scenarios/absent-followers";
 
 export default lab({
@@ -46,6 +48,8 @@ export default lab({
     "one-current-term": "build",
     "candidate-tries-again": 1,
     "timeouts-differ": 6,
+    "timeouts-outlast-heartbeats": "build",
+    "timeouts-fit-the-limit": "build",
     "timer-reset-by-the-right-things": 3,
     "heartbeats-keep-the-peace": "build",
     "candidate-yields": 1,
@@ -118,6 +122,8 @@ export default lab({
     "repeated-and-late-messages": repeatedAndLateMessages,
     "random-faults": randomFaults,
     "absent-followers": absentFollowers,
+    failovers,
+    "failovers-on-slow-links": failoversOnSlowLinks,
   },
   scopes: {
     "go-labs": {
@@ -128,6 +134,7 @@ export default lab({
         "two-servers": BEYOND.evenCluster,
         "four-servers": BEYOND.evenCluster,
         "absent-followers": "it allows elections while a follower is away.",
+        "failovers-on-slow-links": "its network never delays every message.",
       },
     },
   },

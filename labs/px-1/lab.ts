@@ -7,6 +7,8 @@ import loneServer from "../2a/scenarios/lone-server";
 import { duelInAnyOrder } from "../2a/scenarios/duelling-candidates";
 import heartbeats from "../2a/scenarios/heartbeats";
 import staleLeaders from "../2a/scenarios/stale-leaders";
+import failovers from "../2a/scenarios/failovers";
+import failoversOnSlowLinks from "../2a/scenarios/failovers-on-slow-links";
 import basicAgreement from "../2b/scenarios/basic-agreement";
 import rpcBytes from "../2b/scenarios/rpc-bytes";
 import followerFailure from "../2b/scenarios/follower-failure";
@@ -86,8 +88,8 @@ export default lab({
   ],
   scenarios: {
     "initial-election": withPoints(2, initialElection),
-    "re-election": withPoints(4, reElection),
-    "many-elections": withPoints(3, manyElections),
+    "re-election": withPoints(3, reElection),
+    "many-elections": withPoints(2, manyElections),
     "lone-server": withPoints(1, loneServer),
     "duelling-candidates": withPoints(3, duelInAnyOrder),
     heartbeats: withPoints(1, heartbeats),
@@ -95,7 +97,7 @@ export default lab({
     "basic-agreement": withPoints(1, basicAgreement),
     "rpc-bytes": withPoints(3, rpcBytes),
     "follower-failure": withPoints(3, followerFailure),
-    "leader-failure": withPoints(4, leaderFailure),
+    "leader-failure": withPoints(3, leaderFailure),
     "disconnected-follower": withPoints(3, disconnectedFollower),
     "no-majority": withPoints(2, noMajority),
     "concurrent-starts": withPoints(3, concurrentStartsWithRefusals),
@@ -116,8 +118,10 @@ export default lab({
     "paused-leader": withPoints(3, pausedLeader),
     "lossy-network": withPoints(2, lossyNetwork),
     "repeated-and-late-messages": withPoints(3, repeatedAndLateMessages),
-    "one-way-cuts": withPoints(4, oneWayCuts),
+    "one-way-cuts": withPoints(3, oneWayCuts),
     "random-faults": withPoints(5, randomFaults),
     kill: withPoints(1, kill),
+    failovers: withPoints(2, failovers),
+    "failovers-on-slow-links": withPoints(2, failoversOnSlowLinks),
   },
 });

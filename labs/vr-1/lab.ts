@@ -3,6 +3,8 @@ import { lab, withPoints } from "raftlab/kit";
 import initialElection from "../2a/scenarios/initial-election";
 import reElection from "../2a/scenarios/re-election";
 import heartbeats from "../2a/scenarios/heartbeats";
+import failovers from "../2a/scenarios/failovers";
+import failoversOnSlowLinks from "../2a/scenarios/failovers-on-slow-links";
 import basicAgreement from "../2b/scenarios/basic-agreement";
 import rpcBytes from "../2b/scenarios/rpc-bytes";
 import followerFailure from "../2b/scenarios/follower-failure";
@@ -78,14 +80,14 @@ export default lab({
   ],
   scenarios: {
     "initial-election": withPoints(2, initialElection),
-    "re-election": withPoints(4, reElection),
+    "re-election": withPoints(3, reElection),
     heartbeats: withPoints(3, heartbeats),
     "basic-agreement": withPoints(3, basicAgreement),
     "rpc-bytes": withPoints(2, rpcBytes),
     "follower-failure": withPoints(3, followerFailure),
-    "leader-failure": withPoints(4, leaderFailure),
+    "leader-failure": withPoints(3, leaderFailure),
     "disconnected-follower": withPoints(3, disconnectedFollower),
-    "no-majority": withPoints(4, noMajority),
+    "no-majority": withPoints(3, noMajority),
     "concurrent-starts": withPoints(3, concurrentStartsWithRefusals),
     "rejoin-of-partitioned-leader": withPoints(4, rejoinOfPartitionedLeader),
     "deposed-in-mid-sentence": withPoints(4, deposedInMidSentence),
@@ -99,11 +101,13 @@ export default lab({
     "late-view-changes": lateViewChanges,
     "operation-of-the-old-view": operationOfTheOldView,
     "burst-after-clog": withPoints(3, burstAfterClog),
-    "paused-leader": withPoints(4, pausedLeader),
+    "paused-leader": withPoints(3, pausedLeader),
     "lossy-network": withPoints(4, lossyNetwork),
     "repeated-and-late-messages": withPoints(4, repeatedAndLateMessages),
     "one-way-cuts": withPoints(2, oneWayCuts),
     "random-faults": withPoints(5, randomFaults),
     kill: withPoints(2, kill),
+    failovers: withPoints(2, failovers),
+    "failovers-on-slow-links": withPoints(2, failoversOnSlowLinks),
   },
 });

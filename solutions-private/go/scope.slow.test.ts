@@ -26,7 +26,7 @@ const on = (...words: string[]) => raftlab([...words, "--impl", impl]);
 
 withGo("a Raft for odd cluster sizes gets full points in its scope, and --beyond runs the other tests", async () => {
   const tested = await on("test", "2a", "--jobs", "1", "--seeds", "1");
-  expect(tested.stdout).toMatch(/^Lab 2A: 100 of 100 points\nNot run: 4 tests beyond your course/m);
+  expect(tested.stdout).toMatch(/^Lab 2A: 100 of 100 points\nNot run: 5 tests beyond your course/m);
   expect(tested.code).toBe(0);
   expect((await on("progress")).stdout).toMatch(/^2A +\[=+\] 100 /m);
   const beyond = await on("test", "2a", "--beyond", "--jobs", "1", "--no-shrink");

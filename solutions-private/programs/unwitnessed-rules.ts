@@ -4,6 +4,7 @@
  */
 import { rule, type Rule } from "../../tester/explain/diagnosis";
 import { RULES } from "../../tester/explain/raft/rule";
+import { TIMING_RULES } from "../../tester/explain/timing";
 
 const UNWITNESSED_RULES = {
   "vote-where-it-is-free": rule(
@@ -18,7 +19,6 @@ const UNWITNESSED_RULES = {
     "Raft §5.2, Figure 2 (Followers, Candidates)",
     "when its election timer expires, a server starts an election in a new term, and keeps trying until there is a leader",
   ),
-  "timeouts-differ": rule("Raft §5.2", "each election timeout is chosen at random"),
   "heartbeats-keep-the-peace": rule(
     "Raft §5.2, Figure 2 (Leaders)",
     "a leader's heartbeats reach every follower often enough, and each one resets the follower's timer",
@@ -53,4 +53,4 @@ const UNWITNESSED_RULES = {
 } satisfies Record<string, Rule>;
 
 /** Every rule that a buggy Raft or its service may break. */
-export const ALL_RULES = { ...RULES, ...UNWITNESSED_RULES };
+export const ALL_RULES = { ...RULES, ...TIMING_RULES, ...UNWITNESSED_RULES };

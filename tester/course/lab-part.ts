@@ -228,7 +228,8 @@ interface ScenarioPlacement extends Pick<Abilities, "stallsCount" | "hasLoads" |
 
 /** A test that replaces the service's server can't answer its clerk, so it has audits only with a `walk` of its own. */
 function isAuditedIn({ isAudited = false, service, scenarios }: LabPart, name: string): boolean {
-  const { groups, walk } = scenarios[name] ?? {};
+  const { groups, walk, judgesRate } = scenarios[name] ?? {};
+  if (judgesRate) return false;
   return isAudited && (service?.interface.hasGroups === true || groups === undefined || walk !== undefined);
 }
 

@@ -61,6 +61,11 @@ export interface ScenarioData extends ClusterSetting {
   faults?: readonly FaultKind[];
   /** The test measures the speed of operations, so it doesn't run on real processes. */
   measuresSpeed?: true;
+  /**
+   * @internal One run plays a whole sample, and judges a rate. So the test has one seed and one verdict under every
+   * scoring rule, and no audits. It doesn't run on real processes.
+   */
+  judgesRate?: true;
   /** @internal */
   aroundWalk?: AroundWalk;
   /** @internal Replaces the service's `walk`, in a test that replaces the service's server. */
@@ -217,12 +222,13 @@ const SIMULATOR_ONLY_FAULTS: readonly FaultKind[] = ["hold", "echo", "crash with
 
 /** Whether the scenario can also run on real processes. */
 export function canRunOnRealProcesses(test: ScenarioData & Pick<Scenario, "service" | "changesVoters">): boolean {
-  const { measuresSpeed, service, changesVoters } = test;
+  const { measuresSpeed, judgesRate, service, changesVoters } = test;
   // Demands learn the voters from events, but a real run has those only afterward, in its record.
   if (changesVoters) return false;
   // A real cluster is one group of replicas, with one kind of clerk.
   if (service?.hasGroups || service?.server.isPlain || service?.otherClients) return false;
-  return !measuresSpeed && !faultsOf(test).some((fault) => SIMULATOR_ONLY_FAULTS.includes(fault));
+  if (measuresSpeed || judgesRate) return false;
+  return !faultsOf(test).some((fault) => SIMULATOR_ONLY_FAULTS.includes(fault));
 }
 
 const isBehavior = (value: unknown): value is Behavior => typeof value === "string" && Object.hasOwn(BEHAVIORS, value);

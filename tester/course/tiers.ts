@@ -38,6 +38,8 @@ export interface SeedCounts {
   /** An explicit list of seeds for both tiers, which a student's own scenario may give. */
   seeds?: readonly number[];
   goals?: readonly unknown[];
+  /** Set if one run is a whole sample, so that a tier plays no second seed. */
+  judgesRate?: true;
 }
 
 /** The seeds of one test. */
@@ -50,7 +52,10 @@ export interface SeedSchedule {
    * A public seed that runs only after a hidden one has failed, in the hope of a failure that the student can replay.
    */
   afterFailure?: number | undefined;
-  /** With proportional scoring, the test takes further seeds from this list, in order. It skips those that have run. */
+  /**
+   * With proportional scoring, the test takes further seeds from this list, in order. It skips those that have run. An
+   * empty list says that under every scoring rule, `seeds` alone can earn points.
+   */
   spares?: readonly number[] | undefined;
 }
 
@@ -59,11 +64,12 @@ export interface SeedSchedule {
  * seed, and more only until it has reached them.
  */
 export function endsAtGoals(test: SeedCounts, tier: Tier): boolean {
-  return (test.goals?.length ?? 0) > 0 && test[tier] === undefined && test.seeds === undefined;
+  return !test.judgesRate && (test.goals?.length ?? 0) > 0 && test[tier] === undefined && test.seeds === undefined;
 }
 
 /** Returns the number of seeds that always run in a tier. */
 export function seedCountOf(test: SeedCounts, tier: Tier): number {
+  if (test.judgesRate) return 1;
   return test[tier] ?? (endsAtGoals(test, tier) ? 1 : DEFAULT_SEEDS[tier]);
 }
 

@@ -41,6 +41,8 @@ export type Subcase =
   // A server makes no progress.
   | "commit-announced"
   | "timer-cleared"
+  // No one line sets the timer that is at fault.
+  | "unplaced-timer"
 
   // A service mishandles an operation.
   | "repeated"

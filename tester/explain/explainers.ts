@@ -18,6 +18,7 @@ import * as px from "./px/diagnose";
 import * as raft from "./raft/diagnose";
 import { brokenInWholeRun, splitIntoGroups } from "./groups";
 import { findingsBeforeStalls } from "./stalled-run";
+import { findTimingMistake } from "./timing";
 import * as vr from "./vr/diagnose";
 
 const EXPLAINERS: Readonly<Partial<Record<string, Explainer>>> = { raft, vr, px };
@@ -105,5 +106,9 @@ export function diagnose(
   violation: Violation,
   states?: readonly Inspected[],
 ): Explanation {
-  return explainerOf(events).diagnose(events, violation, states);
+  const found = explainerOf(events).diagnose(events, violation, states);
+  // A broken rule may cause any pattern of elections, and a stalled thread any delay.
+  const hasOtherCause = found.broken.some(({ isHint }) => !isHint) || events.some(({ kind }) => kind === "stall");
+  const mistake = hasOtherCause ? undefined : findTimingMistake(events, violation);
+  return mistake === undefined ? found : { ...found, broken: [mistake], facts: [] };
 }

@@ -1,10 +1,14 @@
 import { createHash } from "node:crypto";
 import { labNames } from "../course/registry";
+import { addSpareSeeds, Tally } from "../run/order/tally";
+import { outcomeWith } from "../run/result.fixture";
+import type { PartRules } from "../score/rules";
 import {
   failedPrerequisitesOf,
   planForSubmission,
   planHash,
   planLabs,
+  scheduleOf,
   seedsOfGrade,
   shareOfPrerequisite,
 } from "./plan";
@@ -113,4 +117,32 @@ test("the scale's deductions don't block later lab parts, but a cap does", () =>
   const result = { points: 100, earned: 49, tests: [{ earned: 55 }] };
   const shares = (["scale", 49] as const).map((safetyCap) => shareOfPrerequisite(result, { credit: "all", safetyCap }));
   expect(shares).toEqual([0.55, 0.49]);
+});
+
+/** Grades a test that judges a rate, with a salt and ten seeds for each test. Only its hidden run may fail. */
+function gradeSample(rules: PartRules, verdict: "pass" | "fail") {
+  const plan = { key: Buffer.from("spring"), count: 10 };
+  const [test] = planLabs([{ ...SCENARIO, judgesRate: true }], plan, rules)[0].tests;
+  const stopsAt = rules.credit === "fraction" ? "nothing" : "lost points";
+  const tally = new Tally(test, scheduleOf(test), { rules, stopsAt, takesSpares: rules.safetyCap === "scale" });
+  const played: string[] = [];
+  do
+    for (let next = tally.take(); next !== undefined; next = tally.take()) {
+      const { position, seed } = next;
+      played.push(seed === 1 ? "public" : "hidden");
+      tally.recordReply(position, { outcome: outcomeWith({ seed, verdict: seed === 1 ? "pass" : verdict }) });
+    }
+  while (addSpareSeeds([tally]));
+  return { played, earned: tally.result().earned, lacks: tally.result().lacks };
+}
+
+test.each<PartRules>([
+  { credit: "all" },
+  { credit: "fraction" },
+  { credit: "all", safetyCap: 80 },
+  { credit: "all", safetyCap: "scale" },
+  { credit: "fraction", safetyCap: "scale" },
+])("under %j, one hidden run decides all the points of a test that judges a rate", (rules) => {
+  expect(gradeSample(rules, "pass")).toEqual({ played: ["hidden"], earned: 8 });
+  expect(gradeSample(rules, "fail")).toEqual({ played: ["hidden", "public"], earned: 0 });
 });

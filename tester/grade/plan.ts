@@ -146,6 +146,16 @@ function seedsUntilGoals(scenario: PlannedScenario, plan: SeedPlan): Required<Pl
   return { seeds, schedule: { seeds: [hidden], afterFailure: publicSeed, retries } };
 }
 
+/**
+ * Plans a test whose one run is a whole sample. With a salt, that run is hidden. After a failure the public seed runs
+ * too, for a token to replay, but it earns nothing.
+ */
+function seedOfSample(scenario: PlannedScenario, plan: SeedPlan): PlannedSeeds {
+  const seeds = seedList(scenario, plan, 2, 1);
+  if (plan.key === undefined) return { seeds: seeds.slice(0, 1) };
+  return { seeds, schedule: { seeds: seeds.slice(1), afterFailure: seeds[0], spares: [] } };
+}
+
 export function scheduleOf({ seeds, schedule }: PlannedTest): SeedSchedule {
   return schedule ?? { seeds };
 }
@@ -236,6 +246,7 @@ function plannedTest(test: Omit<PlannedTest, "seeds">, plan: SeedPlan, rules: Pa
 }
 
 function plannedSeeds(test: PlannedScenario, plan: SeedPlan, { credit, safetyCap }: PartRules): PlannedSeeds {
+  if (test.judgesRate) return seedOfSample(test, plan);
   // Partial credit is a fraction of a fixed number of seeds.
   const isByGoals = plan.count === undefined && credit === "all" && endsAtGoals(test, "grade");
   if (!isByGoals) return { seeds: seedsOfGrade(test, plan) };

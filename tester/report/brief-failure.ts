@@ -55,6 +55,10 @@ export interface BriefOptions extends FailureOptions {
  */
 const MEASURED_DEMANDS: readonly string[] = ["traffic", "state-size", "snapshot-size", "operation-speed", "own"];
 
+function isMeasured(law: string, failovers: RunReport["run"]["failovers"]): boolean {
+  return MEASURED_DEMANDS.includes(law) || (law === "leader" && failovers !== undefined);
+}
+
 /**
  * The lead is the part that holds the best sentences (see best-sentence.ts). This maps their source to that part's
  * name.
@@ -192,7 +196,7 @@ type Claim = [part: keyof Parts, rows?: number | undefined];
 
 /** Returns the parts' claims, most important first. A part that appears again may grow if rows are left. */
 function listClaims(
-  { harm }: RunReport["run"],
+  { harm, failovers }: RunReport["run"],
   { violation: { law } }: Failure,
   { source, sentences }: BestSentences,
   { frame }: Parts,
@@ -200,7 +204,7 @@ function listClaims(
 ): Claim[] {
   // A demand's sentence only repeats its title.
   const violationClaims: Claim[] = law in DEMANDS ? [] : [["what", 4]];
-  const measured: Claim[] = MEASURED_DEMANDS.includes(law) || source === "law" ? [["compared", 4]] : [];
+  const measured: Claim[] = isMeasured(law, failovers) || source === "law" ? [["compared", 4]] : [];
   // The other facts are in the same part as the best sentences. Limit the first claim to the best sentences, so that
   // the code excerpt gets its rows before the other facts.
   // If not even one of them fits, the length is 0, and the claim falls back to the maximum.

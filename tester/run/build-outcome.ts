@@ -3,6 +3,7 @@ import { cpuMs } from "../base/platform/cpu-clock";
 import { formatToken, type Scenario } from "../course/scenario";
 import type { ClusterEngine } from "../engine/cluster/cluster";
 import { reliable } from "../engine/net/profile";
+import { sampleOf } from "../engine/cluster/failovers";
 import type { Bootable } from "../engine/runtime/mailbox";
 import { serverOf } from "../engine/trace/event";
 import { withoutTimers } from "../engine/trace/timers";
@@ -53,6 +54,7 @@ export function buildOutcome(
   const { lab, name } = scenario;
   const { protocol, isHunt } = loaded.program;
   const language = languageOf(loaded.program);
+  const failovers = sampleOf(cluster, last.trace.events);
   return {
     token: formatToken(scenario, { protocol, seed, edits }),
     lab,
@@ -68,6 +70,7 @@ export function buildOutcome(
     ...(trace !== last.trace && { failedFamilies: [UNCHECKED] }),
     stats: statsOf(cluster, last.trace),
     ...measurePerformance(scenario, last),
+    ...(failovers && { failovers }),
     ...goals,
     marks: cluster.marks.all,
     // A storm is a server that stayed busy although it had no commands, which may explain the failure.

@@ -6,7 +6,7 @@ export default scenario(
   "elections with lost messages",
   {
     plan: "cut off and reconnect three leaders in turn while the network loses messages.",
-    points: 6,
+    points: 5,
     goals: ["re-election"],
     servers: 5,
     network: unreliable,

@@ -6,7 +6,7 @@ export default scenario(
   "multiple elections",
   {
     plan: "cut off three random servers out of seven, nine times, and wait for a leader each time.",
-    points: 4,
+    points: 3,
     goals: ["re-election"],
     servers: 7,
     classic: true,

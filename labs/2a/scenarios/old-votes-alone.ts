@@ -24,7 +24,7 @@ export default scenario(
   "old votes reach an isolated candidate",
   {
     plan: "hold the replies to a candidate, and deliver them after it has moved to a later term.",
-    points: 5,
+    points: 4,
     goals: ["re-election", oldMajorityArrives],
     servers: 5,
     faults: ["disconnect", "partition", "cut", "hold", "lose"],

@@ -10,7 +10,7 @@ export default scenario(
   "one-way link failures",
   {
     plan: "cut links in one direction, first to the leader and then at random, and wait for a leader after healing.",
-    points: 6,
+    points: 5,
     goals: ["re-election"],
     servers: 5,
     faults: ["disconnect", "cut"],

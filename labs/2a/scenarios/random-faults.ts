@@ -9,7 +9,7 @@ export default scenario(
   "random faults, then a leader",
   {
     plan: "inject random faults, and then heal the network and wait for a leader.",
-    points: 6,
+    points: 5,
     goals: ["re-election"],
     servers: 5,
     faults: [...SWARM_FAULTS],

@@ -17,7 +17,7 @@ export default scenario(
   "messages from former leaders",
   {
     plan: "pause the leader, and keep redelivering former leaders' messages while the rest need a new one.",
-    points: 6,
+    points: 5,
     goals: ["re-election", formerLeaderRepeats],
     servers: 5,
     faults: ["disconnect", "pause", "echo", "duplicate"],

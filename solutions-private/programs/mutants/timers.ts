@@ -102,7 +102,7 @@ export const timers: readonly Mutant[] = [
     name: "heartbeats-slower-than-timeouts",
     lab: "2a",
     sin: "The heartbeat interval is longer than the election timeout.",
-    rule: "heartbeats-keep-the-peace",
+    rule: "timeouts-outlast-heartbeats",
     source: "Raft §5.2, §5.6",
     changes: [{ find: `const HEARTBEAT_MS = 100;`, replace: `const HEARTBEAT_MS = 700;` }],
   },

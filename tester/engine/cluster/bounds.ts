@@ -13,6 +13,10 @@ export const LEADER_WITHIN_MS = bounds.leaderWithinMs.is;
  */
 export const LEADER_UNDER_LOSS_WITHIN_MS = bounds.leaderUnderLossWithinMs.is;
 
+/** A test of many failovers plays at least this many, and tolerates this many that miss the limit for a leader. */
+export const FAILOVERS_MIN = 100;
+export const FAILOVER_MISSES_MAX = 2;
+
 /** A leader gets a command applied within this time, if no messages are lost. */
 export const AGREE_WITHIN_MS = bounds.agreeWithinMs.is;
 

@@ -22,6 +22,7 @@ import {
   SETTLE_MS,
 } from "./bounds";
 import type { ClusterEngine } from "./cluster";
+import { playFailovers } from "./failovers";
 import type { Started } from "./host";
 import type { LimitUse } from "./limit-uses";
 
@@ -144,6 +145,15 @@ export class Demands {
         },
       );
     return cluster.claimant(members)!;
+  }
+
+  /**
+   * @param countMax the number of failovers if the first hundred leave a doubt
+   * @internal Replaces the leader many times, and requires that this hardly ever takes longer than `leader` allows. The
+   * scenario needs `judgesRate`.
+   */
+  failovers(countMax: number): Promise<void> {
+    return playFailovers(this.cluster, this.leaderWithinMs(), countMax);
   }
 
   /**

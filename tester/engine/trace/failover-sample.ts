@@ -29,6 +29,11 @@ export interface SeenTimers {
 }
 
 /** Returns the number of failovers that missed the limit. */
-export function countMisses({ timesMs, limitMs }: FailoverSample): number {
+export function countMisses({ timesMs, limitMs }: Pick<FailoverSample, "timesMs" | "limitMs">): number {
   return timesMs.filter((ms) => ms >= limitMs).length;
+}
+
+/** Returns `300 to 600 ms`, or `400 ms` if all timeouts are equal. */
+export function formatTimeouts({ shortestMs, longestMs }: SeenTimers): string {
+  return shortestMs === longestMs ? `${longestMs} ms` : `${shortestMs} to ${longestMs} ms`;
 }

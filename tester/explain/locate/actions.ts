@@ -16,7 +16,6 @@ export const METHODS = {
   save: /^save$/i,
   encode: /^(stringify|encode)$/i,
   decode: /^(parse|decode)$/i,
-  random: /^(random|int\d*n?|float64)$/i,
   rearm: /^(clearTimeout|Reset)$/,
 };
 

@@ -23,9 +23,10 @@ import { isDeadlock } from "../stuck/blocked-call";
 import { locateDeadlock, locateStall } from "../stuck/held-threads";
 import { findHeldLock } from "../stuck/locks";
 import { findStoppedReader } from "../stuck/stopped-reader";
+import { TIMING_RULES } from "../timing";
 import { findStatementBehind } from "./effect";
 import { RunCursor, type Suspect, type Locator } from "./run-cursor";
-import { PROGRESS_LOCATORS } from "./progress-locators";
+import { locateTimer, PROGRESS_LOCATORS } from "./progress-locators";
 import { LAW_LOCATORS, RULE_LOCATORS } from "./raft-locators";
 import { showFailingRequest, showPass } from "./service-code";
 import { OPERATION_LOCATORS, SERVICE_FACT_LOCATORS, SERVICE_RULE_LOCATORS } from "./service-locators";
@@ -157,6 +158,7 @@ class SuspectSearch {
    * gets the statement behind the finding's event, unless the finding is only a guess about a lack of progress.
    */
   private locateBrokenRule({ rule, subcase, servers: nodes, n, ranAt = [n], isHint }: Broken): Suspect {
+    if (rule in TIMING_RULES) return this.runLocator(locateTimer, { subcase, nodes, at: ranAt });
     const general = isHint && isAboutProgress(this.violation) ? undefined : findStatementBehind;
     const locator = this.isRaft || SERVICE_RULES.some((each) => each === rule) ? BY_RULE.get(rule) : general;
     // `ranAt` lists the events whose code should be shown. If the finding's own event is in the same turn, use that

@@ -47,7 +47,10 @@ function locateOldTimer(cursor: RunCursor): Suspect {
   return handler === undefined ? timer : { ...handler, says: timer?.says };
 }
 
-const locateTimeouts: Locator = (cursor) => cursor.last(calls("random")) ?? cursor.last(timerResets(cursor));
+/** Suspects the line that set the timer whose firing the cursor is at. */
+export function locateTimer(cursor: RunCursor): Suspect {
+  return cursor.is("unplaced-timer") ? undefined : findTimerSource(cursor.run, cursor.turn);
+}
 
 /**
  * Suspects the comparison of the logs, unless the last condition on the vote didn't depend on it. Then it suspects that
@@ -151,8 +154,6 @@ export const PROGRESS_LOCATORS: Record<string, Locator> = {
   "other-voters": noSuspect,
   "votes-ignored": locateVoteCount,
   "old-timer": locateOldTimer,
-  "same-timeouts": locateTimeouts,
-  "short-timeouts": locateTimeouts,
   "same-term": (cursor) => cursor.last(changes("vote")),
   "one-by-one": (cursor) => cursor.last(calls("send")),
   "refused-vote": locateRefusedVote,

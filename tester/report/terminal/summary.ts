@@ -15,6 +15,7 @@ import type { ScenarioResult, SuiteResult } from "../../run/result";
 import { replayCommand, testCommand } from "../run-commands";
 import { isStepListRun } from "../narrative/listed-run";
 import { fitToWidth } from "./wrap";
+import { marginLines } from "./margins";
 import { notExercisedLines } from "./marks";
 import { describeLosses } from "./losses";
 import { testCounts } from "./test-counts";
@@ -194,7 +195,13 @@ export function renderSummary(suite: SuiteResult, options: SummaryOptions): Show
     took,
     ...(notRunTexts.length === 0 ? [] : [fitToWidth(line`Other tests: ${joinShown(notRunTexts, ", ")}`, width)]),
   );
-  return paragraph([...lines, ...nextLines(suite, scores, options)]);
+  const margins = marginLines(scenarios, width);
+  return paragraph([
+    ...margins,
+    ...(margins.length > 0 ? [line``] : []),
+    ...lines,
+    ...nextLines(suite, scores, options),
+  ]);
 }
 
 /** Returns the line with the command that repeats a run. A placeholder stands for a very long path. */

@@ -326,7 +326,8 @@ export class Tally {
     const all = this.countedRuns();
     const isComplete = all.length === this.total;
     const { rules, takesSpares } = this.options;
-    const { runs, seeds } = takesSpares ? selectScoredRuns(this.schedule, all) : { runs: all };
+    const hasOneVerdict = this.schedule.spares?.length === 0;
+    const { runs, seeds } = takesSpares || hasOneVerdict ? selectScoredRuns(this.schedule, all) : { runs: all };
     // The public seed is left out of the score if it passes.
     const uncounted = all.length - runs.length;
     const seedsPlanned = seeds ?? this.seeds.length - uncounted;

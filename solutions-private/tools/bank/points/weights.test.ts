@@ -12,6 +12,8 @@ const { credits } = creditsSchema.parse(JSON.parse(readFileSync(file, "utf8")));
 /** The tests whose points are set by judgment, and the points that each took from other tests. */
 const TAKEN: Record<string, Record<string, number>> = {
   "2a/absent-followers": { "2a/two-servers": 1, "2a/four-servers": 2 },
+  "2a/failovers": { "2a/many-elections": 1, "2a/old-votes-alone": 1, "2a/stale-leaders": 1 },
+  "2a/failovers-on-slow-links": { "2a/one-way-cuts": 1, "2a/lossy-network": 1, "2a/random-faults": 1 },
   "2c/long-wrong-log": { "2c/vote-outlives-crash": 1, "2c/random-faults": 1 },
 };
 const takenFrom = (name: string) => sumBy(Object.values(TAKEN), (donors) => donors[name] ?? 0);

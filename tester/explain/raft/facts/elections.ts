@@ -12,14 +12,6 @@ import { voteFacts } from "./votes";
 import { groupBy } from "../../../base/group-by";
 
 /**
- * How many elections must have the same timing to rule out coincidence, even if a coarse ticker rounds the timeouts.
- */
-const ELECTIONS_MIN = 6;
-const TIMEOUT_MIN_US = 150_000;
-/** Intervals that differ by at most this much count as equal, because timers fire up to a millisecond late. */
-const SAME_US = 2_000;
-
-/**
  * Collects the facts, the most telling first. `ending` is a view of the run up to its failure: `rpcs` are the calls
  * between servers, `up` are the running servers, and "recent" means the last 2 s. `fact(kind, text, nodes)` returns a
  * list of one fact. In the trace, a timer is set by "arm", cleared by "disarm" and expires in "fire".
@@ -31,13 +23,10 @@ export function electionFacts(ending: Ending): Fact[] {
   const waiting = ending.up.filter(({ id, isLeader }) => !isLeader && ending.violation.servers.includes(id));
   const silent = waiting.flatMap((server) => findSilence(ending, server)).slice(0, 1);
   return [
-    ...findSameTimeouts(ending, voteCalls),
     ...findRepeatedTerm(ending, recent),
     ...findSequentialRequests(ending, recent),
     ...silent,
-    ...voteFacts(ending, voteCalls).flatMap((each) =>
-      each.kind === "split-votes" ? [each, ...describeTimeoutRange(ending)] : each,
-    ),
+    ...voteFacts(ending, voteCalls),
   ];
 }
 
@@ -58,69 +47,6 @@ function describeNoCandidate(ending: Ending): Fact[] {
   const { id } = ending.up.at(0) ?? { id: 0 };
   const at = [ending.violation.n, ending.last(id, "boot")?.n ?? 0];
   return fact("no-candidate", `No server ever asked for a vote. ${why}`, [id], { at });
-}
-
-/** Returns the delay of each timer that started an election. */
-function timeoutsOf(ending: Ending): number[] {
-  const delays = new Map(ending.eventsOf("arm").map(({ server, timer, delayUs }) => [`${server} ${timer}`, delayUs]));
-  const isAsking = (each: TraceEvent): boolean => each.kind === "send" && ending.world.requestOf(each)?.kind === "vote";
-  return ending.turns.flatMap(({ trigger, effects }) => {
-    const isElection = trigger.kind === "fire" && effects.some(isAsking);
-    return isElection ? [delays.get(`${trigger.server} ${trigger.timer}`) ?? 0] : [];
-  });
-}
-
-/**
- * Finds election timeouts that are far too short. It ignores short timers that rarely start an election: those just
- * poll.
- */
-export function findShortTimeouts(ending: Ending): Fact[] {
-  const timeouts = timeoutsOf(ending);
-  const longest = timeouts.reduce((most, each) => Math.max(most, each), 0);
-  if (
-    timeouts.length < ELECTIONS_MIN ||
-    longest >= TIMEOUT_MIN_US ||
-    2 * timeouts.length <= ending.eventsOf("fire").length
-  )
-    return [];
-  return fact("short-timeouts", `All ${timeouts.length} elections began when a timer of at most ${ms(longest)} fired`);
-}
-
-/**
- * Gives the range of the election timeouts. It skips short timers, which may just poll, and equal ones, which
- * `findSameTimeouts` reports.
- */
-function describeTimeoutRange(ending: Ending): Fact[] {
-  const timeouts = timeoutsOf(ending).sort((a, b) => a - b);
-  if (new Set(timeouts).size < 2 || timeouts[0] < TIMEOUT_MIN_US) return [];
-  return fact("timeouts", `The timers that began elections were set for ${ms(timeouts[0])} to ${ms(timeouts.at(-1)!)}`);
-}
-
-function findSameTimeouts(ending: Ending, voteCalls: readonly ObservedCall[]): Fact[] {
-  const timeouts = timeoutsOf(ending);
-  if (timeouts.length < ELECTIONS_MIN || new Set(timeouts).size > 1 || timeouts[0] < TIMEOUT_MIN_US)
-    return findSameInterval(ending, voteCalls);
-  return fact(
-    "same-timeouts",
-    `All ${timeouts.length} elections began when a timer of exactly ${ms(timeouts[0])} fired`,
-  );
-}
-
-/** Finds servers that all start elections at the same fixed interval, regardless of which timers they use. */
-function findSameInterval(ending: Ending, voteCalls: readonly ObservedCall[]): Fact[] {
-  const intervalsByServer = ending.up.flatMap(({ id }) => {
-    const own = voteCalls
-      .filter(({ send, mayBePreVote }) => send.server === id && !mayBePreVote)
-      .map(({ send }) => send.atUs);
-    const times = [...new Set(own)].slice(-ELECTIONS_MIN);
-    return times.length < ELECTIONS_MIN ? [] : [times.slice(1).map((atUs, i) => atUs - times[i])];
-  });
-  const gaps = intervalsByServer.flat();
-  if (intervalsByServer.length < 2 || Math.max(...gaps) - Math.min(...gaps) > SAME_US) return [];
-  return fact(
-    "same-timeouts",
-    `${intervalsByServer.length} servers each asked for votes exactly every ${ms(gaps[0])} in their last ${ELECTIONS_MIN} elections`,
-  );
 }
 
 function findRepeatedTerm(ending: Ending, recent: readonly ObservedCall[]): Fact[] {

@@ -9,7 +9,7 @@ import { absencesAt } from "../../absent-servers";
 import type { Fact } from "../../diagnosis";
 import { findForeignSnapshot } from "../../foreign-snapshot";
 import type { World } from "../world";
-import { electionFacts, findShortTimeouts } from "./elections";
+import { electionFacts } from "./elections";
 import { Ending, fact } from "./ending";
 import { compactionFacts, trafficFacts } from "./excess";
 import { describeLostEntry } from "./lost-entry";
@@ -30,9 +30,9 @@ const PROGRESS_FINDERS: readonly FactFinder[] = [describeUnstableLeadership, rep
  * their facts.
  */
 const FINDERS_BY_LAW: Readonly<Partial<Record<string, readonly FactFinder[]>>> = {
-  leader: [findShortTimeouts, lostLeaderFacts, electionFacts],
-  calm: [findShortTimeouts, lostLeaderFacts],
-  "same-term": [findShortTimeouts, lostLeaderFacts, findSilentLeader],
+  leader: [lostLeaderFacts, electionFacts],
+  calm: [lostLeaderFacts],
+  "same-term": [lostLeaderFacts, findSilentLeader],
   agreement: PROGRESS_FINDERS,
   operation: PROGRESS_FINDERS,
   "longest-wait": PROGRESS_FINDERS,

@@ -1,0 +1,111 @@
+/** Tests the verdicts, the diagnosis and the advice on election timers, in programs that set timers and that poll. */
+import { findScenario } from "../../tester/course/registry";
+import { parseToken } from "../../tester/course/token";
+import { LoadedProgram } from "../../tester/engine/runtime/realm";
+import { countMisses } from "../../tester/engine/trace/failover-sample";
+import { diagnose } from "../../tester/explain/explainers";
+import { marginLines } from "../../tester/report/terminal/margins";
+import { runOnce, type Run } from "../../tester/run/run-once";
+import { REFERENCE } from "./bank";
+import { buildProgram } from "./build";
+import type { Change } from "./change";
+
+const DRAW = "ELECTION_TIMEOUT_MIN_MS + Math.random() * spread";
+const timeouts = (from: number, to: number): Change[] => [
+  { find: DRAW, replace: `${from} + Math.random() * ${to - from}` },
+];
+const heartbeats = (ms: number): Change => ({ find: "HEARTBEAT_MS = 100", replace: `HEARTBEAT_MS = ${ms}` });
+
+/** Checks the election's deadline every 10 ms, instead of setting a timer for it. */
+const POLLS: Change[] = [
+  { find: "export class Raft {", replace: "export class Raft {\n  private poller = new Poller();" },
+  { find: "this.electionTimer = setTimeout(", replace: "this.poller.set(" },
+  {
+    find: "const HEARTBEAT_MS",
+    replace: `class Poller {
+  private due?: { atMs: number; act: () => void } | undefined;
+  constructor() {
+    setInterval(() => Date.now() >= (this.due?.atMs ?? Infinity) && this.due!.act(), 10);
+  }
+  set(act: () => void, ms: number): void {
+    this.due = { atMs: Date.now() + ms, act };
+  }
+  clear(): void {
+    this.due = undefined;
+  }
+}
+const HEARTBEAT_MS`,
+  },
+  { find: `this.role = "leader";`, replace: `this.role = "leader";\n    this.poller.clear();` },
+];
+
+async function play(changes: Change[], token: string): Promise<Run> {
+  const { lab, scenario, seed } = parseToken(token)!;
+  const program = await buildProgram({ ...REFERENCE, name: JSON.stringify(changes), changes }, "raft");
+  return runOnce(new LoadedProgram(program), findScenario(lab, scenario)!, seed, "", { isShared: true });
+}
+
+async function firstBroken(changes: Change[], token: string) {
+  const { trace, outcome } = await play(changes, token);
+  return diagnose(trace.events, outcome.violation!).broken.at(0);
+}
+
+async function marginsOf(changes: Change[]): Promise<string[]> {
+  const runs = [await play(changes, "2a/failovers/1"), await play(changes, "2a/failovers-on-slow-links/1")];
+  expect(runs.map(({ outcome }) => outcome.verdict)).toEqual(["pass", "pass"]);
+  return marginLines(
+    runs.map(({ outcome }) => ({ verdict: "pass", runs: [outcome] })),
+    Infinity,
+  );
+}
+
+const SLOW = "2a/failovers-on-slow-links/1";
+const DIFFER = "timeouts-differ";
+const SHORT = "timeouts-outlast-heartbeats";
+const LONG = "timeouts-fit-the-limit";
+
+test.each([
+  ["a narrow range", timeouts(300, 310), SLOW, DIFFER, /^The votes split \d+ times.*of 300 to 310 ms/, true],
+  ["a narrow range, polled", [...timeouts(300, 305), ...POLLS], SLOW, DIFFER, /^The votes split/, false],
+  ["one timeout", timeouts(400, 400), "2a/servers-in-step/1", DIFFER, /same every time.*of 400 ms/, true],
+  ["long timeouts", timeouts(3000, 3300), "2a/failovers/1", LONG, /too long\. After one split vote/, true],
+  ["short timeouts", timeouts(50, 90), "2a/initial-election/1", SHORT, /a heartbeat every 100 ms$/, true],
+  ["short timeouts, polled", [...timeouts(40, 80), ...POLLS], "2a/initial-election/1", SHORT, /^The timeout is/, false],
+  ["rare heartbeats", [heartbeats(500)], "2a/heartbeats/1", SHORT, /a heartbeat every 500 ms$/, false],
+  ["timeouts below a round trip", [...timeouts(30, 55), heartbeats(10)], SLOW, SHORT, /a round trip of/, true],
+])("the diagnosis names the mistake of %s", async (_, changes, token, rule, what, hasPlace) => {
+  const broken = await firstBroken(changes, token);
+  expect(broken).toMatchObject({ rule, what: expect.stringMatching(what) });
+  expect(broken!.subcase).toBe(hasPlace ? undefined : "unplaced-timer");
+});
+
+const IGNORES_HEARTBEATS = { find: "this.resetElectionTimer();\n    return true;", replace: "return true;" };
+
+test.each([
+  ["sets a timer", [IGNORES_HEARTBEATS]],
+  ["polls", [IGNORES_HEARTBEATS, ...POLLS]],
+])("a follower that ignores heartbeats and %s isn't told that its timeout is short", async (_, changes) => {
+  expect((await firstBroken(changes, "2a/initial-election/1"))?.rule).not.toBe(SHORT);
+});
+
+test("a failure ends at the third miss, after more than the usual sample", async () => {
+  const { failovers } = (await play(timeouts(3000, 3300), "2a/failovers/1")).outcome;
+  expect(countMisses(failovers!)).toBe(3);
+  expect(failovers!.timesMs.length).toBeGreaterThan(100);
+  expect(failovers!.timesMs.at(-1)).toBe(5_000);
+});
+
+test("good timers get their margins, and no advice", async () => {
+  expect(await marginsOf([])).toEqual([
+    expect.stringMatching(/^100 failovers: median \d{3} ms, worst \d+ ms \(limit 5 s\), .* split votes$/),
+    expect.stringMatching(/^On slow links: median \d{3} ms, worst \d+ ms \(limit 20 s\), [1-5]\d% had split votes$/),
+  ]);
+});
+
+test.each([
+  [300, 350, /^Advice: Your timeouts of 300 to 350 ms .* vary by 150 ms or more\.$/],
+  [110, 200, /^Advice: .* heartbeat interval of 100 ms/],
+  [2000, 2300, /^Advice: .* 1,000 ms or less\.$/],
+])("timeouts of %i to %i ms pass, with advice", async (from, to, advice) => {
+  expect((await marginsOf(timeouts(from, to))).slice(2)).toEqual([expect.stringMatching(advice)]);
+});

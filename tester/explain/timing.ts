@@ -1,0 +1,175 @@
+/**
+ * Tells whether a program's timers are why its cluster got no leader, or lost one: the votes split, a timeout is
+ * shorter than the heartbeats, or it is too long. No single event proves that, so a rule is named only if the measured
+ * timers account for the failure.
+ */
+import { groupBy } from "../base/group-by";
+import {
+  JITTER_US,
+  readElectionTiming,
+  summarizeTimers,
+  type Candidacy,
+  type ElectionTiming,
+  type Timeout,
+} from "../engine/trace/election-timing";
+import { formatSeconds, nameIn, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/event";
+import { formatTimeouts } from "../engine/trace/failover-sample";
+import type { Violation } from "../laws/violation";
+import { protocolIn } from "../protocols/protocols";
+import { findStartOfWait } from "../run/order/beginning";
+import { rule, type Broken, type Rule } from "./diagnosis";
+import { RECENT_US } from "./trace-index";
+
+/** The advice of the READMEs (docs/internals/bounds.md#the-rate-of-slow-failovers). */
+const SHORTEST_US = 300_000;
+const LONGEST_US = 1_000_000;
+const SPREAD_US = 150_000;
+/** This many split votes in one wait are no coincidence. */
+const SPLITS_MIN = 3;
+
+export const TIMING_RULES = {
+  "timeouts-differ": rule(
+    "Raft §5.2",
+    "each election timeout must be drawn anew at random, from a range of at least 150 ms, such as 300 to 600 ms",
+  ),
+  "timeouts-outlast-heartbeats": rule(
+    "Raft §5.6",
+    "even the shortest timeout must span several heartbeats and round trips: 300 ms or more, with a heartbeat every 100 ms",
+  ),
+  "timeouts-fit-the-limit": rule(
+    "Raft §5.6",
+    "several timeouts in a row must fit into the time limit, so keep them at 1,000 ms or less, such as 300 to 600 ms",
+  ),
+} satisfies Record<string, Rule>;
+
+/** The demands that timers alone can break. */
+const ELECTION_DEMANDS: readonly string[] = ["leader", "calm", "same-term"];
+
+/** The end of a failed run. */
+interface Scene extends ElectionTiming {
+  violation: Violation;
+  name: (server: NodeId) => string;
+  /** How long the cluster had been without a leader, if that is its failure. */
+  waitedUs: number;
+  /** The candidacies and the split votes of that time, among the servers that had to elect one. */
+  attempts: Candidacy[];
+  recentSplits: Candidacy[][];
+}
+
+interface Verdict {
+  rule: keyof typeof TIMING_RULES;
+  /** The candidacy that shows the mistake. */
+  witness: Candidacy;
+  what: string;
+  /** Set if the mistake may as well be in another timer, so that no code is shown. */
+  isUnplaced?: boolean;
+}
+
+function ms(us: number): string {
+  return `${Math.round(us / 1_000)} ms`;
+}
+
+/** Returns the shortest and the longest of some timeouts. */
+function rangeOf(timeouts: readonly Timeout[]): [number, number] {
+  const lengths = timeouts.map(({ lengthUs }) => lengthUs).sort((a, b) => a - b);
+  return [lengths[0], lengths.at(-1)!];
+}
+
+function spreadOf(timeouts: readonly Timeout[]): number {
+  const [shortestUs, longestUs] = rangeOf(timeouts);
+  return longestUs - shortestUs;
+}
+
+function describeTimers(timing: Pick<ElectionTiming, "timeouts" | "heartbeatUs">): string {
+  const timers = summarizeTimers(timing)!;
+  const heartbeats = timers.heartbeatMs === undefined ? "" : `, and a heartbeat every ${timers.heartbeatMs} ms`;
+  return `Timers seen: timeouts of ${formatTimeouts(timers)}${heartbeats}`;
+}
+
+/** Finds a follower that ran before the next heartbeat was due, or candidates that give up before any reply is back. */
+function findTooShort(scene: Scene): Verdict | undefined {
+  const { candidacies, attempts, timeouts, heartbeatUs = 0, roundTripUs = 0, violation, name } = scene;
+  const rule = "timeouts-outlast-heartbeats";
+  const witness = candidacies.findLast(
+    ({ fire, timeout }) =>
+      violation.atUs - fire.atUs < RECENT_US &&
+      timeout?.after === "heartbeat" &&
+      timeout.lengthUs <= heartbeatUs + JITTER_US,
+  );
+  if (witness !== undefined) {
+    const { server, timeout } = witness;
+    const what = `The timeout is shorter than the heartbeats. ${name(server)} ran for leader ${ms(timeout!.lengthUs)} after a heartbeat, before the next was due`;
+    return { rule, witness, what, isUnplaced: rangeOf(timeouts)[0] >= SHORTEST_US / 2 };
+  }
+  if (attempts.length < SPLITS_MIN || rangeOf(timeouts)[1] >= roundTripUs) return undefined;
+  const what = `The timeout is shorter than a round trip of ${ms(roundTripUs)}, so candidates give up before their votes arrive`;
+  return { rule, witness: attempts.at(-1)!, what };
+}
+
+/** Finds votes that split in most rounds, between servers whose timeouts hardly differ. */
+function findSplitVotes({ attempts, recentSplits, timeouts: all, name }: Scene): Verdict | undefined {
+  const timeouts = attempts.flatMap(({ timeout }) => timeout ?? []);
+  const rounds = new Set(attempts.map(({ term }) => term)).size;
+  if (recentSplits.length < Math.max(SPLITS_MIN, rounds / 2) || timeouts.length < SPLITS_MIN) return undefined;
+  if (spreadOf(timeouts) >= SPREAD_US) return undefined;
+  const [first, second] = recentSplits.at(-1)!;
+  const isSteady = [...groupBy(all, ({ server }) => server).values()].every((own) => spreadOf(own) <= JITTER_US / 3);
+  const gapUs = Math.abs(second.fire.atUs - first.fire.atUs);
+  const what =
+    `The votes split ${recentSplits.length} times. In term ${second.term}, ${name(first.server)} and ` +
+    `${name(second.server)} timed out within ${ms(Math.max(1_000, gapUs))}, and each voted for itself` +
+    (isSteady ? ". Each server's timeout is the same every time" : "");
+  return { rule: "timeouts-differ", witness: second, what };
+}
+
+/** Finds timeouts that leave no time for a second round, or only for those that ended in split votes. */
+function findTooLong({ candidacies, attempts, recentSplits, timeouts, waitedUs }: Scene): Verdict | undefined {
+  const [, longestUs] = rangeOf(timeouts);
+  const splits = recentSplits.length;
+  const hasOnlySplits = recentSplits.flat().length === attempts.length;
+  const rounds = 1 + (hasOnlySplits ? Math.max(1, splits) : 1);
+  if (waitedUs === 0 || longestUs <= LONGEST_US || rounds * longestUs < waitedUs) return undefined;
+  const happened =
+    splits > 0
+      ? `After ${splits === 1 ? "one split vote" : `${splits} split votes`}, the next round came too late`
+      : attempts.length > 0
+        ? "After a round without a winner, the next came too late"
+        : `Nobody ran for leader in ${formatSeconds(waitedUs)}`;
+  return { rule: "timeouts-fit-the-limit", witness: candidacies.at(-1)!, what: `The timeout is too long. ${happened}` };
+}
+
+function sceneOf(events: readonly TraceEvent[], violation: Violation): Scene {
+  const timing = readElectionTiming(events);
+  const sinceUs = violation.law === "leader" ? (findStartOfWait(events)?.atUs ?? violation.atUs) : violation.atUs;
+  const isInWait = ({ fire, server }: Candidacy): boolean => fire.atUs > sinceUs && violation.servers.includes(server);
+  // Where leaders take turns, all servers rightly move to the same term on their own.
+  const splits = protocolIn(events).differences?.takesTurns === undefined ? timing.splits : [];
+  return {
+    ...timing,
+    violation,
+    name: (server) => nameIn(events[0] as EventOf<"run">, server),
+    waitedUs: violation.atUs - sinceUs,
+    attempts: timing.candidacies.filter(isInWait),
+    recentSplits: splits.map((split) => split.filter(isInWait)).filter(({ length }) => length > 1),
+  };
+}
+
+/** Returns the rule of timing that a failed run breaks, if its timers explain the failure. */
+export function findTimingMistake(events: readonly TraceEvent[], violation: Violation): Broken | undefined {
+  if (!ELECTION_DEMANDS.includes(violation.law)) return undefined;
+  const scene = sceneOf(events, violation);
+  if (scene.timeouts.length === 0) return undefined;
+  const verdict = findTooShort(scene) ?? findSplitVotes(scene) ?? findTooLong(scene);
+  if (verdict === undefined) return undefined;
+  const { server, fire, timeout } = verdict.witness;
+  return {
+    rule: verdict.rule,
+    ...TIMING_RULES[verdict.rule],
+    servers: [server],
+    n: fire.n,
+    atUs: fire.atUs,
+    what: `${verdict.what}. ${describeTimers(scene)}`,
+    // A server that polls has no line that sets this timer.
+    ...((verdict.isUnplaced === true || timeout?.arm === undefined) && { subcase: "unplaced-timer" }),
+  };
+}
