@@ -37,7 +37,10 @@ function run(commands: readonly string[], input = "", env = {}): Promise<{ stdou
   const script = commands
     .join("\n")
     .replace("URL", canvas.url)
-    .replace("--labs 2a", "--labs 2a/re-election --seeds 1 --sandbox none --timelines none --late-penalty 10")
+    .replace(
+      "grade class",
+      "grade class --labs 2a/re-election --seeds 1 --sandbox none --timelines none --late-penalty 10",
+    )
     .replaceAll("npx raftlab", `node '${CLI}'`);
   running = spawn("bash", ["-ec", script], {
     cwd: course,
@@ -96,8 +99,10 @@ test("nothing is written without a yes", async () => {
 });
 
 test(`after ${KILLS} kills, and with a tenth of the requests failing, each student has her grade and one page`, async () => {
-  const authors = canvas.students.filter((each, i) => totalOf(each) !== undefined && i % 10 >= 2);
-  const rows = authors.map((each) => `${each.login},${totalOf(each)},Checked`);
+  const rows = readGradesFile(join(course, "grades")).grades.map(({ submission, students }) => {
+    const author = canvas.students.find(({ login }) => login === students![0].login)!;
+    return `submissions/${submission},${totalOf(author)},Checked`;
+  });
   writeFileSync(join(course, "grades/adjustments.csv"), ["student,total,reason", ...rows].join("\n"));
   expect(await run(["npx raftlab grade --out grades"])).toMatchObject({ code: 0 });
   const fail = failing(0.1, random);

@@ -42,7 +42,7 @@ function findSlipsInNewFiles(was: Grade, is: Grade): string[] {
     (each) =>
       each.kind === "add" &&
       (each.points !== 0 || was.isAbsent) &&
-      was.adjustments?.some((other) => isSameAdjustment({ ...other, member: each.member }, each)),
+      was.adjustments?.some((other) => isSameAdjustment(each, other)),
   );
   return [
     ...(minuteOf(is) === minuteOf(was) ? ["the same time as before"] : []),

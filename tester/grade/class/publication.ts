@@ -302,6 +302,11 @@ export class Publication {
       listener.result(
         `${name}: no file for ${someNames(unwritten)}, because it would record a missing grade as a score.`,
       );
+    const split = grades.filter(({ memberAdjustments }) => memberAdjustments).map(({ submission }) => submission);
+    if (split.length > 0)
+      listener.result(
+        `${name}: a team has one file, so enter its members' own adjustments by hand: ${someNames(split)}.`,
+      );
     if (formatOf(name).chargesLateness && grades.some(({ lateness }) => lateness?.percent))
       listener.result(`${name}: the scores include the late penalty, so turn off the platform's own.`);
   }

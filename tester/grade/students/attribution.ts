@@ -92,13 +92,11 @@ function whyLatenessIsUnknown(
 }
 
 /** Whether an input has a time, a date or a flag for this submission, or would have a flag if it were late. */
-function showsLateness({ platform, datesMs, owners, timing }: TimedSubmission): boolean {
+function showsLateness({ platform, datesMs, timing }: TimedSubmission): boolean {
   const { submittedAtMs, isFlagged, problems } = timing;
-  const hasStatus = owners.some(({ status }) => status?.hasSubmitted);
   return (
     submittedAtMs !== undefined ||
     isFlagged ||
-    hasStatus ||
     problems.length > 0 ||
     !!datesMs?.length ||
     !!platform?.names?.flagsLateWork
@@ -148,7 +146,9 @@ export function attributeGrades(
   const namesOf = (matches: (each: (typeof attributed)[number]) => boolean): string[] =>
     attributed.filter(matches).map(({ name }) => name);
   // A roster may have times only for the late students.
-  const hasAnyTimes = attributed.some(showsLateness) || !!roster?.students.some(({ submittedAtMs }) => submittedAtMs);
+  const hasAnyTimes =
+    attributed.some(showsLateness) ||
+    !!roster?.students.some(({ submittedAtMs, status }) => submittedAtMs ?? status?.hasSubmitted);
   const teammates = attributed.flatMap(({ students, authors }) => students.filter((owner) => !authors.includes(owner)));
   return {
     grades: grades.map((grade) => {

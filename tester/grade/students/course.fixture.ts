@@ -12,7 +12,7 @@ import { Hearing } from "./listed.fixture";
 
 export const BOOK = "Student,ID,SIS Login ID,Raft (41)\nPoints Possible,,,3\nAnn A,1,ann,\nBob B,2,bob,\n";
 export const LATE = { due: "2026-12-07 23:59", timeZone: "UTC", latePenalty: 10 };
-const TIME_OR_FLAG = /\d:\d\d|20\d\d[- ]|_\d+_\d+_|\blate\b|submitted for|\.xlsx$/i;
+const TIME_OR_FLAG = /\d:\d\d|20\d\d[- ]|_\d+_\d+_|\blate\b|submitted for/i;
 const USUAL = {
   labs: ["2a/lone-server"],
   seeds: 2,

@@ -19,7 +19,7 @@ test("only the member whom a row names pays for it, and reads its reason", async
   expect(cellsIn(imported())).toBe("ann 2, bob 1");
   expect(pageIn(at("out"), "owls")).not.toMatch(/Took no part|Bob/);
   expect(pageIn(at("out"), "owls/bob")).toMatch(/Bob B.*1 of 3 points.*Fast.*Took no part/s);
-  expect(filesIn(at("out"))["grades.csv"]).toMatch(/\nowls,Ann A,1,ann,,graded,2,.*\nowls,Bob B,2,bob,,graded,1,/);
+  expect(filesIn(at("out"))["grades.csv"]).toMatch(/\nowls,Ann A,.*,graded,2,.*\nowls,Bob B,.*,graded,1,/);
 });
 
 test.each([

@@ -12,7 +12,7 @@ import { withWaiver } from "./missing-time";
 /** Returns the grade of the student with this key. Her own total replaces the team's adjustments. */
 export function ownGradeOf(grade: Grade, key: string): Grade {
   const { memberAdjustments = [], adjustments: shared = [], ...team } = grade;
-  const own = memberAdjustments.filter(({ member }) => member === key);
+  const own = memberAdjustments.filter(({ member }) => member === key).map(({ member: _, ...each }) => each);
   const member = own.length > 0 && grade.students?.find((each) => studentKey(each) === key);
   if (!member) return grade;
   const adjustments = own[0].kind === "total" ? own : [...shared, ...own];

@@ -21,7 +21,8 @@ async function resultOf(file: string, { data, name = "Sheet", merged, edit = (xm
   mkdirSync(at("out"));
   const edited = parts.map(([path, xml]) => [path, strToU8(edit(strFromU8(xml)))]);
   writeFileSync(at(file), zipSync(Object.fromEntries(edited)));
-  const { exitCode } = await grade({ ...LATE, ...(file === "roster.xlsx" && { roster: at(file) }) });
+  const penalty = /submitted/i.test(JSON.stringify(data)) ? LATE : { ...LATE, latePenalty: 0 };
+  const { exitCode } = await grade({ ...penalty, ...(file === "roster.xlsx" && { roster: at(file) }) });
   if (exitCode !== 0) throw new Error(said());
   return [
     cellsIn(imported()),
