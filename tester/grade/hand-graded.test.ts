@@ -40,15 +40,14 @@ test("a total counts even if version 0.9 marked it as made for earlier files", (
   expect(outcomeOf(withHandGrades({ ...OPEN, grades }))).toEqual(["graded", 70]);
 });
 
-test("a hand grade is known by its field, and one of version 0.6 by its sentence", () => {
+test("a hand grade is known by its field", () => {
   const [lab] = after(OPEN, "total", 70).grades[0].labs;
-  const old = labWith([], { status: "rejected", because: "The instructor graded this submission by hand." });
   const [reopened] = after(after(OPEN, "total", 70), "add", 5).grades[0].labs;
-  expect([{ ...lab, because: "Reworded." }, old, reopened].map(isHandGraded)).toEqual([true, true, false]);
+  expect([{ ...lab, because: "Reworded." }, reopened].map(isHandGraded)).toEqual([true, false]);
 });
 
 test("a total doesn't settle who the author is", () => {
-  const absent = [{ name: "Ada Quill", id: "", login: "", section: "", open: WHY }];
+  const absent = [{ name: "Ada Quill", id: "", login: "", section: "", open: WHY, mayOwn: ["ada"] }];
   expect(outcomeOf(after({ ...OPEN, absent }, "total", 70))).toEqual(["open", "no grade"]);
 });
 

@@ -18,9 +18,8 @@ const WITHDRAWN = "Its total was removed. To settle this, enter a total in this 
 export const UNSUPPORTED_ADVICE =
   "To grade a submission by hand, enter its total in adjustments.csv. To drop the lab part for the whole class, leave it out of --labs.";
 
-/** Grades of versions up to 0.6 say this only in a sentence, which must stay here even if `BY_HAND` is reworded. */
-export function isHandGraded({ isByHand, because }: LabGrade): boolean {
-  return isByHand ?? because === "The instructor graded this submission by hand.";
+export function isHandGraded({ isByHand }: LabGrade): boolean {
+  return isByHand === true;
 }
 
 /** Returns the status that people read. A part that was graded by hand is stored as `rejected`. */

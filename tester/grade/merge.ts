@@ -52,13 +52,14 @@ export function mergeGrades(allShards: readonly ShardGrades[]): Merged | { confl
   const absenteeConflict = absenteeWithSubmission(grades);
   if (absenteeConflict !== undefined) return { conflict: absenteeConflict };
   const absent = mergeAbsentLists(allShards, grades);
+  const scaling = allShards.some(({ unscaled }) => unscaled) && { unscaled: true as const };
   if (first.provenance === undefined) {
     const conflict = findTestMismatch([...known.values()]);
-    return conflict === undefined ? { grades, absent, missing: [] } : { conflict };
+    return conflict === undefined ? { grades, absent, missing: [], ...scaling } : { conflict };
   }
   const { shard, ...provenance } = first.provenance;
   const missing = provenance.submissions.map(({ name }) => name).filter((name) => !known.has(name));
-  return { provenance, grades, absent, ledger: mergeLedgers(allShards), missing };
+  return { provenance, grades, absent, ledger: mergeLedgers(allShards), missing, ...scaling };
 }
 
 /** An older shard may have adjusted a student as absent, while another has a --match for her submission. */

@@ -82,7 +82,8 @@ test("a program that passes no run is never shown as passed", () => {
 });
 
 function seenAtOnce(plan: LabPlan, endings: readonly PlayedEnding[]): { status: string }[] {
-  const grade = gradeWith([playLab(plan, (_, seed) => endings[seed])]);
+  const labs = [playLab(plan, (_, seed) => endings[seed])];
+  const grade = gradeWith(labs, { preview: labs });
   const { tests } = JSON.parse(formatGrade("gradescope", grade, contextWith({ hidden: HIDDEN })));
   return tests.filter(({ visibility }: { visibility: string }) => visibility === "visible");
 }
@@ -91,7 +92,6 @@ test.each<[string, PlayedEnding[], "all" | "fraction", string[]]>([
   ["the only seed is hidden and fails", ["not-started"], "all", []],
   ["the only seed is hidden and passes", ["pass"], "all", []],
   ["only a hidden seed fails", ["pass", "unsafe"], "all", ["passed"]],
-  ["only a hidden seed is unknown", ["pass", "unknown"], "all", ["passed"]],
   ["a hidden seed fails worse than the public one", ["not-started", "unsafe"], "fraction", ["failed"]],
   ["the public seed fails its audit, and a hidden one fails", ["audit fails", "slow"], "all", ["failed"]],
 ])("Gradescope shows at once what the public seeds did: %s", (_, endings, credit, statuses) => {

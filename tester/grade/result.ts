@@ -31,7 +31,7 @@ export const adjustmentSchema = z.object({
   member: z.string().optional(),
   namesTeam: z.literal(true).optional(),
   givenFor: z.string().optional(),
-  /** Only versions up to 0.9 wrote these three, and nothing reads them. */
+  /** These three are only kept as they were stored. */
   madeFor: z.string().optional(),
   madeForStudents: z.array(z.string()).optional(),
   madeForParts: z.array(z.string()).optional(),
@@ -109,9 +109,7 @@ const plainTestSchema = z.strictObject({
    * verdict is still `fail`.
    */
   seedsPassed: count,
-  /**
-   * The number of public seeds, and how many of them passed with all their audits and walks. Absent in older grades.
-   */
+  /** The number of public seeds, and how many of them passed with all their audits and walks. A preview has it. */
   openSeeds: z.strictObject({ planned: count, passed: count }).optional(),
   /** The test's first run that caps or scales the lab part. Scores call it `penalizedBy`. */
   cappedBy: z.strictObject({ token: z.string(), because: z.enum(["safety", "follow-up"]) }).optional(),
@@ -122,10 +120,7 @@ const plainTestSchema = z.strictObject({
   failure: failureSchema.optional(),
   /** An additional remark in one sentence, such as that the result depends on the machine. */
   note: z.string().optional(),
-  /**
-   * Set if a run gave a different result when it was repeated. Read it with `dependsOnMachine`, because older grades
-   * lack it.
-   */
+  /** Set if a run gave a different result when it was repeated. */
   isUnrepeatable: z.literal(true).optional(),
   /** For a test of failovers: their times. Absent in older grades. */
   curves: z.array(curveSchema).optional(),
@@ -180,7 +175,7 @@ const plainLabSchema = z.strictObject({
   earned: z.number().nonnegative(),
   /** The maximum that the lab part can earn, if a test triggered the safety cap. */
   cap: count.optional(),
-  /** What the lab part loses beyond the points of its failed tests. Absent if nothing, and in older grades. */
+  /** What the lab part loses beyond the points of its failed tests. Absent if nothing. */
   deductions: z.array(deductionSchema).optional(),
   /** Set if a test has no verdict: the score that the lab part gets even if the missing runs fail. */
   atLeast: z.number().nonnegative().optional(),
@@ -204,7 +199,7 @@ const plainLabSchema = z.strictObject({
   openKind: z.enum(OPEN_KINDS).optional(),
   /** With `isOpen`, what is wrong with the upload itself. The student may see it. */
   objection: z.string().optional(),
-  /** Set if the instructor entered a total instead. Read it with `isHandGraded`, because older grades lack it. */
+  /** Set if the instructor entered a total instead. */
   isByHand: z.literal(true).optional(),
   problems: z.array(problemSchema),
   /** The warnings of the part's build. The grade's own notes repeat them. */
@@ -275,7 +270,7 @@ export type Unit = z.infer<typeof unitSchema>;
 
 /**
  * A reason to withhold a total. It is about `late days` that a flag leaves unknown, a student's `row` in the roster or
- * the gradebook, or an `adjustment row`. Version 0.9 had other kinds, with further fields.
+ * the gradebook, or an `adjustment row`.
  */
 const doubtSchema = z.looseObject({
   about: z.string(),
@@ -317,7 +312,7 @@ const gradeSchema = z.strictObject({
   doubts: z.array(doubtSchema).optional(),
   /** The attempt's place in the platform's order. It is greater for a newer attempt. */
   uploadOrder: z.number().optional(),
-  /** Only version 0.9 wrote these, and nothing reads them. */
+  /** These are only kept as they were stored. */
   sightings: z.array(z.unknown()).optional(),
   adjustments: z.array(adjustmentSchema).optional(),
   /** The further adjustments of single members of the team. Each names its `member`. */
@@ -334,7 +329,7 @@ export type Grade = z.infer<typeof gradeSchema> & {
 const absentSchema = studentSchema.extend({
   /** Set if a submission may be this student's, or if her graded one is lost. It says which, and how to settle that. */
   open: z.string().optional(),
-  /** With `open`, the names of those submissions, or none for a lost one. Absent in older grades. */
+  /** With `open`, the names of those submissions, or none for a lost one. */
   mayOwn: z.array(z.string()).optional(),
 });
 
@@ -351,10 +346,12 @@ export const gradesFileSchema = z.strictObject({
   absent: z.array(absentSchema).optional(),
   /** Each entry of the download, for the whole class. Absent in files from an older kit. */
   ledger: z.array(ledgerRowSchema).optional(),
-  /** The table of students, for the whole class. Absent without a roster or a gradebook, and in older files. */
+  /** The table of students, for the whole class. Absent without a roster or a gradebook. */
   students: z.array(studentRowSchema).optional(),
   /** Set if a gradebook gets these points as they are, instead of scaled to its column. A regrade ends that. */
   unscaled: z.literal(true).optional(),
+  /** Set if `students` was inferred from the grades. It then knows only this shard's submissions. A regrade ends that. */
+  hasInferredStudents: z.literal(true).optional(),
 });
 
 export type GradesFile = z.infer<typeof gradesFileSchema>;
@@ -400,8 +397,7 @@ export function isOneOfSeveral({ students = [] }: Pick<Grade, "students">): bool
 
 /** Whether an unsettled doubt withholds the total. */
 export function isWithheld({ doubts = [] }: Pick<Grade, "doubts">): boolean {
-  // A doubt about "same files", which version 0.9 wrote, is only a warning.
-  return doubts.some(({ about, isSettled }) => !isSettled && about !== "same files");
+  return doubts.some(({ isSettled }) => !isSettled);
 }
 
 /** Returns the doubts that an unusable row of a table raises. Their texts may name other students. */
@@ -425,11 +421,9 @@ export function whyOpen({ labs }: Pick<Grade, "labs">): string | undefined {
   return open && (open.because ?? "");
 }
 
-/** Returns the submissions that may belong to a student who has none. Older grades link them only by the reason. */
-export function possiblyOwnedSubmissions({ grades, absent = [] }: Pick<GradesFile, "grades" | "absent">): Set<string> {
-  const openForReason = (reason: string): string[] =>
-    grades.filter((grade) => whyOpen(grade) === reason).map(({ submission }) => submission);
-  return new Set(absent.flatMap(({ open, mayOwn }) => (open === undefined ? [] : (mayOwn ?? openForReason(open)))));
+/** Returns the submissions that may belong to a student who has none. */
+export function possiblyOwnedSubmissions({ absent = [] }: Pick<GradesFile, "absent">): Set<string> {
+  return new Set(absent.flatMap(({ mayOwn = [] }) => mayOwn));
 }
 
 /**

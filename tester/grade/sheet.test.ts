@@ -108,11 +108,11 @@ test("a student's page explains each cause once and keeps each test's token", ()
   for (const i of POINTS.keys()) expect(page).toMatch(new RegExp(`id="2a-t${i}"[^]*2a/t${i}/1\\+a7`));
 });
 
-test("a cap is explained only if it costs points, also in a grade of 0.5, which lists no deductions", () => {
+test("a cap is explained only if it costs points", () => {
   expect(deductionsInWords(gradeOf({ 2: ["unsafe"] }))).toEqual([]);
   const lab = gradeOf({ 0: ["slow"], 1: ["unsafe"] });
   const words = `Lab 2A: The tests earned 90 points, but the score is capped at 80 because a run broke a safety law in "test 1".`;
-  expect([lab, { ...lab, deductions: undefined }].flatMap(deductionsInWords)).toEqual([words, words]);
+  expect(deductionsInWords(lab)).toEqual([words]);
 });
 
 test("the sum in words leads from the lab parts to the total", () => {

@@ -3,7 +3,7 @@
  * to the total, and formats it as text. A score's `certainty` is "final", "bound" (at least this many points, because
  * some runs are missing) or "missing" (no grade).
  */
-import { capDeductions, type Deduction, type NamedTestScore } from "../score/part-score";
+import type { Deduction, NamedTestScore } from "../score/part-score";
 import { roundPoints } from "../score/round-points";
 import { LAB_POINTS } from "../score/rules";
 import { describeLateness, type Lateness } from "../score/corrections";
@@ -35,8 +35,8 @@ export function sheetOf(grade: SheetInput): GradeSheet {
 }
 
 /**
- * Returns a stored lab part as the rules of scoring read it. Grades of versions up to 0.5 record no lower bound
- * (`atLeast`) for a lab part with an unknown test, so its score counts as missing.
+ * Returns a stored lab part as the rules of scoring read it. Without a grade or a lower bound (`atLeast`), its
+ * score counts as missing.
  */
 function partOf(lab: LabGrade): PartResult<TestGrade> {
   const { lab: name, tests, points, earned, atLeast } = lab;
@@ -57,9 +57,8 @@ export function scoreOf({ cappedBy, ...test }: TestGrade): NamedTestScore {
   return { ...test, penalizedBy: cappedBy };
 }
 
-/** Grades of versions up to 0.5 list no deductions. Their only one is the safety cap. */
-export function deductionsOf({ deductions, tests, earned }: LabGrade): Deduction[] {
-  return deductions ?? capDeductions(tests.map(scoreOf), earned);
+export function deductionsOf({ deductions = [] }: LabGrade): Deduction[] {
+  return deductions;
 }
 
 /** Returns a sentence for each of a lab part's deductions, for a text that covers several parts. */

@@ -51,7 +51,7 @@ const diagnosisSchema = z.strictObject({
   broken: z.array(
     z.strictObject({
       rule: z.string(),
-      /** Version 0.1 wrote neither this nor `source`. */
+      /** A stored file may lack this and `source`. */
       words: z.string().optional(),
       source: z.string().optional(),
       servers: z.array(count),

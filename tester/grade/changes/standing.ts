@@ -5,7 +5,6 @@
 import { indexBy } from "../../base/group-by";
 import { hasTotal, type Grade, type GradesFile } from "../result";
 import { sheetOf } from "../sheet";
-import { withStudentTable } from "../students/join/convert";
 import { pairRows } from "../students/join/join";
 import { gradeFinder, isInOtherShard } from "../students/published";
 import type { StudentRow } from "../students/row";
@@ -34,7 +33,7 @@ export interface Pair {
 }
 
 function collectStandings(file: GradesFile): Standing[] {
-  const { grades, students = [], provenance } = withStudentTable(file);
+  const { grades, students = [], provenance } = file;
   const gradeOf = gradeFinder(grades);
   const isEnrolled = makeEnrollmentCheck(students);
   const owners = rowsBySubmission(students);

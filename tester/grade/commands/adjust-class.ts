@@ -16,7 +16,7 @@ import { LockedFolder, readEarlierGrading, type EarlierGrading } from "../folder
 import { hasGrades, reportGrades } from "../folder/grades-file";
 import type { RememberedOptions } from "../folder/memory-file";
 import { AssignmentCheck, partsIn } from "../folder/one-assignment";
-import { findWrittenGradebook } from "../folder/older-students";
+import { findWrittenGradebook } from "../folder/outputs";
 import { reusedChoices } from "../folder/saved-options";
 import { worstExitCode } from "../../run/outcome";
 import { warning, type Listener } from "../listener";

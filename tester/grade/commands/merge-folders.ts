@@ -2,7 +2,7 @@
  * `raftlab merge`: combines several output folders into one for the whole class. Each holds the grades of a shard (a
  * slice of the class graded separately) or of a section with its own roster.
  */
-import { join, basename } from "node:path";
+import { join } from "node:path";
 import { listFolder } from "../../base/disk";
 import { keepOutOfGit } from "../../base/private-files";
 import { realPath } from "../../base/real-path";
@@ -26,6 +26,7 @@ import { AssignmentCheck, partsIn } from "../folder/one-assignment";
 import { LockedFolder, createOutputFolder, readEarlierGrading, revisionOf } from "../folder/graded-folder";
 import { readGradesFile, hasGrades, reportGrades } from "../folder/grades-file";
 import { JOURNAL_FILE } from "../folder/outputs";
+import { gatherOlderTimeline, warnOfOlderShards } from "../folder/upgrade/older-layout";
 import { Publication } from "../class/publication";
 import { noListener, type Listener, reportList, warning } from "../listener";
 import { NoticeLog } from "../notices";
@@ -34,8 +35,8 @@ import type { Grade, GradesFile } from "../result";
 import { mergeMatches } from "../folder/saved-options";
 import { buildClassList } from "../students/adjustments/class-list";
 import { existsSync, lstatSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
-import { folderName, findSubmissionFolder, olderFolderName } from "../candidate/folder-name";
-import { PAGE_FOLDERS, timelineFor } from "../pages/markup";
+import { folderName, olderFolderName } from "../candidate/folder-name";
+import { PAGE_FOLDERS } from "../pages/markup";
 import { ConfirmedMatches, filterMatches } from "../students/match/confirmed";
 import { mergeTables } from "../students/shards/merge-tables";
 import { areSections, sectionsToShards } from "../students/shards/sections";
@@ -194,20 +195,8 @@ function mergeShards(
       `There are no grades for ${names}. Merge all shards of the class, or add --allow-missing to continue without them.`,
     );
   reportList(listener.note, "No grades for", names);
-  if (merged.provenance === undefined)
-    warnOfOlderShards(formatMissingNames(copiesWithoutGrade(folders, merged.grades)), listener);
+  if (merged.provenance === undefined) warnOfOlderShards(folders, merged.grades, listener);
   return merged;
-}
-
-/**
- * Shards from version 0.1 can't be checked against each other. This is only a warning, so that they can still be
- * merged.
- */
-function warnOfOlderShards(ungraded: string, listener: Listener): void {
-  listener.note(
-    "These grades don't record how they were made, so raftlab can't check that all shards used the same salt and kit.",
-  );
-  if (ungraded !== "") listener.note(`No grades for: ${ungraded}. A shard may be missing.`);
 }
 
 function gatherTimelines(
@@ -241,23 +230,4 @@ function copyTimelines(from: string, to: string): void {
     const own = join(from, name, TIMELINES);
     if (existsSync(own)) copyAll(own, join(to, name, TIMELINES));
   }
-}
-
-/** Version 0.1 stored all timelines in `students`. Moves the timelines of hidden runs to the instructor's folder. */
-function gatherOlderTimeline(shard: string, { submission, file, reader }: PlannedTimeline, out: string): void {
-  const pages = findSubmissionFolder(join(shard, "students"), submission);
-  const drawn = pages && join(pages, TIMELINES, basename(file));
-  if (drawn === undefined || !existsSync(drawn)) return;
-
-  writeWholeFile(join(out, file), timelineFor(reader, readFileSync(drawn, "utf8")));
-}
-
-/**
- * Returns the folder names of the submissions without a grade. This works because each shard has a copy of every
- * submission.
- */
-function copiesWithoutGrade(shards: readonly string[], grades: readonly Grade[]): string[] {
-  const graded = new Set(grades.flatMap(({ submission }) => [folderName(submission), olderFolderName(submission)]));
-  const copies = new Set(shards.flatMap((shard) => listFolder(join(shard, "submissions"))));
-  return [...copies].filter((name) => !graded.has(name)).sort();
 }

@@ -36,9 +36,8 @@ const UNREPEATABLE_MESSAGE =
 export const UNREPEATABLE_NOTE =
   "The program depends on the machine: a run of this test gave a different result when it was repeated in a fresh process.";
 
-/** Whether a test isn't repeatable. Grades of versions up to 0.4 say so only in their note. */
-export function dependsOnMachine({ isUnrepeatable, note = "" }: TestGrade): boolean {
-  return isUnrepeatable ?? note.includes("depends on the machine");
+export function dependsOnMachine({ isUnrepeatable }: TestGrade): boolean {
+  return isUnrepeatable === true;
 }
 
 export interface Repetition {

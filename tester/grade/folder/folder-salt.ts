@@ -8,7 +8,7 @@ import { warning, type Listener } from "../listener";
 import type { GradingPlan } from "../plan";
 import { fingerprintOfSalt } from "../salt";
 import type { EarlierGrading } from "./graded-folder";
-import { areHiddenSeedsUnknown, hasOtherHiddenSeeds } from "./inferred-memory";
+import { areHiddenSeedsUnknown, hasOtherHiddenSeeds } from "./upgrade/inferred-options";
 import { UNKNOWN_SALT } from "./memory-file";
 import type { TypedOptions } from "./saved-options";
 

@@ -5,13 +5,12 @@
 import { existsSync, lstatSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { type RememberedOptions, MEMORY_FILE, readMemoryFile, formatMemoryFile } from "./memory-file";
-import { inferSavedOptions } from "./inferred-memory";
+import { inferSavedOptions } from "./upgrade/inferred-options";
+import { readWrittenOutputs } from "./upgrade/older-layout";
 import {
   GRADES_FILE,
-  readOutputList,
   type WrittenHashes,
   makeSubmissionNameMatcher,
-  findOutputsByName,
   type IsOfSubmission,
   type Backup,
 } from "./outputs";
@@ -30,11 +29,10 @@ import { writeWholeFile } from "../../base/whole-file";
 import { readGradesFile, hasGrades } from "./grades-file";
 import { type Listener, noteLines, warning } from "../listener";
 import { OptionError } from "../options";
-import { findWrittenGradebook, withOlderStudents } from "./older-students";
 
 /** What earlier commands left in a grades folder. */
 export interface EarlierGrading {
-  /** The previous grades, with a table of students. Absent if no grading has finished in the folder. */
+  /** The previous grades. Absent if no grading has finished in the folder. */
   before: GradesFile | undefined;
   /** The folder's saved options. */
   memory: RememberedOptions | undefined;
@@ -53,14 +51,9 @@ export function readEarlierGrading(out: string, listener: Listener, dropped: rea
   const recorded = readMemoryFile(out, dropped);
   const before = readPreviousGrades(out, recorded !== undefined, listener);
   const isOfSubmission = makeSubmissionNameMatcher(out, before);
-  const written = readOutputList(out) ?? findOutputsByName(out, before, isOfSubmission);
+  const written = readWrittenOutputs(out, before);
   const memory = recorded ?? (before && inferSavedOptions(before, out, [...written.keys()]));
-  return {
-    before: before && withOlderStudents(before, memory!, findWrittenGradebook(out, written)),
-    memory,
-    written,
-    isOfSubmission,
-  };
+  return { before, memory, written, isOfSubmission };
 }
 
 /** Reads the previous grades. A damaged grades.json isn't fatal, because grading again is the way to repair it. */

@@ -1,8 +1,8 @@
 /** Reads a folder's grades.json, and reports a summary of the grades. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import * as z from "zod";
 import { GRADES_FILE } from "./outputs";
+import { upgradeFolder } from "./upgrade/upgrade-folder";
 import {
   gradesFileSchema,
   hasTotal,
@@ -34,21 +34,15 @@ export function hasGrades(folder: string): boolean {
   return existsSync(join(folder, GRADES_FILE));
 }
 
-/** Reads and validates a folder's grades.json. @throws MachineFault if the file is damaged */
+/** Reads a folder's grades.json, in today's form. @throws MachineFault if the file is damaged */
 export function readGradesFile(folder: string): GradesFile {
   const file = join(folder, GRADES_FILE);
   if (!hasGrades(folder)) throw new UsageError(`There is no ${file}. Name an output folder of raftlab grade.`);
   const read = parseStored(gradesFileSchema, tryParseJson(readFileSync(file, "utf8")));
-  if (read.success) return isFromBeforeScaling(read.data) ? { ...read.data, unscaled: true } : read.data;
+  if (read.success) return upgradeFolder(folder, read.data);
   throw new MachineFault(
     `${file} is damaged (${describeZodError(read.error)}). Run that grade command again to rewrite it.`,
   );
-}
-
-/** Gradebooks got unscaled points up to version 0.5, and later in a course that kept the defaults of those versions. */
-function isFromBeforeScaling({ provenance }: GradesFile): boolean {
-  const defaults = z.object({ defaults: z.string() }).safeParse(provenance?.settings).data?.defaults;
-  return provenance === undefined || /^0\.[1-5](\.|$)/.test(defaults ?? provenance.kit.version);
 }
 
 /** Reports how many submissions were graded, and which have no grade. @returns the exit code */

@@ -26,8 +26,7 @@ import {
   optionsWithTrait,
 } from "../options";
 import type { Adjustment } from "../../score/corrections";
-import { placementSchema, type Placement } from "../students/join/convert";
-import { latestMatches } from "../students/match/confirmed";
+import { upgradeChoices } from "./upgrade/older-choices";
 import { historySchema, type History } from "../changes/history";
 import type { Caution } from "../listener";
 import type { Assignment } from "../platforms/platform";
@@ -43,15 +42,15 @@ export interface RememberedOptions {
   choices: Choices;
   /** The choices that came from raftlab.config.ts. */
   fromSettings: readonly ChoiceName[];
-  /** The deadline as the instructor wrote it. In `choices`, it has a UTC offset. Absent in an older folder. */
+  /** The deadline as the instructor wrote it. In `choices`, it has a UTC offset. Absent if it wasn't recorded. */
   writtenDue?: string | undefined;
   /** Where the time zone came from, unless the instructor typed it. The settings may then replace it. */
   zoneSource?: "settings" | "machine" | undefined;
   /** The salt's fingerprint, or {@link UNKNOWN_SALT}; absent if no seed was hidden. */
   salt?: string | undefined;
-  /** File options, such as --roster, whose paths are unknown because an older version didn't save them. */
+  /** File options, such as --roster, whose paths are unknown because the folder didn't record them. */
   unnamed?: readonly ChoiceName[];
-  /** The lab parts that the assignment began with. Absent in a folder from an older version. */
+  /** The lab parts that the assignment began with. Absent if they weren't recorded. */
   firstParts?: readonly string[] | undefined;
   /** The adjustments that `--compare` or `merge` took from other folders, by submission. */
   carried?: ReadonlyMap<string, readonly Adjustment[]> | undefined;
@@ -74,10 +73,6 @@ export interface RememberedOptions {
   history?: History | undefined;
   /** What the last download said about the assignment. */
   assignment?: Assignment | undefined;
-  /** Only version 0.8 wrote these. */
-  placements?: readonly Placement[] | undefined;
-  /** The matches that versions up to 0.8 stored separately for the gradebook. `choices.match` includes them. */
-  gradebookMatches?: readonly string[] | undefined;
 }
 
 const fileSchema = z.object({
@@ -109,7 +104,6 @@ const fileSchema = z.object({
       maximum: z.number().optional(),
     })
     .optional(),
-  placements: z.array(placementSchema).optional(),
 });
 
 /**
@@ -177,32 +171,16 @@ export function readMemoryFile(folder: string, dropped: readonly string[] = []):
     throw new MachineFault(
       `${file} is damaged (${describeZodError(read.error)}). Remove it, and run the command again with all its options.`,
     );
-  const {
-    choices: texts,
-    nearby,
-    fromSettings,
-    writtenDue,
-    salt,
-    unnamed = [],
-    firstParts,
-    carried,
-    exported,
-    cautions,
-    placements,
-  } = read.data;
+  const { choices: texts, fromSettings } = upgradeChoices(read.data);
+  const { nearby, writtenDue, salt, unnamed = [], firstParts, carried, exported, cautions } = read.data;
   const choices = parseStoredChoices(texts, file, dropped);
-  const gradebookMatches = texts.gradebookMatch;
-  if (gradebookMatches !== undefined) choices.match = latestMatches([...gradebookMatches, ...(choices.match ?? [])]);
   for (const name of optionsWithTrait("file")) {
     const path = choices[name] && nearby[name] && resolve(realpathSync(folder), nearby[name]);
     if (path && existsSync(path)) choices[name] = path;
   }
-  // A folder that was graded before safety caps existed stays uncapped, until the instructor passes --forget
-  // safety-cap.
-  const isBeforeCap = texts.safetyCap === undefined;
   return {
-    choices: { safetyCap: "none", ...choices },
-    fromSettings: CHOICES.filter((name) => fromSettings.includes(name) || (isBeforeCap && name === "safetyCap")),
+    choices,
+    fromSettings: CHOICES.filter((name) => fromSettings.includes(name)),
     writtenDue,
     zoneSource: read.data.zoneSource,
     salt,
@@ -216,7 +194,5 @@ export function readMemoryFile(folder: string, dropped: readonly string[] = []):
     remarks: read.data.remarks,
     history: read.data.history,
     assignment: read.data.assignment,
-    placements,
-    gradebookMatches,
   };
 }

@@ -1,6 +1,6 @@
 /**
  * Tracks the files that raftlab wrote into a grades folder. outputs.json lists them with their hashes, so that a later
- * command removes only its own files, and can detect edits. In an older folder, their names identify them. Replaced
+ * command removes only its own files, and can detect edits. Replaced
  * files are backed up in `earlier/N`.
  *
  * Swapping in a whole new folder wouldn't work: instructors keep their own files there, and Windows can't rename an
@@ -26,8 +26,6 @@ import { sha256 } from "../../base/platform/sha256";
 import { ignoreMachineErrors, withFile } from "../../base/machine-error";
 import { MEMORY_FILE } from "./memory-file";
 import { folderName, olderFolderName } from "../candidate/folder-name";
-import { FORMAT_NAMES, formatOf } from "../formats/formats";
-import { PAGE_FOLDERS } from "../pages/markup";
 import type { GradesFile } from "../result";
 
 const BACKUPS_FOLDER = "earlier";
@@ -69,7 +67,7 @@ export class Backup {
 /** File contents by relative path, with forward slashes. */
 type OutputFiles = ReadonlyMap<string, string | Uint8Array>;
 
-/** The SHA-256 of each file in hex, by path. `null` marks a file from a version without outputs.json. */
+/** The SHA-256 of each file in hex, by path. `null` marks a file whose hash nothing recorded. */
 export type WrittenHashes = ReadonlyMap<string, string | null>;
 
 const LIST_FILE = "outputs.json";
@@ -211,34 +209,10 @@ function namesInJournal(file: string): string[] {
   return lines.flatMap((line) => lineSchema.safeParse(tryParseJson(line)).data?.submission ?? []);
 }
 
-/**
- * For a folder without outputs.json, returns the files that have the location and the name of one of raftlab's outputs.
- */
-export function findOutputsByName(
-  folder: string,
-  before: GradesFile | undefined,
-  isOurs: IsOfSubmission,
-): WrittenHashes {
-  if (!existsSync(join(folder, GRADES_FILE))) return new Map();
-
-  const pages = (top: string, isPage: IsOfSubmission): string[] => [
-    `${top}report.html`,
-    ...PAGE_FOLDERS.flatMap((reader) =>
-      listFolder(join(folder, top, reader))
-        .filter(isPage)
-        .map((name) => `${top}${reader}/${name}/index.html`),
-    ),
-  ];
-  const formats = FORMAT_NAMES.flatMap((format) => {
-    const ending = `.${formatOf(format).ending}`;
-    const stems = listFolder(join(folder, format)).flatMap((name) =>
-      name.endsWith(ending) ? [name.slice(0, -ending.length)] : [],
-    );
-    return stems.filter((stem) => stem === format || isOurs(stem)).map((stem) => `${format}/${stem}${ending}`);
-  });
-  // Grades without provenance data come from a version that used the gradebook's old file name.
-  const gradebook = before !== undefined && before.provenance === undefined ? CANVAS_FILE : GRADEBOOK_FILE;
-  const anonymous = pages("anonymous/", (name) => /^student-\d+$/.test(name));
-  const paths = [GRADES_FILE, "grades.csv", gradebook, ...pages("", isOurs), ...anonymous, ...formats];
-  return new Map(paths.filter((path) => isFile(join(folder, path))).map((path) => [path, null]));
+/** Returns the path of the gradebook that the folder wrote last, if it is still there. */
+export function findWrittenGradebook(folder: string, written: WrittenHashes): string | undefined {
+  return [GRADEBOOK_FILE, CANVAS_FILE]
+    .filter((name) => written.has(name))
+    .map((name) => join(folder, name))
+    .find(isFile);
 }

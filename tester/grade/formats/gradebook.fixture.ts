@@ -4,7 +4,7 @@ import type { Grade } from "../result";
 import { openGradebook, type GradebookRowOptions } from "../roster/gradebook-rows";
 import { ConfirmedMatches } from "../students/match/confirmed";
 import type { TableSource } from "../roster/table/table";
-import { withStudentTable } from "../students/join/convert";
+import { withStudentTable } from "../folder/upgrade/student-table";
 import { withFirstMatch } from "../students/join/first-match";
 import { labelOfRow } from "../students/table";
 import {

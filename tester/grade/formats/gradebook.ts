@@ -17,14 +17,13 @@ import { PERSONAL } from "../roster/table/person";
 import { formatCsv } from "../roster/table/csv";
 import { inQuotes, type Row } from "../roster/table/sheet";
 import { quotedList, type Column } from "../roster/table/table";
-import type { OlderRecords } from "../students/join/convert";
 import { signatureOf } from "../students/join/join";
 import { gradeFinder, isByHand, isInOtherShard, mergePublishedPoints, UNPUBLISHED } from "../students/published";
 import { makeEnrollmentCheck, labelOfRow, rowsBySubmission } from "../students/table";
 import type { StudentRow } from "../students/row";
 import { ColumnCells, NO_CHANGE, type CellChange } from "./gradebook-cells";
-import { columnsBeside, parseGradebookNumber } from "./gradebook-column";
-import { sheetForParts, findSingleColumn, chooseTargetColumns, withoutExcusedShare } from "./gradebook-targets";
+import { columnsBeside } from "./gradebook-column";
+import { sheetForParts, chooseTargetColumns, withoutExcusedShare } from "./gradebook-targets";
 
 export interface GradebookOptions {
   /** The graded lab parts. */
@@ -304,18 +303,4 @@ function formatGradebookCsv(
   // Platforms expect commas instead of tabs in a file whose name ends in .csv.
   const separator = layout.separator === "\t" ? "," : layout.separator;
   return formatCsv([table.header, ...table.rows.filter(isIncluded)].map(cellsOf), { ...layout, separator });
-}
-
-/** Returns each student's cell in a gradebook that an older version filled in. @throws TableError */
-export function readOlderCells(
-  { table, entries }: Gradebook,
-  requestedColumn: string | undefined,
-): OlderRecords["written"] {
-  const column = findSingleColumn(table, requestedColumn);
-  return new Map(
-    entries.map((entry) => {
-      const text = column === undefined ? "" : table.peek(entry.rows[0], column);
-      return [entry, { column: column?.name ?? "", text, value: parseGradebookNumber(text) }];
-    }),
-  );
 }

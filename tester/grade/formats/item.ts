@@ -108,7 +108,7 @@ function withNote({ note }: Displayed<TestGrade>, message: Shown): Shown {
 
 /** Returns the result of the public seeds alone. It is a pass only if there are public seeds and all of them passed. */
 function publicSeedsResult(test: Displayed<TestGrade>, overall: NonNullable<ScoreItem["open"]>): ScoreItem["open"] {
-  const { planned, passed } = test.openSeeds ?? publicSeedsOfOldGrade(test);
+  const { planned, passed } = test.openSeeds ?? { planned: 0, passed: 0 };
   // Use only the failure's message. The full message includes the points, which reveal the results of the hidden seeds.
   if (test.failure !== undefined && !failedOnHiddenSeed(test))
     return { ...overall, message: withNote(test, test.failure.message) };
@@ -116,18 +116,6 @@ function publicSeedsResult(test: Displayed<TestGrade>, overall: NonNullable<Scor
   if (passed === planned) return { status: "passed", message: line`Passed with the public seeds.` };
   if (test.failure === undefined) return overall;
   return { status: "failed", message: line`Did not pass with the public seeds. Run the test yourself to see why.` };
-}
-
-/**
- * Older grades don't count their public seeds. Back then, the first of several seeds was public, and a test stopped at
- * its first failure.
- */
-function publicSeedsOfOldGrade({ seedsPlanned, seedsRun, seedsPassed, verdict }: TestGrade): {
-  planned: number;
-  passed: number;
-} {
-  const isKnown = seedsPlanned > 1 && seedsPassed > 0 && seedsRun - seedsPassed <= 1 && verdict !== "unknown";
-  return isKnown ? { planned: 1, passed: 1 } : { planned: 0, passed: 0 };
 }
 
 function deductionItems({ lab, deductions }: LabSheet): ScoreItem[] {

@@ -14,7 +14,7 @@ import { STUDENT_COLUMNS, studentSchema } from "../student";
 import { describeZodError } from "../result";
 import type { Person } from "../roster/table/person";
 import { Pairs, RULES } from "../students/join/pair-up";
-import { personFrom } from "../students/join/convert";
+import { personFrom } from "../students/table";
 
 const exerciseSchema = z.strictObject({
   student: studentSchema,

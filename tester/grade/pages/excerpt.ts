@@ -20,7 +20,7 @@ export interface Excerpt {
   /** The further sentences of the explanation. */
   facts?: string[];
   hint?: string | undefined;
-  /** Versions up to 0.10 stored the frame as the terminal prints it. */
+  /** The frame as the terminal prints it, if a stored excerpt has only that. */
   frameText?: string;
 }
 

@@ -35,9 +35,8 @@ export function latenessDoubt(source: UnknownLateness): Doubt {
   return { about: "late days", source, text: UNKNOWN_LATENESS[source].why };
 }
 
-/** A grade from version 0.9 names the gradebook as the source of Moodle's flag, and has other doubts, which are void. */
 function sourceIn({ doubts = [], times }: Grade): UnknownLateness | undefined {
-  const sources = doubts.map(({ source }) => (source === "gradebook" ? "flag" : source));
+  const sources = doubts.map(({ source }) => source);
   if (sources.includes("zone")) return "zone";
   return times === undefined ? (["flag", "no times"] as const).find((each) => sources.includes(each)) : undefined;
 }

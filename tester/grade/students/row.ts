@@ -27,7 +27,7 @@ const attemptSchema = z.object({
   hash: z.string(),
   /** The time that counts, in ISO 8601. Absent if it is unknown, or if there is no deadline. */
   time: z.string().optional(),
-  /** `id` also covers a login and a team's name. `earlier` means that an older version made the match. */
+  /** `id` also covers a login and a team's name. `earlier` means that the grades didn't record how. */
   matchedBy: z.enum(["id", "guess", "match", "teammate", "earlier"]),
   /** Why the submission's match is only a guess, as a clause that follows "because". */
   guessedBecause: z.string().optional(),
@@ -40,7 +40,7 @@ const publishedSchema = z.object({
   submission: z.string().optional(),
   /** Its folder in Gradescope's export. */
   entry: z.string().optional(),
-  /** Only version 0.9 wrote this, and nothing reads it. */
+  /** This is only kept as it was stored. */
   hash: z.string().optional(),
   /** The student's team at that time, if any. */
   team: z.string().optional(),

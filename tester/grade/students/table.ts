@@ -104,3 +104,27 @@ export function rowsBySubmission(rows: readonly StudentRow[]): Map<string, Stude
   for (const row of rows) for (const { name } of row.submissions) owners.set(name, [...(owners.get(name) ?? []), row]);
   return owners;
 }
+
+/**
+ * Whether an id is Moodle's participant identifier. A stored student doesn't say which table she came from, so
+ * only its shape shows that.
+ */
+export function isParticipant(id: string): boolean {
+  return /^(?:\p{L}[\p{L}\p{M}/*:.() ]{5,40}|\p{Lo}{2,6}) ?\d+$/u.test(id);
+}
+
+/** Returns as much of a person as a stored student has. */
+export function personFrom({ name, id, login, section, aliases = [] }: Student): Person {
+  const participant = [id, ...aliases].find((each) => isParticipant(each) && /\W/.test(each)) ?? "";
+  return {
+    ...NO_PERSON,
+    name,
+    id,
+    login,
+    section,
+    handles: [id, login, ...aliases].filter(Boolean),
+    ids: id === "" || id === participant ? [] : [id],
+    logins: login === "" ? [] : [login],
+    participant,
+  };
+}

@@ -51,7 +51,7 @@ const OPEN_CAUSES: Readonly<Record<OpenKind, Cause>> = {
   },
 };
 
-/** Grades of versions up to 0.5 don't say in which way a submission is open. */
+/** For a grade that doesn't say in which way its submission is open. */
 const UNKNOWN_OPEN_CAUSE: Cause = {
   why: "It is unclear which files should be graded.",
   next: "The instructor will settle that, and then grade them.",

@@ -10,7 +10,7 @@ test("each submission is listed once, under its most urgent concern", () => {
     gradeOf("broken", [REJECTED_LAB]),
     gradeOf("retry", [FAULT_LAB]),
     gradeOf("old-go", [{ ...FAULT_LAB, isUnsupported: true }]),
-    gradeOf("flaky", [labWith([{ ...LOST_TEST, note: UNREPEATABLE_NOTE }])]),
+    gradeOf("flaky", [labWith([{ ...LOST_TEST, note: UNREPEATABLE_NOTE, isUnrepeatable: true }])]),
     gradeOf("hunter", [labWith([testWith({ note: "You named one-vote." })])]),
   ];
   const section = attentionSection(grades, [{ name: "Dov", id: "", login: "", section: "" }]);

@@ -9,7 +9,6 @@ import { fullLabelsOf, headcountOf } from "../match/match";
 import { normalizeHandle } from "../../roster/spellings";
 import { isNoTeam } from "../../roster/table/person";
 import { absenteeName, studentKey } from "../../student";
-import { withStudentTable } from "../join/convert";
 import { historyOfRow, personOf } from "../table";
 
 interface ClassEntry {
@@ -245,7 +244,7 @@ const CHOICES_SHOWN = 3;
 
 /** @param ungraded further submissions, such as those of other shards */
 export function buildClassList(file: GradesFile, ungraded: readonly string[] = []): ClassList {
-  const { grades, absent = [], students = [] } = withStudentTable(file);
+  const { grades, absent = [], students = [] } = file;
   const submitted = grades.filter(({ isAbsent }) => !isAbsent).map(({ submission }) => submission);
   const entries = new Map([...submitted, ...ungraded].map((submission) => [submission, [] as KnownStudent[]]));
   const people = students.map((row) => ({

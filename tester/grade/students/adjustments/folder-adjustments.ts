@@ -23,7 +23,6 @@ import {
 import { AppliedRows } from "./applied-rows";
 import { splitByMember } from "../own-grade";
 import { isDeduction } from "./apply";
-import { isConverted } from "../shards/shard-tables";
 import type { RememberedOptions } from "../../folder/memory-file";
 import { buildClassList, type ClassList, type EarlierNameLookup } from "./class-list";
 import { gradedPartsOf, type AssignmentCheck } from "../../folder/one-assignment";
@@ -264,9 +263,9 @@ export function mergeShardAdjustments(shards: readonly Shard[], list: ClassList,
   return all;
 }
 
-/** Older grades don't know all of a student's ids and logins, so a table that they reject may be valid. */
+/** An inferred table of students lacks some ids and logins, so adjustments that it rejects may be valid. */
 function knowsAllAliases(grades: Shard["before"]): boolean {
-  return grades?.ledger !== undefined && !isConverted(grades);
+  return grades?.ledger !== undefined && !grades.hasInferredStudents;
 }
 
 /** Returns the adjustments that another folder has now. @throws UsageError */

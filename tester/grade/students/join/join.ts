@@ -17,7 +17,7 @@ export interface Sources {
   roster: readonly Person[] | undefined;
   entries: readonly GradebookEntry[] | undefined;
   stored: readonly StudentRow[];
-  /** Set for the grades of version 0.8 or earlier, which took every GitHub username for a login. */
+  /** Set for stored grades without a table of students, which take every GitHub username for a login. */
   trustsUsernames?: boolean;
 }
 

@@ -13,7 +13,7 @@ import { studentKey } from "../../student";
 import { pairRows } from "../join/join";
 import { combineRows } from "./merge-tables";
 import type { StudentRow } from "../row";
-import { exportedFactsOf, isConverted } from "./shard-tables";
+import { exportedFactsOf } from "./shard-tables";
 import { labelOfRow, rowsBySubmission } from "../table";
 import { quotedList } from "../../roster/table/table";
 
@@ -26,7 +26,7 @@ function rosterOf({ students = [] }: ShardGrades): StudentRow[] {
  * other roster lists.
  */
 export function areSections(folders: readonly ShardGrades[]): boolean {
-  if (folders.length < 2 || folders.some((each) => !each.ledger || each.provenance?.shard || isConverted(each)))
+  if (folders.length < 2 || folders.some((each) => !each.ledger || each.provenance?.shard || each.hasInferredStudents))
     return false;
   const rosters = folders.map(rosterOf);
   return rosters.every((rows, i) => {

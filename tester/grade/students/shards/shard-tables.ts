@@ -8,7 +8,7 @@ import { pairRows, signatureOf } from "../join/join";
 import { labelOfRow } from "../table";
 import type { StudentRow } from "../row";
 
-type ShardTable = Pick<GradesFile, "students"> & { folder: string };
+type ShardTable = Pick<GradesFile, "students" | "hasInferredStudents"> & { folder: string };
 
 function listingIn(table: "roster" | "gradebook"): (row: StudentRow) => unknown {
   return (row) => row.listedBy.includes(table) && signatureOf(row[table]!);
@@ -31,7 +31,7 @@ const STUDENTS_SHOWN = 10;
 
 /** Returns the students about whom two shards disagree, as a sentence without a final period, or undefined. */
 export function disagreementBetween(one: ShardTable, other: ShardTable): string | undefined {
-  if (isConverted(one) || isConverted(other)) return undefined;
+  if (one.hasInferredStudents || other.hasInferredStudents) return undefined;
   const [left, right] = [one, other].map(({ students = [] }) => students.filter(({ listedBy }) => listedBy.length > 0));
   const { rightOf, leftOf } = pairRows(left, right);
   const clauses = [
@@ -41,11 +41,6 @@ export function disagreementBetween(one: ShardTable, other: ShardTable): string 
   ];
   if (clauses.length === 0) return undefined;
   return `${other.folder} can't be merged with ${one.folder}: ${few(clauses, STUDENTS_SHOWN).join("; ")}. Run grade again for each shard, with the same roster, gradebook and matches`;
-}
-
-/** A table that was built from an older version's grades knows only its own shard's submissions. */
-export function isConverted({ students = [] }: Pick<GradesFile, "students">): boolean {
-  return students.some(({ submissions }) => submissions.some(({ matchedBy }) => matchedBy === "earlier"));
 }
 
 function differenceBetween(row: StudentRow, twin: StudentRow): string[] {

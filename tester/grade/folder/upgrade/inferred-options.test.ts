@@ -1,10 +1,11 @@
-import { FAILED_TEST, gradeOf, labWith, provenanceWith, testWith, THREW_TEST } from "../grade.fixture";
-import type { GradingPlan } from "../plan";
-import type { GradesFile } from "../result";
-import { UNKNOWN_SALT, type RememberedOptions } from "./memory-file";
-import { folderWith } from "./files.fixture";
-import { hasOtherHiddenSeeds, inferSavedOptions, areHiddenSeedsUnknown } from "./inferred-memory";
-import { makeSubmissionNameMatcher, findOutputsByName } from "./outputs";
+import { FAILED_TEST, gradeOf, labWith, provenanceWith, testWith, THREW_TEST } from "../../grade.fixture";
+import type { GradingPlan } from "../../plan";
+import type { GradesFile } from "../../result";
+import { UNKNOWN_SALT, type RememberedOptions } from "../memory-file";
+import { folderWith } from "../files.fixture";
+import { hasOtherHiddenSeeds, inferSavedOptions, areHiddenSeedsUnknown } from "./inferred-options";
+import { makeSubmissionNameMatcher } from "../outputs";
+import { findOutputsByName } from "./older-layout";
 
 const FORMAT = "raftlab/grades/1";
 const WHOLE = labWith([testWith({ points: 100, earned: 100 })]);

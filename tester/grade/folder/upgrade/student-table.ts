@@ -6,13 +6,13 @@ import * as z from "zod";
 import { groupBy } from "../../../base/group-by";
 import { hasTotal, type Grade, type GradesFile } from "../../result";
 import type { GradebookEntry } from "../../roster/gradebook-rows";
-import type { ConfirmedMatches } from "../match/confirmed";
+import type { ConfirmedMatches } from "../../students/match/confirmed";
 import { asPerson, NO_PERSON, type Person } from "../../roster/table/person";
 import { NO_SUBMISSION_PREFIX, studentKey, studentSchema, type Student } from "../../student";
-import { attemptOf, withFirstMatch } from "./first-match";
-import { gradeFinder, isByHand, mergePublishedPoints, withGradesPublished } from "../published";
-import { NEW_ROW, withKeys } from "../table";
-import type { Published, StudentRow } from "../row";
+import { attemptOf, withFirstMatch } from "../../students/join/first-match";
+import { gradeFinder, isByHand, mergePublishedPoints, withGradesPublished } from "../../students/published";
+import { isParticipant, NEW_ROW, personFrom, withKeys } from "../../students/table";
+import type { Published, StudentRow } from "../../students/row";
 
 /** The points that version 0.8 wrote into a cell, as its grading.json records them. */
 export const placementSchema = z.object({
@@ -44,30 +44,6 @@ export interface OlderRecords {
 }
 
 const textOf = ({ name, id, login }: Student | Person): string => JSON.stringify([name, id, login]);
-
-/**
- * Whether an id is Moodle's participant identifier. Older versions didn't store which table a student came from, so
- * only its shape shows that.
- */
-function isParticipant(id: string): boolean {
-  return /^(?:\p{L}[\p{L}\p{M}/*:.() ]{5,40}|\p{Lo}{2,6}) ?\d+$/u.test(id);
-}
-
-/** Returns as much of a person as a stored student has. */
-export function personFrom({ name, id, login, section, aliases = [] }: Student): Person {
-  const participant = [id, ...aliases].find((each) => isParticipant(each) && /\W/.test(each)) ?? "";
-  return {
-    ...NO_PERSON,
-    name,
-    id,
-    login,
-    section,
-    handles: [id, login, ...aliases].filter(Boolean),
-    ids: id === "" || id === participant ? [] : [id],
-    logins: login === "" ? [] : [login],
-    participant,
-  };
-}
 
 /** Returns the grades with a table of the students that they list. */
 export function withStudentTable(file: GradesFile, roster: readonly Person[] = []): GradesFile {

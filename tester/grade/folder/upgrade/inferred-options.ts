@@ -4,17 +4,17 @@
  */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { fullName } from "../../course/choose-tests";
-import { isLab, scenariosOf } from "../../course/registry";
-import { parseToken } from "../../course/token";
-import { FORMAT_NAMES } from "../formats/formats";
-import { failedOnHiddenSeed } from "../hidden";
-import { failedPrerequisitesOf, type GradingPlan } from "../plan";
-import type { Provenance } from "../provenance";
-import { type Grade, type GradesFile, type TestGrade, testsOf } from "../result";
-import { parseChoices, pickChoices, type Choices, optionsWithTrait } from "../options";
-import { UNKNOWN_SALT, type RememberedOptions } from "./memory-file";
-import { LAB_POINTS } from "../../score/rules";
+import { fullName } from "../../../course/choose-tests";
+import { isLab, scenariosOf } from "../../../course/registry";
+import { parseToken } from "../../../course/token";
+import { FORMAT_NAMES } from "../../formats/formats";
+import { failedOnHiddenSeed } from "../../hidden";
+import { failedPrerequisitesOf, type GradingPlan } from "../../plan";
+import type { Provenance } from "../../provenance";
+import { type Grade, type GradesFile, type TestGrade, testsOf } from "../../result";
+import { parseChoices, pickChoices, type Choices, optionsWithTrait } from "../../options";
+import { UNKNOWN_SALT, type RememberedOptions } from "../memory-file";
+import { LAB_POINTS } from "../../../score/rules";
 
 /** @param outputs the paths of the files that the grading left in the folder */
 export function inferSavedOptions(file: GradesFile, folder: string, outputs: readonly string[]): RememberedOptions {

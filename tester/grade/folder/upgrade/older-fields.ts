@@ -1,0 +1,66 @@
+/** Adds the fields that earlier versions lacked, or stated only in a sentence. */
+import { capDeductions } from "../../../score/part-score";
+import {
+  whyOpen,
+  type Absent,
+  type Doubt,
+  type Grade,
+  type GradesFile,
+  type LabGrade,
+  type TestGrade,
+} from "../../result";
+import { scoreOf } from "../../sheet";
+
+export function upgradeFields(file: GradesFile): GradesFile {
+  const { grades, absent } = file;
+  return {
+    ...file,
+    grades: grades.map(upgradeGrade),
+    ...(absent && { absent: absent.map((student) => upgradeAbsent(student, grades)) }),
+  };
+}
+
+/** Without `mayOwn`, only their common reason links a student to the submissions that may be hers. */
+function upgradeAbsent(student: Absent, grades: readonly Grade[]): Absent {
+  if (student.open === undefined || student.mayOwn !== undefined) return student;
+  const open = grades.filter((grade) => whyOpen(grade) === student.open);
+  return { ...student, mayOwn: open.map(({ submission }) => submission) };
+}
+
+function upgradeGrade(grade: Grade): Grade {
+  const { labs, preview, doubts } = grade;
+  return {
+    ...grade,
+    labs: labs.map(upgradeLab),
+    ...(preview && { preview: preview.map(upgradeLab) }),
+    ...(doubts && { doubts: doubts.map(upgradeDoubt) }),
+  };
+}
+
+/**
+ * Version 0.9 only warned of the same files, and named the gradebook as the source of Moodle's flag. Its other kinds of
+ * doubts withhold a total until the next command weighs them again.
+ */
+function upgradeDoubt(doubt: Doubt): Doubt {
+  if (doubt.about === "same files") return { ...doubt, isSettled: true };
+  return doubt.source === "gradebook" ? { ...doubt, source: "flag" } : doubt;
+}
+
+/**
+ * Versions up to 0.5 listed no deductions, and their only one was the safety cap. Versions up to 0.6 marked a grade by
+ * hand only with a sentence.
+ */
+function upgradeLab(lab: LabGrade): LabGrade {
+  const deductions = lab.deductions ?? capDeductions(lab.tests.map(scoreOf), lab.earned);
+  return {
+    ...lab,
+    tests: lab.tests.map(upgradeTest),
+    ...(deductions.length > 0 && { deductions }),
+    ...(lab.because === "The instructor graded this submission by hand." && { isByHand: true }),
+  };
+}
+
+/** Versions up to 0.4 said only in a note that a test isn't repeatable. */
+function upgradeTest(test: TestGrade): TestGrade {
+  return test.note?.includes("depends on the machine") ? { ...test, isUnrepeatable: true } : test;
+}
