@@ -45,6 +45,7 @@ const load = {
   checkHistory: () => require("./cli/student/check-history") as typeof import("./cli/student/check-history"),
   submitCheck: () => require("./cli/student/submit-check") as typeof import("./cli/student/submit-check"),
   doctor: () => require("./cli/student/doctor") as typeof import("./cli/student/doctor"),
+  gradedSandbox: () => require("./cli/graded-sandbox") as typeof import("./cli/graded-sandbox"),
   scope: () => require("./cli/choose-scope") as typeof import("./cli/choose-scope"),
   list: () => require("./cli/student/list") as typeof import("./cli/student/list"),
   live: () => require("./cli/live/live") as typeof import("./cli/live/live"),
@@ -143,6 +144,7 @@ function addInstructorsOptions(raftlab: Command, instructors: () => Instructors)
       "use a graded submission: give the grades folder, then the name of a submission or a student",
     );
     command.hook("preAction", async () => {
+      load.gradedSandbox().confineGradedRun(command);
       if (command.opts<SubmissionOptions>().grades === undefined) return;
       await instructors().useGradedRun(command);
       load.scope().chooseScope(command.opts());

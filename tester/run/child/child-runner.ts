@@ -17,7 +17,7 @@ import { runCommand } from "../sandbox/child-command";
 import { buildChildLaunch } from "../sandbox/launch";
 import { describeProcessEnd, isFromOutside, signalOf, type ProcessEnd } from "../sandbox/process-end";
 import { ProcessGroup } from "../sandbox/process-group";
-import { UNCONFINED, type Confinement } from "../sandbox/sandbox";
+import { defaultConfinement, type Confinement } from "../sandbox/sandbox";
 import { InvalidMessage, parseChildMessage, parsePositionReport } from "./validate-messages";
 import type { BusyNode } from "../busy-node";
 import type { Wait } from "./long-wait";
@@ -130,7 +130,7 @@ export class ChildRunner {
   constructor(
     program: Program | undefined,
     private readonly mode: Mode,
-    { kit = kitRoot(), confinement = UNCONFINED, cpuLimitMs = RUN_CPU_LIMIT_MS }: ChildRunnerOptions = {},
+    { kit = kitRoot(), confinement = defaultConfinement(), cpuLimitMs = RUN_CPU_LIMIT_MS }: ChildRunnerOptions = {},
   ) {
     this.confinement = confinement;
     this.cpuLimitMs = cpuLimitMs;

@@ -29,7 +29,7 @@ import {
   makeUnknownOutcome,
   makeUnloadableOutcome,
 } from "./runaway";
-import { UNCONFINED, type Confinement } from "../sandbox/sandbox";
+import { defaultConfinement, type Confinement } from "../sandbox/sandbox";
 import { ChildRunner, type ChildEnding } from "./child-runner";
 import { takeChild, type SpareChildren } from "./spare-children";
 import type { Wait } from "./long-wait";
@@ -109,7 +109,7 @@ export class Pool implements Runner {
   constructor(
     private readonly program: Program,
     jobs: number | pLimit.Limit,
-    private readonly confinement: Confinement = UNCONFINED,
+    private readonly confinement: Confinement = defaultConfinement(),
     private readonly kit: string = kitRoot(),
     /** Holds idle children that should outlive this pool. */
     private readonly spare?: SpareChildren,

@@ -6,7 +6,7 @@ import type { Role } from "../../submission/compiler/compile";
 import type { NotCompiled } from "../../submission/compiler/problem";
 import { languageOf } from "../../submission/languages";
 import type { Problem } from "../result";
-import { UNCONFINED, type Confinement } from "../sandbox/sandbox";
+import { defaultConfinement, type Confinement } from "../sandbox/sandbox";
 import { verifyChecksum } from "./checksum";
 import { compileIn } from "./compile-in-child";
 import { Typecheck, type TypecheckOptions } from "./typecheck";
@@ -35,7 +35,7 @@ export type GateResult = { program: Program } | { problems: Problem[] };
 export async function gate(
   impl: string,
   role: Role,
-  { sandbox }: Confinement = UNCONFINED,
+  { sandbox }: Confinement = defaultConfinement(),
   options: TypecheckOptions = {},
 ): Promise<GateResult> {
   verifyChecksum(impl, options.checksum);

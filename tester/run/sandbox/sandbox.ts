@@ -24,3 +24,15 @@ export interface Confinement {
 }
 
 export const UNCONFINED: Confinement = { sandbox: { kind: "none" }, limits: limitsOf(MEMORY_LIMIT_MB) };
+
+let fallback = UNCONFINED;
+
+/** Returns the confinement of a child for which none was chosen. Most commands run the user's own code. */
+export function defaultConfinement(): Confinement {
+  return fallback;
+}
+
+/** Confines all further children of this process. A command calls it if all that it runs is somebody else's code. */
+export function confineByDefault(confinement: Confinement): void {
+  fallback = confinement;
+}

@@ -3,7 +3,7 @@ import type { Program } from "../../engine/runtime/program";
 import type { Role } from "../../submission/compiler/compile";
 import { languageOf } from "../../submission/languages";
 import { compileIn } from "../gate/compile-in-child";
-import { UNCONFINED } from "../sandbox/sandbox";
+import { defaultConfinement } from "../sandbox/sandbox";
 import type { Runnable } from "./inspector";
 import type { SuiteJob } from "./options";
 
@@ -16,7 +16,7 @@ export async function buildInstrumented(
   role: Role,
   job: Pick<SuiteJob, "impl" | "protocol" | "signal" | "environment" | "confinement" | "newRunner">,
 ): Promise<Runnable | undefined> {
-  const { impl, protocol, signal, environment, confinement = UNCONFINED, newRunner } = job;
+  const { impl, protocol, signal, environment, confinement = defaultConfinement(), newRunner } = job;
   if (languageOf(program) === undefined || signal?.aborted) return undefined;
   const compiled = await compileIn(confinement.sandbox, impl, role, {
     protocol,

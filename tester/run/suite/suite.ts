@@ -27,7 +27,7 @@ import { isOrdinaryFailure } from "../order/spare-seeds";
 import { Tally, totalOf, type PlannedScenario } from "../order/tally";
 import type { RunOutcome } from "../outcome";
 import type { Problem, ScenarioResult, SuiteResult } from "../result";
-import { UNCONFINED } from "../sandbox/sandbox";
+import { defaultConfinement } from "../sandbox/sandbox";
 import { SavedRuns, type SavedRunResults } from "./saved-runs";
 import type { RoleJob, SuiteJob, SuiteListener, SuiteOptions } from "./options";
 import { Reports } from "./reports";
@@ -182,7 +182,7 @@ class RoleSuite {
   /** Runs the scenarios. Returns the submission's compile errors, in which case there are no results. */
   async run(): Promise<Problem[]> {
     // `gated` is a program that has already been compiled and type-checked.
-    const { gated, impl, protocol, checker, confinement = UNCONFINED } = this.options;
+    const { gated, impl, protocol, checker, confinement = defaultConfinement() } = this.options;
     this.options.prepare?.(Math.min(totalOf(this.tallies), initialWorkerCount(this.options.jobs, this.rounds)));
     const typecheck =
       gated === undefined ? new Typecheck(impl, this.role, confinement.sandbox, { protocol, checker }) : undefined;
@@ -214,7 +214,7 @@ class RoleSuite {
    * has passed.
    */
   private async runDuringTypecheck(typecheck: Typecheck | undefined): Promise<Problem[]> {
-    const { gated, impl, protocol, signal, environment, confinement = UNCONFINED } = this.options;
+    const { gated, impl, protocol, signal, environment, confinement = defaultConfinement() } = this.options;
     const compiled =
       gated === undefined
         ? await compileIn(confinement.sandbox, impl, this.role, { protocol, signal, environment })
