@@ -13,7 +13,7 @@ export const QUOTED_LIMITS: Readonly<Record<string, readonly Limit[]>> = {
     [/\*\*There is a leader within/, "leaderWithinMs"],
     [/If messages are lost, you have/, "leaderUnderLossWithinMs"],
     [/between 1 and/, "quietMessagesASecond"],
-    [/Several rounds of an election should fit into/, "leaderWithinMs"],
+    [/and several must fit into/, "leaderWithinMs"],
   ],
   "labs/2b/README.md": [[/The limit is/, "agreeWithinMs"]],
   "labs/px-1/README.md": [
