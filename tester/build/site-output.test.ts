@@ -1,4 +1,4 @@
-import { join } from "node:path";
+import { posix } from "node:path";
 import { readText } from "../base/read-text";
 import { folderWith } from "./course-sources/course.fixture";
 import { listFiles } from "./course-sources/lab-files";
@@ -9,12 +9,13 @@ const SITE = new Map([["kit.json.packed", Buffer.from("new")]]);
 test("a site without checksums loses its other labs, and keeps the hosting's files and a released page", () => {
   const pages = { "labs/2b/README.html": "", "labs/2a/tips.html": "" };
   const folder = folderWith({ ...pages, "kit.json.packed": "old", CNAME: "", ".git/HEAD": "main" });
-  expect(writeSite(folder, SITE, ["labs/2a/tips.md"])).toContain("  labs/2a/tips.md");
+  const page = posix.join("labs/2a", "tips.md");
+  expect(writeSite(folder, SITE, [page])).toContain(`  ${page}`);
   expect(listFiles(folder, ".")).toEqual(["./CNAME", "./SHA256SUMS", "./kit.json.packed", "./labs/2a/tips.html"]);
   expect(["kit.json.packed", ".git/HEAD"].map((path) => readText(folder, path))).toEqual(["new", "main"]);
 });
 
 test("a folder that holds grades isn't written", () => {
-  const folder = folderWith({ [join("lab", "grading.json")]: "{}" });
+  const folder = folderWith({ "lab/grading.json": "{}" });
   expect(() => writeSite(folder, SITE, [])).toThrow(/look private: lab\. Move/);
 });

@@ -10,7 +10,7 @@ let desk: string;
 beforeEach(() => {
   course = release("2a", undefined, { ".gitignore": ".raftlab/\n" });
   desk = folderWith(MINE, cloneOf(course));
-  release("2b", course, { ".gitignore": ".raftlab/\n", "labs/2b/long.md": "text\n".repeat(20_000) });
+  release("2b", course, { ".gitignore": ".raftlab/\n", "labs/2b/long.txt": "text\n".repeat(20_000) });
 });
 
 /** Returns the update's command, with a git that first runs a line of shell. */

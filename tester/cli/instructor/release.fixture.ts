@@ -28,7 +28,7 @@ const ADDED = {
   "labs/2a/hidden/xyzzy-test.ts": scenarioText("TITLE", 5, 'import { TITLE } from "./xyzzy-helper";'),
   "labs/2a/hidden/xyzzy-helper.ts": 'export const TITLE = "Xyzzy elects";',
   "labs/2a/hidden/notes.md": "# xyzzy",
-  "labs/2a/grading-notes.md": "# xyzzy",
+  "labs/2a/grading-notes.txt": "# xyzzy",
   "starter/raft-solution.ts": "// xyzzy",
   "starter/px/replica.ts~": "// xyzzy",
   "labs/2a/scenarios/our-own.ts": scenarioText('"our own"', 3),

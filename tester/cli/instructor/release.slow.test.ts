@@ -24,7 +24,7 @@ test("a later handout adds what its parts need, and neither step has the hidden 
   const out = folderWith({});
   const first = await raftlab("handout", out, "--labs", "2A", "--no-packed");
   expect(first.stdout).toContain("Lab parts: 2a.\nLeft out: 1 hidden test.\n");
-  expect(first.stdout).toContain("uses them:\n  labs/2a/grading-notes.md\n  starter/raft-solution.ts\nTo include");
+  expect(first.stdout).toContain("uses them:\n  labs/2a/grading-notes.txt\n  starter/raft-solution.ts\nTo include");
   expect(leaksIn(out, [".", ".vscode"])).toEqual([]);
   expect(listFiles(out, "starter")).toEqual(["starter/raft.ts", "starter/tsconfig.json"]);
   expect(listFiles(out, "labs").filter((path) => !/^labs\/(2a\/|shared\/|[^/]+$)/.test(path))).toEqual([]);
@@ -73,16 +73,13 @@ test("a packed handout has only the released parts, with the same points as in g
 test("a link releases a file for good, and one into hidden/ stops the command", async () => {
   const out = folderWith({});
   const release = (page: string) => {
-    folderWith(
-      { "labs/9z/README.md": `# Lab 9Z\n${page}`, "labs/9z/tips.md": "![a](a.png)", "labs/9z/a.png": "" },
-      kit,
-    );
+    folderWith({ "README.md": `# Lab 9Z\n${page}`, "tips.md": "![a](a.png)", "a.png": "" }, join(kit, "labs/9z"));
     return raftlab("handout", out, "--labs", "9z", "--force");
   };
   expect((await release("[notes](../2a/hidden/notes.md)")).stderr).toContain("links to labs/2a/hidden/notes.md");
   await release("[tips](tips.md)");
-  expect((await release("")).stdout).toContain("as they were released:\n  labs/9z/a.png\n  labs/9z/tips.md\n");
-  expect(listFiles(out, "labs/9z")).toEqual(expect.arrayContaining(["labs/9z/a.png", "labs/9z/tips.md"]));
+  expect((await release("")).stdout).toMatch(/as they were released:\n.*9z\/a\.png\n.*9z\/tips\.md\n/);
+  expect(["a.png", "tips.md"].map((name) => existsSync(join(out, "labs/9z", name)))).toEqual([true, true]);
 });
 
 test("the hidden test counts, and only the instructor sees it", async () => {
