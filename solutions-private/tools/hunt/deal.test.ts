@@ -2,8 +2,8 @@ import { defaultLabs } from "../../../tester/course/registry";
 import { ALL_RULES } from "../../programs/unwitnessed-rules";
 import { allMutants } from "../../programs/bank";
 import { rulesBrokenBy } from "../../programs/also-broken";
-import { dealt } from "./deal";
-import { middleHalf, rulesTaught } from "./pool";
+import { dealt, inOrderOfUse } from "./deal";
+import { rulesTaught } from "./pool";
 
 const student = (login: string) => ({ login, name: "", id: "", section: "" });
 const KEY = Buffer.from("a key");
@@ -27,12 +27,15 @@ test("students who are added later get the same bugs as if they had been there f
   expect(dealt(CLASS.slice(7), BUGS, KEY, had)).toEqual(all.slice(7));
 });
 
-test("the easiest and the hardest programs are excluded", () => {
-  const caught = [9, 1, 5, 4, 2, 3, 8, 7].map((count) => ({
-    mutant: { ...allMutants[0], name: `m${count}` },
-    tests: Array.from({ length: count }, () => ({ lab: "2a", scenario: "x", runs: 1, kills: 0, cpuMs: 1, unknown: 0 })),
-  }));
-  expect(middleHalf(caught).map(({ tests }) => tests.length)).toEqual([3, 4, 5, 7]);
+test("a hunt tries unused bugs first, in an order that the salt decides", () => {
+  const names = (key: Buffer) =>
+    inOrderOfUse(
+      BUGS.map((name) => ({ name })),
+      key,
+      ({ name }) => Number(name === "a"),
+    ).map(({ name }) => name);
+  expect(names(KEY).at(-1)).toBe("a");
+  expect(names(Buffer.from("another key"))).not.toEqual(names(KEY));
 });
 
 test("every accepted answer is a known rule, and the planted one comes first", () => {

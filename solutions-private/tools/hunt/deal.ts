@@ -35,3 +35,13 @@ export function dealt<B>(
     return bugs[chosen];
   });
 }
+
+/** Returns the bugs in the order in which a hunt tries them: the least used first, and otherwise as the salt says. */
+export function inOrderOfUse<B extends { name: string }>(
+  bugs: readonly B[],
+  key: Buffer,
+  had: (bug: B) => number,
+): B[] {
+  const ranked = bugs.map((bug) => ({ bug, uses: had(bug), rank: drawFor(key, "order", bug.name)(2 ** 32) }));
+  return ranked.sort((a, b) => a.uses - b.uses || a.rank - b.rank).map(({ bug }) => bug);
+}

@@ -27,7 +27,7 @@ afterEach(() => notes.mockRestore());
 
 test("a hunt announces the slow search for bugs before it starts", async () => {
   const findBugs = () => {
-    expect(notes.mock.calls).toEqual([["Choosing the programs. This can take a few minutes.\n"]]);
+    expect(notes.mock.calls).toEqual([["Choosing the programs. This takes a few seconds for each.\n"]]);
     return Promise.resolve(undefined);
   };
   const request = { lab: "2a", students, key: KEY.toString("hex") };

@@ -7,9 +7,10 @@ import { line } from "../../../tester/base/text/shown";
 import { readHuntKey, type Exercise, type HuntKey } from "../../../tester/grade/hunt/hunt-key";
 import { studentKey } from "../../../tester/grade/student";
 import { fingerprintOf } from "../../../tester/grade/salt";
-import { dealt } from "./deal";
+import { dealt, inOrderOfUse } from "./deal";
 import { exerciseFor } from "./exercise";
-import type { Bug } from "./pool";
+import type { Mutant } from "../../programs/change";
+import { mutantsFor, type Bug } from "./pool";
 
 /**
  * Returns this hunt's existing exercises in the folder, by student. They are reused so that a kit upgrade can't change
@@ -25,11 +26,11 @@ function handedOut(out: string, { lab, salt }: Pick<HuntKey, "lab" | "salt">): M
 /**
  * Returns the hunt's answer key, or undefined after Ctrl-C.
  *
- * @param findBugs is slow, so it is called only if a student needs a new exercise
+ * @param findBugs returns the first `count` of these mutants that make good exercises
  */
 export async function drawHunt(
   { out, lab, students: roster, key: hex }: Pick<HuntRequest, "out" | "lab" | "students" | "key">,
-  findBugs: () => Promise<readonly Bug[] | undefined>,
+  findBugs: (mutants: readonly Mutant[], count: number) => Promise<readonly Bug[] | undefined>,
   signal: AbortSignal,
 ): Promise<HuntKey | undefined> {
   const key = Buffer.from(hex, "hex");
@@ -38,11 +39,11 @@ export async function drawHunt(
   const byStudent = handedOut(out, { lab, salt });
   const kept = students.flatMap((student) => byStudent.get(studentKey(student)) ?? []);
   const newcomers = students.filter((student) => !byStudent.has(studentKey(student)));
-  if (newcomers.length > 0) sayToStderr(line`Choosing the programs. This can take a few minutes.`);
-  const bugs = newcomers.length === 0 ? [] : await findBugs();
+  const had = ({ name }: Mutant): number => kept.filter(({ bug }) => bug === name).length;
+  if (newcomers.length > 0) sayToStderr(line`Choosing the programs. This takes a few seconds for each.`);
+  const bugs = await findBugs(inOrderOfUse(mutantsFor(lab), key, had), newcomers.length);
   if (bugs === undefined) return undefined;
-  const had = ({ mutant }: Bug): number => kept.filter(({ bug }) => bug === mutant.name).length;
-  for (const [i, bug] of dealt(newcomers, bugs, key, had).entries()) {
+  for (const [i, bug] of dealt(newcomers, bugs, key, ({ mutant }) => had(mutant)).entries()) {
     if (signal.aborted) return undefined;
     byStudent.set(studentKey(newcomers[i]), await exerciseFor(newcomers[i], bug, key));
   }

@@ -8,17 +8,16 @@ import { say } from "../../../tester/cli/say";
 import { makePrivateFolder } from "../../../tester/base/private-files";
 import { writeFolder } from "../../../tester/base/written-folder";
 import { EXIT } from "../../../tester/run/outcome";
-import type { Lab } from "../../../tester/course/registry";
 import { line, shownLine } from "../../../tester/base/text/shown";
 import { drawHunt } from "./draw";
 import { contentsOf } from "./exercise";
-import { bugsOf } from "./pool";
+import { firstBugs } from "./pool";
 import { counted } from "../../../tester/base/text/counted";
 
 async function run(request: HuntRequest): Promise<number> {
-  const { out, lab, jobs, force } = request;
+  const { out, jobs, force } = request;
   const signal = interruptSignal();
-  const hunt = await drawHunt(request, () => bugsOf(lab as Lab, jobs, signal), signal);
+  const hunt = await drawHunt(request, (mutants, count) => firstBugs(mutants, count, jobs, signal), signal);
   if (hunt === undefined) return EXIT.unknown;
   writeFolder(out, contentsOf(hunt), { force });
   makePrivateFolder(out);

@@ -1,16 +1,12 @@
 /** Selects the mutants that make good exercises, each with a run that exposes its bug. */
-import { labPart, labsAbout, type Lab } from "../../../tester/course/registry";
+import { labPart, labsAbout, scenariosOf, type Lab } from "../../../tester/course/registry";
+import type { Scenario } from "../../../tester/course/scenario";
+import { explain } from "../../../tester/explain/explain";
+import { Pool } from "../../../tester/run/child/pool";
 import { rulesBrokenBy } from "../../programs/also-broken";
 import { allMutants } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
-import { rowOfMutant } from "../bank/matrix/campaign";
-import { nameOfCell, type Cell } from "../bank/matrix/cell";
 import type { Mutant, RuleName } from "../../programs/change";
-import { explain } from "../../../tester/explain/explain";
-import { tracedRun } from "../bank/traced-run";
-import { frozenKit } from "../bank/frozen-kit";
-import { playAll } from "../bank/matrix/measurement";
-import type { Field } from "../bank/matrix/part";
 
 /** A mutant, and a run that exposes its bug. */
 export interface Bug {
@@ -19,12 +15,11 @@ export interface Bug {
 }
 
 /** Only the first seed of each test is used, because a bug that is harder to trigger makes a poor exercise. */
-const FIRST_SEED: Field = {
-  seeds: { kind: "range", first: 1, last: 1 },
-  base: 1,
-  isIn: () => true,
-  isOwnLabAlone: true,
-};
+const FIRST_SEED = { seed: 1, edits: "" };
+
+/** A program that fails a larger share of its lab part's tests is too plainly broken. */
+const FAILING_SHARE_MAX = 1 / 2;
+
 /** The maximum number of a program's failing runs to inspect. */
 const RUNS_TRIED = 3;
 
@@ -49,24 +44,6 @@ const RESTATED_RULES: Readonly<Partial<Record<string, RuleName>>> = {
   "killed-is-silent": "silent-when-killed",
 };
 
-/** A mutant and the tests that catch it on their first seed. */
-interface Caught {
-  mutant: Mutant;
-  tests: readonly Cell[];
-}
-
-/**
- * Returns the middle half of the programs, ranked by how many tests catch them, so that all exercises are about equally
- * hard. With fewer than four programs, it returns them all.
- */
-export function middleHalf(caught: readonly Caught[]): readonly Caught[] {
-  const sorted = [...caught].sort(
-    (a, b) => a.tests.length - b.tests.length || (a.mutant.name < b.mutant.name ? -1 : 1),
-  );
-  const quarter = Math.floor(sorted.length / 4);
-  return sorted.slice(quarter, sorted.length - quarter);
-}
-
 /**
  * Returns the rules that Lab 2's READMEs teach up to a given part. The answer to every exercise is one of these rules.
  */
@@ -83,40 +60,60 @@ function isPlainMistake({ lab, changes, folder, indistinguishable }: Mutant): bo
   return isRaft && folder === undefined && indistinguishable === undefined;
 }
 
-/** Returns the bugs that a lab part's hunt can use, or `undefined` after an interrupt. */
-export async function bugsOf(lab: Lab, jobs: number, signal: AbortSignal): Promise<readonly Bug[] | undefined> {
+/** Returns the mutants that a lab part's hunt may use, if their runs turn out to suit it. */
+export function mutantsFor(lab: Lab): Mutant[] {
   const taught = rulesTaught(lab);
-  const mutants = allMutants.filter((each) => each.lab === lab && isPlainMistake(each) && taught.has(each.rule));
-  const rows = mutants.map((mutant) => rowOfMutant(mutant, FIRST_SEED));
-  const settings = { until: "cell", jobs, seeds: FIRST_SEED.seeds, field: FIRST_SEED } as const;
-  const played = await playAll(rows, settings, { isFresh: false, signal });
-  if (played === undefined) return undefined;
-  const caught = mutants.map((mutant, i) => ({
-    mutant,
-    tests: played[i].cells.filter(({ kill }) => kill !== undefined && hidesAnswer(kill.law, mutant.rule)),
-  }));
-  const chosen = middleHalf(caught.filter(({ tests }) => tests.length > 0));
-  const bugs = [];
-  for (const each of chosen) bugs.push(await bugIn(each, caught));
-  return bugs.filter((bug) => bug !== undefined);
+  return allMutants.filter((each) => each.lab === lab && isPlainMistake(each) && taught.has(each.rule));
+}
+
+/** Tries the mutants in order, until `count` of them have made good exercises. Returns undefined after an interrupt. */
+export async function firstBugs(
+  mutants: readonly Mutant[],
+  count: number,
+  jobs: number,
+  signal: AbortSignal,
+): Promise<readonly Bug[] | undefined> {
+  const bugs: Bug[] = [];
+  for (let next = 0; next < mutants.length && bugs.length < count && !signal.aborted;) {
+    const batch = mutants.slice(next, (next += Math.min(jobs, count - bugs.length)));
+    bugs.push(...(await Promise.all(batch.map(bugIn))).filter((bug) => bug !== undefined));
+  }
+  return signal.aborted ? undefined : bugs;
 }
 
 function hidesAnswer(law: string, rule: RuleName): boolean {
   return !POOR_EXERCISES.includes(law) && RESTATED_RULES[law] !== rule;
 }
 
-/** Finds a run whose diagnosis is certain (not a hint) and names one of the rules that the mutant breaks. */
-async function bugIn({ mutant, tests }: Caught, all: readonly Caught[]): Promise<Bug | undefined> {
-  const program = await buildProgram(mutant, "raft");
-  // Prefer a test that catches many programs, since its name reveals little about the bug.
-  const countOf = (cell: Cell): number =>
-    all.filter((other) => other.tests.map(nameOfCell).includes(nameOfCell(cell))).length;
-  const inOrder = [...tests].sort((a, b) => countOf(b) - countOf(a));
-  for (const { lab, scenario, kill } of inOrder.slice(0, RUNS_TRIED)) {
-    const reply = await tracedRun(program, { lab, scenario, seed: kill!.seed, edits: kill!.edits }, frozenKit());
-    const first = reply && explain({ shown: reply.outcome, trace: reply.trace }).diagnosis?.broken[0];
-    if (first?.isHint !== true && rulesBrokenBy(mutant).some((rule) => rule === first?.rule))
-      return { mutant, token: reply!.outcome.token };
+/** Returns the tests that expose the bug without giving it away, in order, or none if too many tests fail. */
+async function findExposingTests({ lab, rule }: Mutant, pool: Pool): Promise<Scenario[]> {
+  const tests = scenariosOf(lab);
+  const exposing: Scenario[] = [];
+  let failures = 0;
+  for (const test of tests) {
+    const { violation } = (await pool.run({ lab, scenario: test.name, ...FIRST_SEED, trace: "never" })).outcome;
+    if (violation === undefined) continue;
+    if (++failures > FAILING_SHARE_MAX * tests.length) return [];
+    if (hidesAnswer(violation.law, rule)) exposing.push(test);
   }
-  return undefined;
+  return exposing;
+}
+
+/**
+ * Finds a run whose diagnosis is certain (not a hint) and names one of the rules that the mutant breaks. Earlier tests
+ * come first, because they are more general, so that their names reveal little about the bug.
+ */
+async function bugIn(mutant: Mutant): Promise<Bug | undefined> {
+  const pool = new Pool(await buildProgram(mutant, "raft"), 1);
+  try {
+    for (const { lab, name } of (await findExposingTests(mutant, pool)).slice(0, RUNS_TRIED)) {
+      const { outcome, trace } = await pool.run({ lab, scenario: name, ...FIRST_SEED, trace: "always" });
+      const first = explain({ shown: outcome, trace }).diagnosis?.broken[0];
+      if (first?.isHint !== true && rulesBrokenBy(mutant).some((rule) => rule === first?.rule))
+        return { mutant, token: outcome.token };
+    }
+    return undefined;
+  } finally {
+    await pool.close();
+  }
 }
