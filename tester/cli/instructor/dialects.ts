@@ -17,6 +17,7 @@ import { dialects as all } from "../../protocols/protocols";
 import type { Dialect } from "../../protocols/raft/dialects/dialect";
 import { EXIT } from "../../run/outcome";
 import { printData } from "../say";
+import { groupBy } from "../../base/group-by";
 import { UsageError } from "../../base/usage-error";
 import { printer } from "./grade/printer";
 
@@ -53,10 +54,11 @@ export function dialects({ roster: file, salt, among }: DialectsOptions): number
   const { students } = roster;
   const copiedColumns = [...teamColumnsOf(roster), ...roster.unreadTimes];
   const head = ["name", "id", "login", "section", "extension", "dialect", "rule"];
+  const teams = groupBy(students, ({ team }) => teamKey(team));
   const rows = students.map((student, i) => {
     const { name, id, login, section, team, extension } = student;
     // The grader uses one dialect for a team's submission: that of its first member.
-    const first = isNoTeam(team) ? student : students.find((each) => teamKey(each.team) === teamKey(team))!;
+    const first = isNoTeam(team) ? student : teams.get(teamKey(team))![0];
     const { name: dialect, rule } = drawDialect(first, key, chosen);
     return [
       name,

@@ -1,5 +1,6 @@
 /** `raftlab doctor`: prints machine details for a bug report, and runs a known program in each sandbox. */
 import { availableParallelism, release, tmpdir, totalmem } from "node:os";
+import pLimit from "p-limit";
 import { runControl } from "../../grade/execute/control";
 import { kitRoot } from "../../base/kit-root";
 import { line, shown, shownLine } from "../../base/text/shown";
@@ -46,36 +47,32 @@ function printMachine(): void {
     printRow("", sentence);
 }
 
-/**
- * Runs the control program (a program that is known to pass) in a sandbox, prints the result, and returns whether it
- * passed.
- */
-async function checkSandbox(confinement: Confinement, signal: AbortSignal): Promise<boolean> {
-  const beganAtMs = performance.now();
-  const failure = await runControl({ confinement, signal, staging: tmpdir() });
-  if (signal.aborted) return false;
-  const seconds = ((performance.now() - beganAtMs) / 1_000).toFixed(1);
-  printRow(
-    confinement.sandbox.kind,
-    failure === undefined ? `passed, in ${seconds} s` : `FAILED: the control program ${failure}`,
-  );
-  return failure === undefined;
+/** The result of one check, and the rows that report it. */
+interface Checked {
+  isHealthy: boolean;
+  label: string;
+  rows: readonly string[];
 }
 
-/** Checks an optional language. Returns false only if it is installed and its control program fails. */
-async function checkLanguage(language: Language, confinement: Confinement, signal: AbortSignal): Promise<boolean> {
-  const { name } = language;
+/** Runs the control program, which is known to pass, in a sandbox. */
+async function checkSandbox(confinement: Confinement, signal: AbortSignal): Promise<Checked> {
+  const beganAtMs = performance.now();
+  const failure = await runControl({ confinement, signal, staging: tmpdir() });
+  const seconds = ((performance.now() - beganAtMs) / 1_000).toFixed(1);
+  const row = failure === undefined ? `passed, in ${seconds} s` : `FAILED: the control program ${failure}`;
+  return { isHealthy: failure === undefined, label: confinement.sandbox.kind, rows: [row] };
+}
+
+/** Checks an optional language. It is unhealthy only if it is installed and its control program fails. */
+async function checkLanguage(language: Language, confinement: Confinement, signal: AbortSignal): Promise<Checked> {
+  const label = language.name;
   const version = await language.version().catch((error: Error) => error);
-  if (typeof version !== "string") {
-    printRow(name, version.message);
-    printRow("", `Only submissions in ${name} are affected.`);
-    return true;
-  }
+  if (typeof version !== "string")
+    return { isHealthy: true, label, rows: [version.message, `Only submissions in ${label} are affected.`] };
   const failure = await runControl({ confinement, signal, staging: tmpdir(), language });
-  printRow(name, failure === undefined ? `passed, with ${version}` : `FAILED: the control program ${failure}`);
-  const difference = describeVersionMismatch(language, version);
-  if (difference !== undefined) printRow("", difference);
-  return failure === undefined;
+  const row = failure === undefined ? `passed, with ${version}` : `FAILED: the control program ${failure}`;
+  const rows = [row, describeVersionMismatch(language, version)].filter((each) => each !== undefined);
+  return { isHealthy: failure === undefined, label, rows };
 }
 
 /**
@@ -92,12 +89,21 @@ export async function doctor({ memory }: { memory?: string }): Promise<number> {
     { kind: "process" },
     ...("sandbox" in strict ? [strict.sandbox] : []),
   ];
-  const working: string[] = [];
-  for (const sandbox of sandboxes) if (await checkSandbox({ sandbox, limits }, signal)) working.push(sandbox.kind);
+  const limit = pLimit(availableParallelism());
+  const strictest = { sandbox: sandboxes.at(-1)!, limits };
+  const checks = [
+    ...sandboxes.map((sandbox) => limit(() => checkSandbox({ sandbox, limits }, signal))),
+    ...loadLanguages().map((language) => limit(() => checkLanguage(language, strictest, signal))),
+  ];
+  // The loop reports the first error, in the order of the rows.
+  void Promise.allSettled(checks);
+  let isHealthy = true;
+  for (const check of checks) {
+    const { label, rows, ...result } = await check;
+    if (!signal.aborted) rows.forEach((row, i) => printRow(i === 0 ? label : "", row));
+    isHealthy &&= result.isHealthy;
+  }
   if (signal.aborted) return EXIT.unknown;
-  let isHealthy = working.length === sandboxes.length;
-  for (const language of loadLanguages())
-    if (!(await checkLanguage(language, { sandbox: sandboxes.at(-1)!, limits }, signal))) isHealthy = false;
   if ("missing" in strict) printRow("strict", `not available: ${strict.missing}`);
   say(
     isHealthy ? line`\nThis machine can test and grade.` : line`\nPlease include all of this output in a bug report.`,
