@@ -8,6 +8,7 @@ import { COMMITS } from "../../../tester/released/commits";
 import { EXIT } from "../../../tester/run/outcome";
 import { say } from "../commands";
 import { finished } from "../timer";
+import { commands } from "./commands";
 import { type Bench, type Figure } from "./figure";
 import { floodingProgram } from "./flood";
 import { gradeInGo, oneGrade, wholeClass } from "./grading";
@@ -21,6 +22,7 @@ const BEFORE = Object.values(COMMITS).at(-1)!;
 const ROWS = {
   lab: labParts,
   failure: firstFailure,
+  commands,
   flood: floodingProgram,
   go: labInGo,
   grade: oneGrade,
