@@ -10,7 +10,7 @@ import { expandTildes } from "./base/platform/tilde";
 import { kitRoot } from "./base/kit-root";
 import { shownLines } from "./base/text/shown";
 import { UsageError } from "./base/usage-error";
-import { loadFromCourseKit } from "./build/installed/delegate";
+import { startCommand } from "./build/installed/delegate";
 import { chooseSpelling, DEFAULT_IMPL } from "./report/run-commands";
 import { TOPIC_NAMES } from "./report/topics";
 import { kitVersion } from "./run/kit-identity";
@@ -19,7 +19,7 @@ import { BUDGET } from "./laws/linearizability/budget";
 import type { SubmissionOptions } from "./cli/submission";
 import type { SearchOptions } from "./cli/student/search";
 import type { TestOptions } from "./cli/student/test";
-import { exitWhenFlushed, reportError, isHelpOrVersion, watchOutput } from "./cli/ending";
+import { exitWhenFlushed, reportError, watchOutput } from "./cli/ending";
 import { collect, exitsWith, jobsFlag, MEMORY, SANDBOX, type Flag } from "./cli/shared-options";
 import { checkDefaultsLine } from "./cli/defaults-line";
 import { printToStderr } from "./cli/say";
@@ -691,18 +691,10 @@ export function main(): void {
     .finally(exitWhenFlushed);
 }
 
-/**
- * Runs the command. In a course folder, it uses the kit that was built for that course. Help and `init` need no course.
- */
+export { reportError };
+
 export function start(): void {
-  const [first = "help", ...rest] = process.argv.slice(2);
-  const needsNoCourse = ["help", "init"].includes(first) || isHelpOrVersion([first, ...rest]);
-  try {
-    const cli = needsNoCourse ? undefined : (loadFromCourseKit("cli.js") as { main(): void } | undefined);
-    (cli ?? { main }).main();
-  } catch (error) {
-    process.exitCode = reportError(error);
-  }
+  startCommand(() => ({ main, reportError }));
 }
 
 // The test for docs/reference/commands.md imports this file only to read the help.

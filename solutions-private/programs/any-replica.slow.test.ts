@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { kitRoot } from "../../tester/base/kit-root";
 import { readFiles } from "../../tester/base/read-text";
 import { writeWholeFile } from "../../tester/base/whole-file";
-import { listFiles } from "../../tester/build/course-sources/lab-files";
+import { listFiles } from "../../tester/build/course-sources/list-files";
 import { INSTALLED } from "../../tester/build/handout/selection";
 import { LAUNCHER } from "../../tester/build/lab-scripts";
 import { raftlab, runNode, type Printed } from "../../tester/cli/command.fixture";

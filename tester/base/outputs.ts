@@ -9,6 +9,12 @@ export const SITE = `${BUILT}/site`;
 /** The folder of the website files that are the same for every course. */
 export const SITE_PARTS = `${BUILT}/site-parts`;
 
+/** The folder of the stored analyses of the kit's own files. */
+export const PRECOMPUTED = `${BUILT}/precomputed`;
+
+/** The notes on a course's unused files, which every command in its kit prints. */
+export const COURSE_NOTES = `${BUILT}/notes.json`;
+
 /**
  * The runtime of a build output: Node, a server's realm, a submission's script, or a browser. `bundling.ts` has their
  * options.
@@ -36,6 +42,7 @@ const FOR_GRADERS = ["kit", "gradescope"] as const;
 const TABLE = {
   // Running tests, and checking a submission before it runs.
   "cli.js": { entry: "tester/cli.ts", runner: "node", shippedIn: EVERYWHERE },
+  "start.js": { entry: "tester/build/installed/start.ts", runner: "node", shippedIn: FOR_STUDENTS },
   "cached-start.js": { entry: "tester/base/platform/cached-start.ts", runner: "node", shippedIn: FOR_STUDENTS },
   "sandboxed-start.js": { entry: "tester/base/platform/sandboxed-start.ts", runner: "node", shippedIn: FOR_GRADERS },
   "child.js": { entry: "tester/run/child/child.ts", runner: "node", shippedIn: EVERYWHERE },
@@ -95,6 +102,7 @@ const TABLE = {
   "failure-worker.js": { entry: "tester/grade/execute/failure-worker.ts", runner: "node", shippedIn: FOR_GRADERS },
   "course-kit.js": { entry: "tester/build/installed/course-kit.ts", runner: "node", shippedIn: ["kit"] },
   "course-build.js": { entry: "tester/build/installed/course-build.ts", runner: "node", shippedIn: ["kit"] },
+  "course-types.js": { entry: "tester/build/installed/course-types.ts", runner: "node", shippedIn: ["kit"] },
   "course-check.js": { entry: "tester/build/installed/course-check.ts", runner: "node", shippedIn: [] },
   "prepare-site.js": { entry: "tester/build/installed/prepare-site.ts", runner: "node", shippedIn: ["kit"] },
   "site.js": { entry: "tester/build/site.ts", runner: "node", shippedIn: [] },

@@ -9,6 +9,7 @@ import { buildOutputs } from "./bundling";
 import { describeUnusedFiles } from "./course-sources/lab-files";
 import { markBuilt, sourceState } from "./build-stamp.cjs";
 import { saveOmittedFiles } from "./installed/unpacked";
+import { savePrecomputed } from "./precomputed";
 import { OUTPUTS, outputsOf, type OutputName, type Distribution } from "../base/outputs";
 
 const DISTRIBUTIONS: readonly string[] = ["kit", "package", "gradescope"] satisfies Distribution[];
@@ -25,6 +26,7 @@ async function build(kit: string, targets: readonly string[]): Promise<void> {
   await buildOutputs(kit, targets.flatMap(outputsForTarget), { sourcemap: "linked", sourcesContent: false });
   if (!targets.includes("kit")) return;
   saveOmittedFiles(kit);
+  savePrecomputed();
   markBuilt(kit, state);
   for (const note of describeUnusedFiles(kit)) process.stderr.write(`Note: ${note}\n`);
 }

@@ -16,6 +16,7 @@ import { packagePath } from "../base/packages";
 import { sha256 } from "../base/platform/sha256";
 import { readJson, readUnixText } from "../base/read-text";
 import { isFile } from "../base/disk";
+import { Precomputed } from "./precomputed";
 
 interface HashedModule {
   /** The SHA-256, in hex, of the code without its import paths. */
@@ -83,19 +84,32 @@ export class CodeHasher {
   }
 
   private async read(file: string): Promise<HashedModule> {
-    const loader = LOADERS[extname(file)] ?? "ts";
-    const options = { loader, sourcefile: file, minifyWhitespace: true, legalComments: "none" } as const;
-    const { code } = await transform(readUnixText(file), options);
-    const imports: string[] = [];
-    const withoutPaths = code.replace(IMPORT, (whole, keyword: string, name: string) => {
-      const imported = this.aliases.get(name) ?? resolveImport(name, file);
-      if (imported !== undefined) imports.push(imported);
-      // A relative path is dropped, so that moving a file changes no hash. A package keeps its name, and gets its
-      // version.
-      return name.startsWith(".") ? keyword : `${whole}${imported === undefined ? versionOf(name, file) : ""}`;
-    });
-    return { hash: hashOf(withoutPaths.replace(HINT, "")), imports, hints: withoutPaths.match(HINT) ?? [] };
+    const { hash, names, hints } = await summarize(file);
+    const imports = names.map((name) => this.aliases.get(name) ?? resolveImport(name, file));
+    const versions = names.filter((_, i) => imports[i] === undefined).map((name) => versionOf(name, file));
+    return { hash: hashOf(hash, versions), imports: imports.filter((path) => path !== undefined), hints };
   }
+}
+
+/** What a file's text alone says. `names` are its imports, as written. */
+type Summary = Omit<HashedModule, "imports"> & { names: string[] };
+
+const summaries = new Precomputed<Summary>("code-hashes");
+
+async function summarize(file: string): Promise<Summary> {
+  const loader = LOADERS[extname(file)] ?? "ts";
+  const text = readUnixText(file);
+  const known = summaries.get(`${loader} ${text}`);
+  if (known !== undefined) return known;
+  const { code } = await transform(text, { loader, sourcefile: file, minifyWhitespace: true, legalComments: "none" });
+  const names = [...code.matchAll(IMPORT)].map(([, , name]) => name);
+  // A relative path is dropped, so that moving a file changes no hash. A package keeps its name.
+  const bare = code.replace(IMPORT, (whole, keyword: string, name: string) => (name.startsWith(".") ? keyword : whole));
+  return summaries.set(`${loader} ${text}`, {
+    hash: hashOf(bare.replace(HINT, "")),
+    names,
+    hints: bare.match(HINT) ?? [],
+  });
 }
 
 function resolveImport(name: string, importer: string): string | undefined {

@@ -16,5 +16,5 @@ const isCheckout = existsSync(join(__dirname, "..", "..", "package-lock.json"));
 if (isCheckout && !require("./refresh.cjs").refresh()) process.exitCode = 1;
 else {
   require("../../.raftlab/cached-start.js");
-  require("../../.raftlab/cli.js").start();
+  require("../../.raftlab/start.js").startCommand(() => require("../../.raftlab/cli.js"));
 }

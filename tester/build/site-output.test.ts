@@ -1,7 +1,7 @@
 import { posix } from "node:path";
 import { readText } from "../base/read-text";
 import { folderWith } from "./course-sources/course.fixture";
-import { listFiles } from "./course-sources/lab-files";
+import { listFiles } from "./course-sources/list-files";
 import { writeSite } from "./site-output";
 
 const SITE = new Map([["kit.json.packed", Buffer.from("new")]]);

@@ -12,7 +12,7 @@ import {
   updateFolder,
   type FolderContents,
 } from "../base/written-folder";
-import { listFiles } from "./course-sources/lab-files";
+import { listFiles } from "./course-sources/list-files";
 import { sitePathOf } from "./handbook";
 import { checkNothingIsPrivate } from "./handout/private-contents";
 import { describeUndeclared } from "./handout/undeclared";

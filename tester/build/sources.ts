@@ -1,20 +1,23 @@
 /** Finds the files and packages that source files import. */
 import { isBuiltin } from "node:module";
 import { join, posix } from "node:path";
-import ts from "typescript";
 import { isFile } from "../base/disk";
 import { UsageError } from "../base/usage-error";
 import { isSecret, describeSecretImport } from "./course-sources/lab-files";
 import { readText } from "../base/read-text";
+import { loadTypeScript } from "./load-typescript";
+import { Precomputed } from "./precomputed";
 
-/** Caches the imports of each scanned source, because building a handout scans most files twice. */
-const scanned = new Map<string, readonly string[]>();
+const scanned = new Precomputed<readonly string[]>("imports");
 
 /** Returns a source's imports, from import and export statements, import(), require() and `import("x")` types. */
 export function importsOf(text: string): string[] {
-  const found = scanned.get(text) ?? ts.preProcessFile(text, true, true).importedFiles.map(({ fileName }) => fileName);
-  scanned.set(text, found);
-  return [...new Set(found)];
+  const found =
+    scanned.get(text) ??
+    loadTypeScript()
+      .preProcessFile(text, true, true)
+      .importedFiles.map(({ fileName }) => fileName);
+  return [...new Set(scanned.set(text, found))];
 }
 
 const KIT = "raftlab/kit";

@@ -13,7 +13,8 @@ import type { SyncTransformer, TransformedSource, TransformOptions as JestOption
 import { transformSync, version, type TransformOptions } from "esbuild";
 import { sha256 } from "../base/platform/sha256";
 import { readText } from "../base/read-text";
-import { listFiles, findLabs } from "./course-sources/lab-files";
+import { findLabs } from "./course-sources/lab-files";
+import { listFiles } from "./course-sources/list-files";
 import { LAB_LIST, generateLabList } from "./course-sources/lab-list";
 import { CODE } from "./course-sources/lab-source";
 

@@ -4,6 +4,7 @@ import { isUsageError } from "../base/usage-error";
 import { KitGap } from "../base/fault";
 import { line, shown, type Shown } from "../base/text/shown";
 import { describeMachineError, systemCode } from "../base/machine-error";
+import { isHelpOrVersion } from "../build/installed/delegate";
 import { faultLine } from "../report/terminal/fault-text";
 import { fitToWidth } from "../report/terminal/wrap";
 import { terminalWidthOf } from "../report/terminal/width";
@@ -80,9 +81,4 @@ export function exitWhenFlushed(): void {
   if (process.argv.some((argument) => IN_PROCESS.test(argument))) return;
   // Write errors arrive a few ticks later, and may change the exit code.
   setImmediate(() => whenPrinted(() => process.exit()));
-}
-
-/** Returns whether the arguments ask for help or for the version. */
-export function isHelpOrVersion(args: readonly string[]): boolean {
-  return args.some((word) => /^(-[hV]|--help|--version)$/.test(word));
 }

@@ -52,19 +52,19 @@ export function runCourseBundle(code: string, root: string): Record<string, unkn
   }
 }
 
-/** Bundles and runs a source file, and returns its exports. @throws UsageError if the file has an error */
-export function loadCourseSource(root: string, file: string): Record<string, unknown> {
+/** Bundles a source file. `isAlone` says that it imports no other file. @throws UsageError if it has an error */
+export function bundleCourseSource(root: string, file: string): { code: string; isAlone: boolean } {
   const places = { entryPoints: [file], absWorkingDir: root, outdir: BUILT, tsconfigRaw: {} };
   try {
-    const { outputFiles } = buildSync({
-      ...SOURCE_MAP_OPTIONS,
-      ...places,
-      bundle: true,
-      platform: "node",
-      write: false,
-    });
-    return runCourseBundle(outputFiles[0].text, root);
+    const options = { bundle: true, platform: "node", write: false, metafile: true } as const;
+    const { outputFiles, metafile } = buildSync({ ...SOURCE_MAP_OPTIONS, ...places, ...options });
+    return { code: outputFiles[0].text, isAlone: Object.keys(metafile.inputs).length === 1 };
   } catch (error) {
     throw toCodeMistake(error);
   }
+}
+
+/** Bundles and runs a source file, and returns its exports. @throws UsageError if the file has an error */
+export function loadCourseSource(root: string, file: string): Record<string, unknown> {
+  return runCourseBundle(bundleCourseSource(root, file).code, root);
 }

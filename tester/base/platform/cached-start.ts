@@ -30,7 +30,7 @@ if (cacheName === "shrink") optimizeLate();
 /** The packages to cache. Others are left out, because they may use `import()`, which fails in cached code. */
 const PACKAGES = /[\\/]node_modules[\\/](esbuild|typescript)[\\/]lib[\\/]/;
 
-const shouldCache = (file: string): boolean => dirname(file) === __dirname || PACKAGES.test(file);
+const shouldCache = (file: string): boolean => basename(dirname(file)) === BUILT || PACKAGES.test(file);
 
 // A worker process compiles all its functions up front, and saves the cache before it receives a submission. Other
 // programs compile lazily, so they save the cache at exit.

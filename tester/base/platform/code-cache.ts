@@ -6,9 +6,10 @@
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import Module, { createRequire } from "node:module";
-import { dirname } from "node:path";
+import { dirname, normalize } from "node:path";
 import { deserialize, serialize } from "node:v8";
 import { Script } from "node:vm";
+import { COURSE_KITS } from "../kit-root";
 
 /**
  * The compiled code of one module. The digest detects a changed source, since V8 itself checks only the source's
@@ -78,6 +79,9 @@ export class CodeCache {
    */
   save(): void {
     if (this.missed.size === 0 || !existsSync(dirname(dirname(this.file)))) return;
+    // Each edit in a course replaces its kit, so forget the modules of the kits that are gone.
+    for (const name of this.entries.keys())
+      if (name.includes(normalize(COURSE_KITS)) && !existsSync(name)) this.entries.delete(name);
     for (const [name, { digest, script }] of this.missed)
       this.entries.set(name, { digest, code: script.createCachedData() });
     this.missed.clear();

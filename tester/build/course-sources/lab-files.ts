@@ -2,10 +2,9 @@
  * Discovers a course's lab parts (such as 2A) from the file names under labs/. A folder with a lab.ts is a lab part,
  * and the files in its `scenarios/`, `hidden/` and `laws/` are its public tests, hidden tests and invariants.
  */
-import { existsSync, readdirSync, statSync } from "node:fs";
-import { join } from "node:path";
 import { UsageError } from "../../base/usage-error";
 import { CODE, LabSource } from "./lab-source";
+import { listFiles } from "./list-files";
 import { findUnused, type Unused } from "./unused-files";
 
 /** The subfolders of a lab part whose files are added automatically. */
@@ -33,14 +32,6 @@ export function isSecret(path: string): boolean {
 /** Returns the error message for a student-visible file that imports a hidden file. */
 export function describeSecretImport(importer: string, imported: string): string {
   return `${importer} imports ${imported}, but students don't get the files in hidden/. Move the shared code out of hidden/.`;
-}
-
-/** Lists all files at or below a path, with forward slashes. Skips dotfiles unless the path itself names one. */
-export function listFiles(root: string, path: string): string[] {
-  if (!existsSync(join(root, path))) return [];
-  if (!statSync(join(root, path)).isDirectory()) return [path];
-  const names = readdirSync(join(root, path)).filter((name) => !name.startsWith("."));
-  return names.sort().flatMap((name) => listFiles(root, `${path}/${name}`));
 }
 
 /** A file with a default export, directly inside one of a lab part's {@link ADDED_KINDS} folders. */

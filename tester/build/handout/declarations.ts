@@ -1,8 +1,10 @@
-/** Generates the types of raftlab/kit and raftlab/testing, for editors in a handout that lacks the tester's sources. */
+/** Generates the types of raftlab/kit and raftlab/testing, for editors in a handout, and for checking a course's files. */
 import { join, posix } from "node:path";
-import ts from "typescript";
+import type ts from "typescript";
+import { readText } from "../../base/read-text";
 import { DECLARATIONS } from "../../submission/type-check/declarations";
-import type { Release } from "../course-sources/release";
+import { loadTypeScript } from "../load-typescript";
+import { Precomputed } from "../precomputed";
 import { collectImportClosure, importsOf } from "../sources";
 
 const ENTRIES = ["tester/kit.ts", "tester/cli/own/testing.ts"];
@@ -11,17 +13,17 @@ const ENTRIES = ["tester/kit.ts", "tester/cli/own/testing.ts"];
  * With `noResolve`, the program has only the listed files, so no inferred type can reveal the course's labs or
  * settings.
  */
-const OPTIONS: ts.CompilerOptions = {
+const OPTIONS = {
   declaration: true,
   emitDeclarationOnly: true,
   noCheck: true,
   noResolve: true,
   strict: true,
-  target: ts.ScriptTarget.ES2022,
-  module: ts.ModuleKind.Preserve,
-  lib: ["lib.es2023.d.ts"],
+  target: "es2022",
+  module: "preserve",
+  lib: ["es2023"],
   types: [],
-  newLine: ts.NewLineKind.LineFeed,
+  newLine: "lf",
 };
 
 function emitDeclaration(program: ts.Program, path: string): string {
@@ -31,11 +33,20 @@ function emitDeclaration(program: ts.Program, path: string): string {
   return texts[0];
 }
 
+const known = new Precomputed<[path: string, text: string][]>("declarations");
+
 /** Returns a `.d.ts` for each tester file that these types need, keyed by path. */
-export function generateDeclarations({ root }: Release): Map<string, string> {
+export function generateDeclarations(root: string): Map<string, string> {
+  const sources = [...collectImportClosure(root, ENTRIES, undefined, "tester/")];
+  const input = JSON.stringify([DECLARATIONS, sources.map((file) => [file, readText(root, file)])]);
+  return new Map(known.get(input) ?? known.set(input, [...emitAll(root, sources)]));
+}
+
+function emitAll(root: string, sources: readonly string[]): Map<string, string> {
+  const { createProgram, convertCompilerOptionsFromJson } = loadTypeScript();
   // One file at a time would be faster, but would lose inferred types, such as those of a trace's events.
-  const sources = [...collectImportClosure(root, ENTRIES, undefined, "tester/")].map((file) => join(root, file));
-  const program = ts.createProgram(sources, OPTIONS);
+  const paths = sources.map((file) => join(root, file));
+  const program = createProgram(paths, convertCompilerOptionsFromJson(OPTIONS, root).options);
   const declarations = new Map<string, string>();
   const files = new Set(ENTRIES);
   // Files that are added to the set during the loop are visited too.

@@ -43,7 +43,7 @@ export async function buildTesterPackage(release: Release): Promise<TesterPackag
   const bytes = packageTarball([
     ["package.json", manifest],
     ...readFiles(root, copied),
-    ...generateDeclarations(release),
+    ...generateDeclarations(root),
     ...built.map(({ path, text }) => [shippedPath(basename(path)), withShortPaths(text)] as const),
   ]);
   return { fileName: `raftlab-${version}.tgz`, bytes, manifest, locked };

@@ -4,16 +4,19 @@
  * is a file of the course to type-check. The last line of its output is JSON: the first error in the course's files, or
  * null.
  */
-import { join, relative } from "node:path";
-import ts from "typescript";
-import { isUsageError } from "../../base/usage-error";
+import { once } from "node:events";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { Worker } from "node:worker_threads";
+import { isUsageError, UsageError } from "../../base/usage-error";
 import { describeMachineError } from "../../base/machine-error";
-import { mistakeAt, toCodeMistake } from "../../base/mistake";
-import { OUTPUTS, outputsOf } from "../../base/outputs";
-import { SETTINGS_FILE } from "../../base/kit-root";
+import { toCodeMistake } from "../../base/mistake";
+import { builtPath, COURSE_NOTES, OUTPUTS, outputsOf } from "../../base/outputs";
+import { kitRoot, SETTINGS_FILE } from "../../base/kit-root";
 import { runCourseBundle, loadCourseSource, SOURCE_MAP_OPTIONS } from "../../grade/course-code";
 import { objectionToShape } from "../../grade/settings";
 import { buildOutputs, bundleInMemory } from "../bundling";
+import { describeUnusedFiles } from "../course-sources/lab-files";
 import { mistakeInSettings } from "./whole-settings";
 import { optimizeLate } from "../../base/platform/optimize-late";
 
@@ -34,36 +37,27 @@ function throwIfSettingsError(course: string, objection: string | undefined): vo
   throw mistakeInSettings(course, words, objection);
 }
 
-/** Type-checks the course's sources, which esbuild doesn't do. A type error could crash a grading or change a grade. */
-function checkTypes(draft: string, sources: readonly string[]): void {
+async function checkTypes(draft: string, sources: readonly string[]): Promise<void> {
   if (sources.length === 0) return;
-  const config: unknown = ts.readConfigFile(join(draft, "tsconfig.json"), (file) => ts.sys.readFile(file)).config;
-  const { compilerOptions } = config as { compilerOptions: object };
-  const lenient = { noUnusedLocals: false, noUnusedParameters: false, noImplicitAny: false, types: ["node"] };
-  const more = { allowImportingTsExtensions: true, exactOptionalPropertyTypes: false, incremental: false };
-  const { options } = ts.convertCompilerOptionsFromJson({ ...compilerOptions, ...lenient, ...more }, draft);
-  const files = sources.filter((path) => !path.endsWith(".test.ts")).map((path) => join(draft, path));
-  const program = ts.createProgram(files, {
-    ...options,
-    pathsBasePath: draft,
-    configFilePath: join(draft, "tsconfig.json"),
-  });
-  for (const file of files.map((each) => program.getSourceFile(each)!)) {
-    const [first] = program.getSemanticDiagnostics(file);
-    if (first === undefined) continue;
-    const { line } = file.getLineAndCharacterOfPosition(first.start ?? 0);
-    const path = relative(draft, file.fileName).replaceAll("\\", "/");
-    throw mistakeAt(path, line + 1, ts.flattenDiagnosticMessageText(first.messageText, "\n"));
-  }
+  const worker = new Worker(join(kitRoot(), builtPath("course-types.js")), { workerData: [draft, ...sources] });
+  const [mistake] = (await once(worker, "message")) as [string | undefined];
+  if (mistake !== undefined) throw new UsageError(mistake);
 }
 
 async function build([draft, course, ...sources]: readonly string[]): Promise<void> {
+  const typed = checkTypes(
+    draft,
+    sources.filter((path) => !path.endsWith(".test.ts")),
+  );
+  // An error from bundling is clearer, so it comes first.
+  typed.catch(() => undefined);
   throwIfSettingsError(course, objectionToShape(loadCourseSource(draft, SETTINGS_FILE)));
   const [{ text }] = await bundleInMemory(draft, ["course-check.js"], SOURCE_MAP_OPTIONS);
-  checkTypes(draft, sources);
-  throwIfSettingsError(course, runCourseBundle(text, draft).objection as string | undefined);
   const names = outputsOf("kit").filter((name) => !NOT_NEEDED.test(OUTPUTS[name].entry));
   await buildOutputs(draft, names, { logLevel: "silent" });
+  await typed;
+  throwIfSettingsError(course, runCourseBundle(text, draft).objection as string | undefined);
+  writeFileSync(join(draft, COURSE_NOTES), JSON.stringify(describeUnusedFiles(draft)));
 }
 
 optimizeLate();

@@ -24,7 +24,7 @@ import { parseShellBlocks } from "../../dev/docs/shell-block";
 import type { Provenance } from "../../grade/provenance";
 import type { Grade } from "../../grade/result";
 import { folderWith } from "../course-sources/course.fixture";
-import { listFiles } from "../course-sources/lab-files";
+import { listFiles } from "../course-sources/list-files";
 import { LAUNCHER } from "../lab-scripts";
 import { deriveLock } from "../lock-part";
 import { kitLock } from "../runtime-lock";

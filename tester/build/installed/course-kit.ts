@@ -7,14 +7,14 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
-import { builtPath } from "../../base/outputs";
+import { builtPath, COURSE_NOTES } from "../../base/outputs";
 import { COURSE_KITS } from "../../base/kit-root";
 import { MachineFault } from "../../base/fault";
 import { makeFolder } from "../../base/make-folder";
+import { readJson } from "../../base/read-text";
 import { shownLine } from "../../base/text/shown";
 import { systemCode } from "../../base/machine-error";
 import { UsageError } from "../../base/usage-error";
-import { describeUnusedFiles } from "../course-sources/lab-files";
 import { Overlay } from "./overlay";
 import { describeStrays } from "./stray-files";
 
@@ -89,7 +89,7 @@ function runBuild(kit: string, args: readonly string[]): void {
 export function kitOfCourse(kit: string, course: string): string {
   const overlay = new Overlay(kit, course);
   const folder = buildKitIfMissing(kit, course, overlay);
-  for (const note of [...describeUnusedFiles(folder), ...describeStrays(course)])
+  for (const note of [...(readJson(folder, COURSE_NOTES) as string[]), ...describeStrays(course)])
     process.stderr.write(`Note: ${shownLine(note)}\n`);
   return folder;
 }

@@ -25,3 +25,30 @@ export function loadFromCourseKit(name: OutputName): unknown {
   const { kitOfCourse } = load(builder) as { kitOfCourse(kit: string, course: string): string };
   return load(join(kitOfCourse(kit, course), builtPath(name)));
 }
+
+/** The exports of cli.js. */
+interface Cli {
+  main(): void;
+  reportError(error: unknown): number;
+}
+
+/**
+ * Runs the command. In a course folder, it uses the kit that was built for that course. Help and `init` need no course.
+ *
+ * @param loadOwn loads this kit's commands, which a course doesn't need
+ */
+export function startCommand(loadOwn: () => Cli): void {
+  const [first = "help", ...rest] = process.argv.slice(2);
+  const needsNoCourse = ["help", "init"].includes(first) || isHelpOrVersion([first, ...rest]);
+  try {
+    const cli = needsNoCourse ? undefined : (loadFromCourseKit("cli.js") as Cli | undefined);
+    (cli ?? loadOwn()).main();
+  } catch (error) {
+    process.exitCode = loadOwn().reportError(error);
+  }
+}
+
+/** Returns whether the arguments ask for help or for the version. */
+export function isHelpOrVersion(args: readonly string[]): boolean {
+  return args.some((word) => /^(-[hV]|--help|--version)$/.test(word));
+}

@@ -2,39 +2,52 @@
  * Assembles the sources of a course's kit, by overlaying the course's own labs, starter and settings on the sources of
  * the installed raftlab package. course-kit.ts then builds them.
  */
-import { createHash } from "node:crypto";
-import { symlinkSync, writeFileSync } from "node:fs";
+import { statSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { BUILT, SITE_PARTS } from "../../base/outputs";
+import { BUILT, PRECOMPUTED, SITE_PARTS } from "../../base/outputs";
 import { makeFolder } from "../../base/make-folder";
 import { packageFolder } from "../../base/packages";
+import { sha256 } from "../../base/platform/sha256";
 import { readFiles } from "../../base/read-text";
 import { SETTINGS_FILE } from "../../base/kit-root";
 import { UsageError } from "../../base/usage-error";
-import { listFiles } from "../course-sources/lab-files";
+import { listFiles } from "../course-sources/list-files";
 import { listPackedFiles } from "./packed-files";
 import { readManifest, allDependencies } from "./find-course";
+import { Remembered } from "./remembered";
 import { readOmittedFiles } from "./unpacked";
 import { generateCompleteSettings } from "./whole-settings";
 import { withoutOverriddenLab } from "./yielding-lab";
 
 const COURSE_FOLDERS = ["labs", "starter"];
 
+/** Whether a course's kit gets this file of the package. It builds its other outputs itself. */
+function isCopied(path: string): boolean {
+  return !path.startsWith(BUILT) || path.startsWith(SITE_PARTS) || path.startsWith(PRECOMPUTED);
+}
+
+function hashOfFiles(files: Iterable<readonly [string, Buffer]>): string {
+  return sha256([...files].flatMap(([path, bytes]) => [`${path}\0${bytes.length}\0`, bytes]));
+}
+
 /** A snapshot of a course's kit. The files are read once, so the hash always matches what is written. */
 export class Overlay {
   /** The course's files, by path. */
   private readonly own: ReadonlyMap<string, Buffer>;
-  /** The installed package's files, by path. */
-  private readonly sources: ReadonlyMap<string, Buffer>;
+  /** The paths of the installed package's files. */
+  private readonly shipped: readonly string[];
+  private shippedFiles: ReadonlyMap<string, Buffer> | undefined;
   /**
    * The packages that the kit can resolve but the course can't, because they are nested or belong to a linked checkout.
    */
   private readonly links: readonly [name: string, folder: string][];
 
-  constructor(kit: string, course: string) {
-    const shipped = listPackedFiles(kit).filter((path) => !path.startsWith(BUILT) || path.startsWith(SITE_PARTS));
+  constructor(
+    private readonly kit: string,
+    private readonly course: string,
+  ) {
     const own = COURSE_FOLDERS.flatMap((folder) => listFiles(course, folder));
-    this.sources = new Map([...readFiles(kit, withoutOverriddenLab(shipped, own)), ...readOmittedFiles(kit)]);
+    this.shipped = withoutOverriddenLab(listPackedFiles(kit), own);
     const settings = generateCompleteSettings(kit, course);
     this.own = readFiles(course, own).set(SETTINGS_FILE, Buffer.from(settings));
     this.links = Object.keys(allDependencies(readManifest(kit))).flatMap((name): [string, string][] => {
@@ -43,11 +56,24 @@ export class Overlay {
     });
   }
 
+  private get sources(): ReadonlyMap<string, Buffer> {
+    const { kit, shipped } = this;
+    return (this.shippedFiles ??= new Map([...readFiles(kit, shipped.filter(isCopied)), ...readOmittedFiles(kit)]));
+  }
+
   /** Returns a hash that changes whenever the kit must be rebuilt. */
   hash(): string {
-    const hash = createHash("sha256").update(JSON.stringify(this.links));
-    for (const [path, bytes] of [...this.sources, ...this.own]) hash.update(`${path}\0${bytes.length}\0`).update(bytes);
-    return hash.digest("hex").slice(0, 12);
+    return sha256([JSON.stringify(this.links), this.hashOfPackage(), hashOfFiles(this.own)]).slice(0, 12);
+  }
+
+  /** Like git, this reads the package's files only if the system says that one of them has been written. */
+  private hashOfPackage(): string {
+    const states = this.shipped.map((path) => {
+      const { size, mtimeMs, ctimeMs } = statSync(`${this.kit}/${path}`);
+      return `${path} ${size} ${mtimeMs} ${ctimeMs}`;
+    });
+    const last = new Remembered(this.course, "package-hash", states.join("\n"));
+    return last.get() ?? last.set(hashOfFiles([...this.sources].filter(([path]) => !path.startsWith(PRECOMPUTED))));
   }
 
   labSources(): string[] {
@@ -58,10 +84,9 @@ export class Overlay {
   writeTo(folder: string): void {
     const clash = this.labSources().find((path) => this.sources.has(path));
     if (clash !== undefined) throw new UsageError(`Rename ${clash}: raftlab already has a file with that name.`);
-    for (const [path, bytes] of new Map([...this.sources, ...this.own])) {
-      makeFolder(dirname(join(folder, path)));
-      writeFileSync(join(folder, path), bytes);
-    }
+    const files = new Map([...this.sources, ...this.own]);
+    for (const each of new Set([...files.keys()].map((path) => dirname(path)))) makeFolder(join(folder, each));
+    for (const [path, bytes] of files) writeFileSync(join(folder, path), bytes);
     for (const [name, target] of this.links) {
       const link = join(folder, "node_modules", name);
       makeFolder(dirname(link));

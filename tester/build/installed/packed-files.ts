@@ -1,6 +1,6 @@
 /** Lists the files of the package as npm does, so that a linked checkout gives a course the same files as a tarball. */
 import picomatch from "picomatch";
-import { listFiles } from "../course-sources/lab-files";
+import { listFiles } from "../course-sources/list-files";
 import { readManifest } from "./find-course";
 
 /** Returns the sorted paths that `files` in package.json selects. A file that is listed by name is never excluded. */

@@ -2,6 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
+import { gzipSync } from "node:zlib";
 import { builtPath } from "../../base/outputs";
 import { readFiles } from "../../base/read-text";
 import { UsageError } from "../../base/usage-error";
@@ -23,7 +24,8 @@ function packCheckout(checkout: string): [name: string, bytes: Buffer] {
   if (spawnSync(process.execPath, [prepare], { stdio: ["ignore", 2, 2] }).status !== 0)
     throw new UsageError(`${checkout} can't build the site's assets: run npm ci there.`);
   const files = [...readFiles(checkout, listPackedFiles(checkout))];
-  return [`raftlab-${version}.tgz`, packageTarball(files)];
+  // This copy is written only once, so its speed matters more than repeatable bytes.
+  return [`raftlab-${version}.tgz`, packageTarball(files, (tar) => gzipSync(tar, { level: 3 }))];
 }
 
 /**

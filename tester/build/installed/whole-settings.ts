@@ -7,10 +7,11 @@ import { mistakeAt } from "../../base/mistake";
 import { readTextOrEmpty } from "../../base/read-text";
 import { SETTINGS_FILE } from "../../base/kit-root";
 import type { UsageError } from "../../base/usage-error";
-import { loadCourseSource } from "../../grade/course-code";
+import { bundleCourseSource, runCourseBundle } from "../../grade/course-code";
 import type { Settings } from "../../grade/settings";
 import type { CourseSettings } from "../../settings";
 import { SETTING_NAMES, formatSettings } from "../course-sources/settings-text";
+import { Remembered } from "./remembered";
 
 type Values = Record<string, unknown>;
 
@@ -40,6 +41,15 @@ export function mistakeInSettings(course: string, words: readonly string[], text
   return mistakeAt(SETTINGS_FILE, at < 0 ? undefined : code.slice(0, at).split("\n").length, text);
 }
 
+/** The settings run in every command, since they may read the environment. Only their compiled code is remembered. */
+function compileSettings(course: string): string {
+  const last = new Remembered(course, "settings", readTextOrEmpty(course, SETTINGS_FILE));
+  const remembered = last.get();
+  if (remembered !== undefined) return remembered;
+  const { code, isAlone } = bundleCourseSource(course, SETTINGS_FILE);
+  return isAlone ? last.set(code) : code;
+}
+
 /**
  * Returns the source of a raftlab.config.ts with all settings.
  *
@@ -47,7 +57,7 @@ export function mistakeInSettings(course: string, words: readonly string[], text
  */
 export function generateCompleteSettings(kit: string, course: string): string {
   const given: Partial<CourseSettings> = existsSync(join(course, SETTINGS_FILE))
-    ? loadCourseSource(course, SETTINGS_FILE)
+    ? runCourseBundle(compileSettings(course), course)
     : {};
   const unknownName = Object.keys(given).find((name) => !SETTING_NAMES.some((known) => known === name));
   if (unknownName !== undefined)

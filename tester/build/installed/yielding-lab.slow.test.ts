@@ -5,7 +5,7 @@ import { kitRoot } from "../../base/kit-root";
 import { readText } from "../../base/read-text";
 import { runNode } from "../../cli/command.fixture";
 import { folderWith } from "../course-sources/course.fixture";
-import { listFiles } from "../course-sources/lab-files";
+import { listFiles } from "../course-sources/list-files";
 import { LAUNCHER } from "../lab-scripts";
 import { withoutOverriddenLab } from "./yielding-lab";
 

@@ -12,7 +12,7 @@ import {
   updateFolder,
   type UserChangedFile,
 } from "../../base/written-folder";
-import { listFiles } from "../../build/course-sources/lab-files";
+import { listFiles } from "../../build/course-sources/list-files";
 import { buildHandout } from "../../build/handout/contents";
 import { findMissingParts } from "../../build/handout/readings";
 import { checkNoSolutionStays, checkNothingIsPrivate } from "../../build/handout/private-contents";

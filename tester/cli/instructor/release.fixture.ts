@@ -6,7 +6,7 @@ import { kitRoot } from "../../base/kit-root";
 import { builtPath, outputsOf } from "../../base/outputs";
 import { buildOutputs } from "../../build/bundling";
 import { folderWith } from "../../build/course-sources/course.fixture";
-import { listFiles } from "../../build/course-sources/lab-files";
+import { listFiles } from "../../build/course-sources/list-files";
 import { codeCacheOptions } from "../../run/sandbox/launch";
 import { runNode } from "../command.fixture";
 

@@ -1,7 +1,7 @@
 /** Builds the site of a course that has a hidden test. */
 import { join } from "node:path";
 import { SITE } from "../../base/outputs";
-import { listFiles } from "../../build/course-sources/lab-files";
+import { listFiles } from "../../build/course-sources/list-files";
 import { kit, raftlab, readUnpacked, leaksIn } from "./release.fixture";
 
 test("the site has neither the hidden test nor later labs", async () => {

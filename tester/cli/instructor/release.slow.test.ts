@@ -9,7 +9,7 @@ import { parseTar } from "nanotar";
 import { kitRoot } from "../../base/kit-root";
 import { builtPath } from "../../base/outputs";
 import { folderWith } from "../../build/course-sources/course.fixture";
-import { listFiles } from "../../build/course-sources/lab-files";
+import { listFiles } from "../../build/course-sources/list-files";
 import { FORMAT_NAMES } from "../../grade/formats/formats";
 import { toyRaft } from "../../run/toy.fixture";
 import { runNode } from "../command.fixture";

@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { readFiles, readText } from "../../base/read-text";
 import { folderWith } from "../../build/course-sources/course.fixture";
-import { listFiles } from "../../build/course-sources/lab-files";
+import { listFiles } from "../../build/course-sources/list-files";
 import { resolveProtocol } from "../../cli/choose-protocol";
 import { raftlab } from "../../cli/command.fixture";
 import { currentCourse, useCourse } from "../../course/course";

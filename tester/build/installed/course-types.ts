@@ -1,0 +1,48 @@
+/**
+ * Type-checks a course's own sources, which esbuild doesn't do. A type error could crash a grading or change a grade.
+ * course-build.ts runs this in a thread, while it bundles. It reads the tester's declarations, not its sources.
+ */
+import { join, relative, resolve } from "node:path";
+import { parentPort, workerData } from "node:worker_threads";
+import ts from "typescript";
+import { mistakeAt } from "../../base/mistake";
+import { generateDeclarations } from "../handout/declarations";
+
+function optionsOf(draft: string): ts.CompilerOptions {
+  const configFilePath = join(draft, "tsconfig.json");
+  const config: unknown = ts.readConfigFile(configFilePath, (file) => ts.sys.readFile(file)).config;
+  const { compilerOptions } = config as { compilerOptions: object };
+  const lenient = { noUnusedLocals: false, noUnusedParameters: false, noImplicitAny: false, types: ["node"] };
+  const more = { allowImportingTsExtensions: true, exactOptionalPropertyTypes: false, incremental: false };
+  const paths = { "raftlab/kit": ["./tester/kit"] };
+  const { options } = ts.convertCompilerOptionsFromJson({ ...compilerOptions, ...lenient, ...more, paths }, draft);
+  return { ...options, pathsBasePath: draft, configFilePath };
+}
+
+/** Returns a host on which each declaration stands in for its source. */
+function hostFor(draft: string, options: ts.CompilerOptions): ts.CompilerHost {
+  const declarations = new Map([...generateDeclarations(draft)].map(([path, text]) => [resolve(draft, path), text]));
+  const isReplaced = (file: string): boolean => declarations.has(resolve(file).replace(/\.ts$/, ".d.ts"));
+  return Object.assign(ts.createCompilerHost(options), {
+    jsDocParsingMode: ts.JSDocParsingMode.ParseForTypeErrors,
+    fileExists: (file: string) => declarations.has(resolve(file)) || (!isReplaced(file) && ts.sys.fileExists(file)),
+    readFile: (file: string) => declarations.get(resolve(file)) ?? ts.sys.readFile(file),
+  });
+}
+
+/** Returns the first error, with its file and line. */
+function findTypeError([draft, ...sources]: readonly string[]): string | undefined {
+  const options = optionsOf(draft);
+  const files = sources.map((path) => join(draft, path));
+  const program = ts.createProgram(files, options, hostFor(draft, options));
+  for (const file of files.map((each) => program.getSourceFile(each)!)) {
+    const [first] = program.getSemanticDiagnostics(file);
+    if (first === undefined) continue;
+    const { line } = file.getLineAndCharacterOfPosition(first.start ?? 0);
+    const path = relative(draft, file.fileName).replaceAll("\\", "/");
+    return mistakeAt(path, line + 1, ts.flattenDiagnosticMessageText(first.messageText, "\n")).message;
+  }
+  return undefined;
+}
+
+parentPort!.postMessage(findTypeError(workerData as string[]));
