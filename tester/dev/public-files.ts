@@ -212,7 +212,7 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
     "earlier-bundle",
     "site-parts",
     "classroom50/bundle",
-    "course-sources/lab-files",
+    "course-sources/list-files",
     "course-sources/release",
     "handout/readings",
     "gradescope/bundle",
