@@ -8,6 +8,7 @@
  * decides what an import means. Taking all subfolders would count other starters, tests and build output toward the
  * limits and the hash.
  */
+import { isAscii } from "../base/text/ascii";
 import { findAmbientFiles } from "./ambient";
 import { archiveEnding, foldName, isPortable, isSimpleName, isTestFile, showName } from "./file-name";
 import { findGapsInFile } from "./gaps";
@@ -60,8 +61,6 @@ function whyUnused(name: string): string {
   if (isTestFile(name)) return "a test: only jest runs it";
   return name.endsWith("js") ? "JavaScript: submit the .ts file" : "nothing imports it";
 }
-
-const NOT_ASCII = /\P{ASCII}/u;
 
 /** Selects the files of one folder. Each method throws a Refusal if the folder can't be graded at all. */
 class FileSelector {
@@ -119,7 +118,7 @@ class FileSelector {
   /** An archive that isn't in Unicode doesn't say what its names are, so an unused file may be the imported one. */
   private doubtOfMisreadName(): Pick<FileSelection, "doubt"> {
     const mayBeMisread = (item: ListedItem): boolean =>
-      NOT_ASCII.test(item.name) && !this.loaded.has(item) && (item.kind === "folder" || IMPORTABLE.test(item.name));
+      !isAscii(item.name) && !this.loaded.has(item) && (item.kind === "folder" || IMPORTABLE.test(item.name));
     const other = this.unmatched.length > 0 ? this.listing.leaves.find(mayBeMisread) : undefined;
     if (other === undefined) return {};
     const cause = "if its name wasn't saved in UTF-8";
@@ -183,7 +182,7 @@ class FileSelector {
         );
         const items = files.flatMap((file) => filesNamed(file).filter(({ name }) => name === file));
         const imports = `${showName(importer.name)} imports ${showName(specifier)}`;
-        if (items.length === 0 && purpose === "types" && NOT_ASCII.test(specifier)) this.unmatched.push(imports);
+        if (items.length === 0 && purpose === "types" && !isAscii(specifier)) this.unmatched.push(imports);
         for (const item of items) this.takeImported(item, imports, isInOtherCase);
       }
     }

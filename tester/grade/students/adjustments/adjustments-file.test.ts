@@ -160,3 +160,16 @@ test.each([
   const text = `student,add,total,lab,reason\naq1,${cells},x`;
   expect(() => read(text, LIST, ["2a", "2b", "3a"])).toThrow(problem);
 });
+
+test("an unknown name in a file that isn't in Unicode withholds the grades that it may be meant for", () => {
+  const names = { a: "Ada Quill", l: "Łukasz Żółć" };
+  const list = new ClassList(
+    Object.entries(names).map(([id, name]) => ({ submission: id, students: [student(name, id)] })),
+  );
+  const problemsOf = (name: string, isLegacy: boolean) =>
+    new AdjustmentsTable(`student,add,reason\n${name},-1,Style\n`, list, undefined, undefined, { isLegacy }).problems;
+  expect(problemsOf("£ukasz ¯ó³æ", true)).toEqual([{ text: expect.stringContaining("CSV UTF-8"), submissions: ["l"] }]);
+  expect(
+    [...problemsOf("£ukasz ¯ó³æ", false), ...problemsOf("Bob", true)].flatMap(({ submissions }) => submissions),
+  ).toEqual([]);
+});

@@ -4,6 +4,7 @@
  *
  * Additions and totals have separate columns, because a spreadsheet saves `+5` as `5` and `=80` as `80`.
  */
+import { isAscii } from "../../../base/text/ascii";
 import { getOrInsert } from "../../../base/get-or-insert";
 import { type Grade } from "../../result";
 import { labNames } from "../../../course/registry";
@@ -63,6 +64,7 @@ export class AdjustmentsTable {
   /**
    * @param parts the graded lab parts, if the column "lab" should be checked
    * @param wasApplied whether the folder has already applied a member's row, which settles what its name means
+   * @param encoding `isLegacy` is set if the file isn't in Unicode
    * @throws TableError
    */
   constructor(
@@ -70,6 +72,7 @@ export class AdjustmentsTable {
     private readonly list: ClassList,
     private readonly parts?: readonly string[],
     private readonly wasApplied: (submission: string, row: Adjustment) => boolean = () => false,
+    private readonly encoding = { isLegacy: false },
   ) {
     const shifted = new Map<number, RowError>();
     this.table = new Table(source, [SUBMISSION], shifted);
@@ -121,13 +124,24 @@ export class AdjustmentsTable {
       return this.amountsIn(row);
     } catch (error) {
       if (!(error instanceof RowError)) throw error;
-      const lookups = this.studentColumns.map((column) =>
-        this.list.resolveName(this.table.peek(row, column), nameKindOf(column)),
-      );
-      const entries = lookups.flatMap((each) => ("entries" in each ? each.entries : (each.among ?? [])));
-      this.problems.push({ text: error.message, submissions: entries.map(({ submission }) => submission) });
+      this.problems.push(this.toProblem(row, error));
       return [];
     }
+  }
+
+  private toProblem(row: Row, { message }: RowError): RowProblem {
+    const names = this.studentColumns.map((column) => {
+      const text = this.table.peek(row, column);
+      return { text, lookup: this.list.resolveName(text, nameKindOf(column)) };
+    });
+    const entries = names.flatMap(({ lookup }) => ("entries" in lookup ? lookup.entries : (lookup.among ?? [])));
+    const mayBeMisread = names.some(({ text, lookup }) => "isUnknown" in lookup && !isAscii(text));
+    if (!this.encoding.isLegacy || !mayBeMisread)
+      return { text: message, submissions: entries.map(({ submission }) => submission) };
+    return {
+      text: `${message}. The file isn't in Unicode, so that name may be misread: save it as “CSV UTF-8”`,
+      submissions: (entries.length > 0 ? entries : this.list.entriesBeyondAscii()).map(({ submission }) => submission),
+    };
   }
 
   /** Says whether a row is for a team, or for one member alone. @throws RowError if its name fits both */

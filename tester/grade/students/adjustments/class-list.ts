@@ -2,6 +2,7 @@
  * Finds the submission that an instructor means in an adjustment or in --only: by its name, or by a student's name, id
  * or login.
  */
+import { isAscii } from "../../../base/text/ascii";
 import { groupBy } from "../../../base/group-by";
 import type { Grade, GradesFile, LedgerRow } from "../../result";
 import { Directory, type KnownStudent } from "../match/directory";
@@ -89,6 +90,16 @@ export class ClassList {
     const students = this.entries.flatMap((entry) => entry.students);
     const own = students.flatMap(({ name, id, login }) => [name, id, login]);
     return [...this.entries.map(({ submission }) => submission), ...own].filter(Boolean);
+  }
+
+  /** Returns the entries that a misread name may be meant for. */
+  entriesBeyondAscii(): ClassEntry[] {
+    return this.entries.filter(
+      ({ submission, students }) =>
+        ![submission, ...students.flatMap(({ name, id, login, team }) => [name, id, login, team])].every((text = "") =>
+          isAscii(text),
+        ),
+    );
   }
 
   has(submission: string): boolean {

@@ -101,7 +101,8 @@ export function readAdjustmentsFile(
   const { table, summary, cautions } = readTable(
     file,
     "table of adjustments",
-    (source) => new AdjustmentsTable(source, known, folder.parts, (name, row) => applied.has(name, row)),
+    (source, encoding) =>
+      new AdjustmentsTable(source, known, folder.parts, (name, row) => applied.has(name, row), encoding),
   );
   const count = counted(table.adjustments.size, "grade");
   noteSummary({ ...tableHeading("Adjustments", file, count), details: summary }, listener);

@@ -2,6 +2,7 @@
  * Finds the submissions that may lack their student only because a name was misread. The bytes of a table or a zip that
  * isn't in Unicode don't say which code page they are in, and no detector is reliable on a list of names.
  */
+import { isAscii } from "../../../base/text/ascii";
 import { showName } from "../../../submission/file-name";
 import type { HandedIn } from "../../intake/handed-in";
 import type { ClassMember, ClassTable } from "../enrollment";
@@ -12,8 +13,6 @@ import { addClaim, type Unclaimed } from "./unclaimed";
 
 /** Which inputs aren't in Unicode. */
 export type LegacyInputs = Readonly<Record<"roster" | "gradebook" | "download", boolean | undefined>>;
-
-const NOT_ASCII = /\P{ASCII}/u;
 
 function describeDoubt(name: string, problem: string, remedy: string): string {
   const match = shellWord(`${name}=STUDENT`);
@@ -39,7 +38,7 @@ export function findMisreadNames(
     for (const student of students) addClaim(found, student, name, reason);
   };
   for (const each of legacy.download ? undecided : [])
-    if (NOT_ASCII.test(each.name) && ownersOf(each).length === 0)
+    if (!isAscii(each.name) && ownersOf(each).length === 0)
       withhold(
         each,
         absent.filter(({ isOffRoster }) => !isOffRoster),
@@ -48,7 +47,7 @@ export function findMisreadNames(
       );
   for (const kind of (["gradebook", "roster"] as const).filter((each) => legacy[each])) {
     const listed = new Set<Enrolled>(table.students.filter(({ row }) => row.listedBy.includes(kind)));
-    const misread = absent.filter((each) => listed.has(each) && NOT_ASCII.test(JSON.stringify(each.row[kind])));
+    const misread = absent.filter((each) => listed.has(each) && !isAscii(JSON.stringify(each.row[kind])));
     for (const each of misread.length > 0 ? undecided : [])
       if (!ownersOf(each).some((owner) => listed.has(owner)))
         withhold(
