@@ -70,8 +70,6 @@ const TAKEN: Record<string, SubmissionFiles> = {
     "types.ts": "export {};\ndeclare global { type Count = number }",
   },
   "Node's type of a timer": { "raft.ts": `${WHOLE}export const set = (): NodeJS.Timeout => setTimeout(set);` },
-  "her own NodeJS.Timeout": { "raft.ts": `${WHOLE}declare global { namespace NodeJS { type Timeout = number } }` },
-  "an unused .d.ts file that would be an error": { "raft.ts": WHOLE, "env.d.ts": '/// <reference lib="dom" />' },
   "more .d.ts files than the limit allows": {
     "raft.ts": WHOLE,
     ...Object.fromEntries(Array.from({ length: 60 }, (_, n) => [`types/t${n}.d.ts`, `type T${n} = 1;`])),

@@ -4,7 +4,7 @@ import { parseEdits } from "../engine/trace/edit";
 import type { TestRequest } from "./messages";
 
 /**
- * Parses seeds in the format of `--seeds`, or one seed with edits to its run (`7+f3`). Returns undefined for anything
+ * Parses seeds in the format of `--seeds`, or one seed with edits to its run (`7+x0.3`). Returns undefined for anything
  * else.
  */
 export function parseSeedsField(text: string): Pick<TestRequest, "seeds" | "edits"> | undefined {

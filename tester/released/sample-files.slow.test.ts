@@ -183,7 +183,10 @@ describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals, wal
     ["shrink.json", "smaller"],
   ])("the token in %s still breaks the same law", async (name, field) => {
     const { token, law } = jsonOf<Record<string, { token: string; law: string }>>(name)[field];
-    expect((await play(await toyOf("ada"), token)).outcome).toMatchObject({ token, violation: { law } });
+    const replay = async () => (await play(await toyOf("ada"), token)).outcome;
+    // The earlier shrinker's edits are no longer played.
+    if (token.endsWith("+s2")) await expect(replay()).rejects.toThrow("the token of the original failure");
+    else expect(await replay()).toMatchObject({ token, violation: { law } });
   });
 
   test("the latest results keep every field, and their points", () => {

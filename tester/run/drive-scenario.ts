@@ -19,9 +19,6 @@ export async function driveScenario(
 ): Promise<void> {
   let scenarioError: unknown;
   cluster.sim.at(RUN_LIMIT_MS * 1_000, () => {
-    // Edits (changes to the run, such as a skipped fault) may have removed whatever the scenario is waiting for. That
-    // isn't an error, so just end the run.
-    if (cluster.edits.changesScenario) return end();
     // Each demand for progress has a deadline, but a program that barely meets every deadline can take more than an
     // hour in total. So blame the program, unless the scenario's own sleeps took up at least half of the time.
     if (cluster.sleptMs < RUN_LIMIT_MS / 2)
@@ -41,8 +38,6 @@ export async function driveScenario(
     cluster.stop();
   };
   playing.then(end, (error: unknown) => {
-    // If edits have removed parts of the scenario, the rest of it may throw. The run simply ends there.
-    if (cluster.edits.changesScenario) return end();
     // After an unmet demand, the scenario may throw because something, such as a leader, is missing. That isn't an
     // error.
     if (hasViolation()) cluster.stop();

@@ -78,7 +78,7 @@ test("a trace starts with the run's parameters and finishes with an end event", 
     await loadRaft(""),
     makeScenario(async () => {}),
     7,
-    "f1",
+    "l0-1.99",
   );
   expect(trace.events[0]).toEqual({
     n: 0,
@@ -88,7 +88,7 @@ test("a trace starts with the run's parameters and finishes with an end event", 
     lab: "2a",
     scenario: "a-story",
     seed: 7,
-    edits: "f1",
+    edits: "l0-1.99",
     servers: 3,
     shows: [],
     protocol: "raft",
@@ -96,7 +96,7 @@ test("a trace starts with the run's parameters and finishes with an end event", 
     facts: {},
   });
   expect(trace.events.at(-1)).toMatchObject({ kind: "end" });
-  expect(outcome).toMatchObject({ token: "2a/a-story/7+f1", verdict: "pass", story: [], logs: [] });
+  expect(outcome).toMatchObject({ token: "2a/a-story/7+l0-1.99", verdict: "pass", story: [], logs: [] });
   expect(outcome.traceHash).toBe(trace.hash());
 });
 

@@ -23,8 +23,6 @@ export function measureRunSize({ events }: Trace, edits: Edits): RunSize {
     switch (event.kind) {
       case "run":
         size.servers = event.servers;
-        // A server that never boots counts as a fault, even if the shrinker removed it.
-        for (let id = 0; id < event.servers; id++) if (edits.isAbsent(id)) size.faults++;
         break;
       case "fault":
         if (event.fault > 0) size.faults++;

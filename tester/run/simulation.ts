@@ -14,7 +14,7 @@ import { ClusterEngine } from "../engine/cluster/cluster";
 import { buildGroups } from "../engine/cluster/layout";
 import { buildCrashEvents, buildDurableState, type DurableState } from "../engine/cluster/durable-state";
 import type { Bootable, Mailbox, RunWarning } from "../engine/runtime/mailbox";
-import { filterEdits, parseEdits, type Audit, type ContinuationAudit } from "../engine/trace/edit";
+import { parseEdits, type Audit, type ContinuationAudit } from "../engine/trace/edit";
 import { Edits } from "../engine/trace/edits";
 import {
   isEndless,
@@ -227,8 +227,7 @@ export class Simulation {
     this.playback = list && new Playback(list, options.candidate);
     const scenario = this.playback ? withStepList(test, this.playback) : withWalk(test, this.edited.last("walk"));
     this.scenario = scenario;
-    this.servers =
-      buildGroups(scenario) === undefined ? (this.edited.last("size")?.servers ?? scenario.servers) : scenario.servers;
+    this.servers = scenario.servers;
     const first = buildFirstEvent(scenario, { seed, edits, servers: this.servers }, loaded.program);
     const run = this.trace.record(0, first) as EventOf<"run">;
     const unchecked = uncheckedLawsOf(scenario, loaded.program);
@@ -279,10 +278,8 @@ export class Simulation {
       trace.events.push(events[n]);
       this.check(events[n]);
     }
-    // Edits that refer to faults, commands or messages by number apply only to the scenario, so keep only those that
-    // select nodes.
-    const nodeEdits = new Edits(filterEdits(this.edited.all, "size", "node"));
-    this.cluster = this.newCluster(nodeEdits, buildDurableState(trace.events, servers));
+    // Edits refer to messages, effects and timers by number, so they apply only to the scenario.
+    this.cluster = this.newCluster(new Edits(), buildDurableState(trace.events, servers));
     this.auditedAtUs = this.cluster.nowUs;
     for (const crash of buildCrashEvents(events, trace.events.length - 1, servers)) this.record(crash);
     if (!this.isOver) await this.drive(() => playAudit(this.cluster, this.scenario, audit));

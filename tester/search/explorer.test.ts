@@ -11,7 +11,7 @@ const BOUNDS: SearchSpace = { lab: "2b", servers: 3, seed: 1, deviations: 2, wit
 const lettersOf = (edits: string): string => edits.replace(/f(\d)/g, (_, number: string) => "abcd"[Number(number)]);
 
 /** Every run offers these choices. By default, two runs count as equivalent only if they have the same edits. */
-const CHOICES = [0, 3, 3, 7].map((n, i): Choice => ({ n, edit: { kind: "fault", range: [i] } }));
+const CHOICES = [0, 3, 3, 7].map((n, i): Choice => ({ n, edit: { kind: "retired", text: `f${i}` } }));
 
 interface FakeWorld {
   bad?: (edits: string) => boolean;

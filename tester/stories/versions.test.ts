@@ -25,6 +25,14 @@ test.each([
   expect(await replay(token)).toMatchObject({ token, verdict: "unknown", reason });
 });
 
+test.each(["f3", "c1-2", "w2.50", "t3", "k2", "s2", "m", "m0-1.3-17"])(
+  "the edit %s has no verdict, and says what to replay",
+  async (edit) => {
+    const reason = expect.stringContaining("the token of the original failure");
+    expect(await replay(`2a/re-election/1+l0-1.3,${edit}`)).toMatchObject({ verdict: "unknown", reason });
+  },
+);
+
 test("a retired token comes with the command that replays it", async () => {
   const token = "2a/paused-leader/1+q45.6.stale-campaign";
   expect((await replay(token)).reason).toContain(`git checkout 80e2fd33 && make replay TOKEN=${token} `);

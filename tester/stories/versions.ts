@@ -64,6 +64,9 @@ const COMMITS: Readonly<Partial<Record<string, string>>> = { "0.5": "22279ba5", 
 
 /** Says which version can repeat this run, or returns undefined if this one can. */
 export function whyUnrepeatable(test: string, edits: readonly Edit[], token: string): string | undefined {
+  const [retired] = filterEdits(edits, "retired");
+  if (retired !== undefined)
+    return `This version of raftlab can't repeat this run, because an earlier shrinker wrote its edit "${retired.text}". Replay the token of the original failure, or use version 0.12.`;
   const unsupportedWalks = filterEdits(edits, "walk").filter(
     ({ version }) => version === undefined || !WALK_VERSIONS.includes(version),
   );

@@ -41,8 +41,7 @@ export async function holdInstall(store: Deployment, config: Config): Promise<Ho
 }
 
 /**
- * Waits for an old controller's last message to arrive, since a new controller can't know about a message in flight. It
- * doesn't use `sleep`, because shrinking may shorten a sleep.
+ * Waits for an old controller's last message to arrive, since a new controller can't know about a message in flight.
  */
 export function untilArrived({ context }: Deployment): Promise<void> {
   return context.cluster.waitUpTo(IN_FLIGHT_MS, () => false);

@@ -30,7 +30,7 @@ const WORDS = [
   "2a",
   "2a/lone-server",
   "2a/lone-server/1",
-  "2a/lone-server/1+f3",
+  "2a/lone-server/1+x0.3",
   "9z",
   "1..5",
   "5..1",

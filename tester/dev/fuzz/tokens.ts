@@ -1,6 +1,6 @@
 /**
- * Fuzzes tokens, the texts that replay a run, such as `2a/initial-election/7+f3`: mistyped, truncated by a terminal, or
- * with edits that the shrinker would never produce.
+ * Fuzzes tokens, the texts that replay a run, such as `2a/initial-election/7+x0.3`: mistyped, truncated by a terminal,
+ * or with edits that the shrinker would never produce.
  */
 import fc from "fast-check";
 import { chooseRun } from "../../cli/choose";
@@ -16,29 +16,7 @@ const number = fc
   .map(String);
 
 /** The syntax of each kind of edit. `#` is a number. */
-const FORMS = [
-  "f#",
-  "c#",
-  "w#",
-  "f#-#",
-  "c#-#",
-  "w#-#",
-  "w#.#",
-  "s#",
-  "k#",
-  "k#-#",
-  "m",
-  "m#-#.#",
-  "m#-#.#-#",
-  "l#-#.#",
-  "h#-#.#",
-  "d#-#.#",
-  "x#.#",
-  "e#.#",
-  "p#.#.#",
-  "q#",
-  "#",
-];
+const FORMS = ["f#", "l#-#.#", "h#-#.#", "d#-#.#", "x#.#", "e#.#", "p#.#.#", "q#", "#"];
 
 const anyPart = fc
   .tuple(fc.constantFrom(...FORMS), fc.array(number, { minLength: 4, maxLength: 4 }))

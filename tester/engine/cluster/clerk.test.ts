@@ -51,20 +51,17 @@ test.each<[string, LoneScript, LoneOptions]>([
   await expect(play(script, options)).rejects.toThrow(`this scenario ${message}`);
 });
 
-test("edits omit a clerk and its operations, but never another kind of client", async () => {
-  const lone = await play(
-    async (cluster) => {
-      const clerk = await cluster.clerk();
-      const admin = await new Clients(cluster, new Demands(cluster)).other("admin");
-      expect([await clerk.get("k"), await admin.ask("total")]).toEqual(["", 7]);
-    },
-    { edits: "k3-4" },
-  );
-  expect(lone.events("boot").slice(3)).toMatchObject([{ server: 4, runs: "admin" }]);
-  expect(JSON.parse(lone.heardBy(-1, "boot")[0].fields[0])).toMatchObject({
+test("another kind of client boots with its class, after the clerk", async () => {
+  const lone = await play(async (cluster) => {
+    const clerk = await cluster.clerk();
+    const admin = await new Clients(cluster, new Demands(cluster)).other("admin");
+    expect([await clerk.get("k"), await admin.ask("total")]).toEqual(["7", 7]);
+  });
+  expect(lone.events("boot").slice(4)).toMatchObject([{ server: 4, runs: "admin" }]);
+  expect(JSON.parse(lone.heardBy(-1, "boot")[1].fields[0])).toMatchObject({
     role: "clerk",
     client: 1,
-    earlier: [],
+    earlier: [""],
     serial: 5,
     maxRaftState: -1,
     runs: "admin",
@@ -98,16 +95,6 @@ test("the service and the scenario tell the network what it must never duplicate
   const network = (options: LoneOptions) => new LoneCluster(seven, options).cluster.network;
   expect(network({ service: COUNTER })).toMatchObject({ neverTwice: ["Counter.add"], neverTwiceFrom: Infinity });
   expect(network({ role: "kv", asksOnce: true })).toMatchObject({ neverTwice: [], neverTwiceFrom: 3 });
-});
-
-test("a clerk's operations count as commands, which an edit can skip", async () => {
-  await play(
-    async (cluster) => {
-      const clerk = await cluster.clerk();
-      expect([await clerk.get("k"), await clerk.get("k")]).toEqual(["7", ""]);
-    },
-    { edits: "c2" },
-  );
 });
 
 test("a clerk may use timers, print and throw", async () => {

@@ -8,7 +8,6 @@ import {
   followPlans,
   playExactly,
   silent,
-  skippableSteps,
   state,
   type Behaviour,
   type EffectFields,
@@ -206,7 +205,6 @@ describe("after operations of 4, 12 and 4 ms", () => {
     const lone = await play(
       service(true),
       async (clients, cluster) => {
-        await skippableSteps(cluster);
         clients.neverWaitedLongerThan(0, "there is no clerk yet");
         const clerks = await clients.several(3);
         for (const [i, oneWayUs] of [2_000, 6_000, 2_000].entries()) {
@@ -239,9 +237,8 @@ describe("after operations of 4, 12 and 4 ms", () => {
         got: "an answer after less than 9 ms",
       },
     ],
-  ])("%s fails, unless an edit has skipped a step", async (_, demand, failure) => {
+  ])("%s fails", async (_, demand, failure) => {
     expect(await unmet(demand)).toMatchObject([failure]);
-    for (const edits of ["f1", "c1", "w1"]) expect(await unmet(demand, { edits })).toEqual([]);
   });
 
   test("real processes may take three times as long", async () => {

@@ -32,9 +32,6 @@ export function operationWithinMs(
 /**
  * Creates the clerks (clients) of the lab part's service, and requires their operations to finish in time. Whether the
  * results are correct is checked elsewhere, against the service's model.
- *
- * Shrinking replays a failed run without some of its faults, commands and waits. A requirement that may depend on the
- * omitted ones is then skipped, which is what `demands.isWaived` tests.
  */
 export class Clients {
   private readonly clerks: Clerk[] = [];
@@ -119,11 +116,6 @@ export class Clients {
   /** Requires that none of these clerks completes its operation within `forMs`, because they can't reach a majority. */
   async unanswered(clerks: readonly Clerk[], forMs: number): Promise<void> {
     const { cluster } = this;
-    if (this.demands.isWaived("fault", "command", "wait")) {
-      // oxlint-disable-next-line raftlab/no-dropped-wait -- this only lets time pass
-      await cluster.untilOver(() => false, forMs);
-      return;
-    }
     const asked = clerks.map((clerk) => ({ clerk, words: clerk.describeLastOperation(cluster) }));
     const findAnswered = (): typeof asked => asked.filter(({ clerk }) => clerk.open === undefined);
     if (await cluster.untilOver(() => findAnswered().length > 0, forMs)) {
@@ -141,7 +133,7 @@ export class Clients {
     const longest = [...this.clerks].sort((a, b) => b.longestMs - a.longestMs)[0];
     if (longest === undefined) return;
     this.demands.noteLimit({ what: "ms for the slowest operation", value: longest.longestMs, limit: limitMs, why });
-    if (longest.longestMs <= limitMs || this.demands.isWaived("fault", "command", "wait")) return;
+    if (longest.longestMs <= limitMs) return;
     const got = `${this.cluster.name(longest.id)} waited ${longest.longestMs.toFixed(0)} ms`;
     this.cluster.unmet(
       "longest-wait",
@@ -158,7 +150,7 @@ export class Clients {
     const limitMs = this.cluster.patience * withinMs;
     const eachMs = tookMs / operations;
     this.demands.noteLimit({ what: "ms for an operation, on average", value: eachMs, limit: limitMs, why });
-    if (eachMs <= limitMs || this.demands.isWaived("fault", "command", "wait")) return;
+    if (eachMs <= limitMs) return;
     const expected = `at most ${limitMs} ms each for ${operations} operations in a row: ${why}`;
     this.cluster.unmet("operation-speed", [], expected, `${eachMs.toFixed(1)} ms each`);
   }

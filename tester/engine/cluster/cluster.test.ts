@@ -6,7 +6,6 @@ import { Trace } from "../trace/trace";
 import { ClusterEngine } from "./cluster";
 import {
   apply,
-  asIfReal,
   echoing,
   LoneCluster,
   followPlans,
@@ -63,25 +62,7 @@ test("every network fault is described in the trace", async () => {
   ]);
 });
 
-test("an edit skips one fault, and the others keep their numbers", async () => {
-  const lone = new LoneCluster(silent, { edits: "f2" });
-  await lone.play((cluster) => {
-    cluster.disconnect(0);
-    cluster.crash(1);
-    cluster.cut(0, 2);
-    cluster.mend(0, 2);
-    expect(cluster.server(1).isUp).toBe(true);
-    expect(cluster.network.links.isOpen(2, 0)).toBe(false);
-  });
-  expect(lone.events("crash")).toEqual([]);
-  expect(lone.events("fault").map(({ verb, fault }) => [verb, fault])).toEqual([
-    ["disconnect", 1],
-    ["cut", 3],
-    ["mend", 0],
-  ]);
-});
-
-test("an edit that delivers a lost message doesn't affect other calls", async () => {
+test("an edit that loses a message doesn't affect other calls", async () => {
   const calls = async (edits: string): Promise<string[]> => {
     const lone = new LoneCluster(
       followPlans({ 0: [[150, ...Array.from({ length: 40 }, (_, i) => ["send", i + 1, 1, "Raft.x", "1"])]] }),
@@ -100,12 +81,10 @@ test("an edit that delivers a lost message doesn't affect other calls", async ()
     );
   };
   const before = await calls("");
-  const lost = before.filter((line) => line.includes("lost"));
-  expect(lost.length).toBeGreaterThan(0);
-  const call = Number(lost[0].split(" ")[0]);
-  const after = await calls(`m0-1.${call - 1}`);
+  const call = Number(before.find((line) => !line.includes("lost"))!.split(" ")[0]);
+  const after = await calls(`l0-1.${call - 1}`);
   const others = (lines: string[]): string[] => lines.filter((line) => !line.startsWith(`${call} `)).sort();
-  expect(after.some((line) => line.startsWith(`${call} `) && !line.includes("lost"))).toBe(true);
+  expect(after.some((line) => line.startsWith(`${call} `) && line.includes("lost"))).toBe(true);
   expect(others(after)).toEqual(others(before));
 });
 
@@ -318,22 +297,6 @@ test("a fault can't name a missing server, and the trace keeps its own copy of t
     side.pop();
   });
   expect(lone.events("fault")).toMatchObject([{ sides: [[0, 1], [2]] }]);
-});
-
-test.each([
-  [1, () => ({})],
-  [10_000, asIfReal],
-])("a scenario starts without an omitted server, and waits %i ms for it to boot", async (waitMs, options) => {
-  await playExactly(
-    silent,
-    async (cluster) => {
-      await cluster.boot(0);
-      expect(cluster.nowMs).toBe(0);
-      await cluster.boot(0, 1);
-      expect([cluster.nowMs, cluster.isUp(0), cluster.isUp(1)]).toEqual([waitMs, true, false]);
-    },
-    { ...options(), edits: "k1" },
-  );
 });
 
 test("the cluster knows whether students design the messages", () => {

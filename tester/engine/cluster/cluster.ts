@@ -133,6 +133,7 @@ export class ClusterEngine implements Cluster {
   answersRequiredSinceUs: number | undefined;
   readonly sim: RunClock;
   readonly rng: Stream;
+  private faultCount = 0;
   /** Counts how often the scenario reached, or missed, the situations that it tried to set up. */
   readonly marks = new Marks();
   readonly limitUses = new LimitUses();
@@ -245,8 +246,8 @@ export class ClusterEngine implements Cluster {
     const rng = this.randomness.stream("boot");
     const immediateWait = this.options.startsBeforeBoot && this.waitUpTo(0, () => false);
     for (const { id } of this.host.servers) this.sim.at(rng.int(0, bootWithinMs * 1_000), () => this.host.boot(id));
-    const isUpOrAbsent = ({ id, isUp }: Readonly<Server>): boolean => isUp || this.edits.isAbsent(id);
-    await (immediateWait ?? this.waitUpTo(bootWithinMs + this.bootMs, () => this.host.servers.every(isUpOrAbsent)));
+    await (immediateWait ??
+      this.waitUpTo(bootWithinMs + this.bootMs, () => this.host.servers.every(({ isUp }) => isUp)));
   }
 
   /** The time limit for a boot, in ms. Simulated boots are instantaneous. */
@@ -349,9 +350,9 @@ export class ClusterEngine implements Cluster {
     return this.options.events;
   }
 
-  /** Waits for `ms`. The run's edits may shorten or skip this wait. */
+  /** Waits for `ms`. */
   async sleep(ms: number): Promise<void> {
-    await this.waiting.sleep(Math.round(this.edits.nextWaitMs(ms) * 1_000));
+    await this.waiting.sleep(Math.round(ms * 1_000));
   }
 
   get sleptMs(): number {
@@ -379,10 +380,9 @@ export class ClusterEngine implements Cluster {
     return this.lastMissAtUs === this.sim.nowUs;
   }
 
-  /** Like {@link until}, but the run's edits may shorten or skip the wait. */
+  /** Like {@link until}, but for watching a period that may be empty, in which nothing can happen. */
   untilOver(condition: () => boolean, forMs: number, mark?: string): Promise<boolean> {
-    const leftMs = this.edits.nextWaitMs(forMs);
-    return leftMs === 0 ? Promise.resolve(false) : this.until(condition, leftMs, mark);
+    return forMs === 0 ? Promise.resolve(false) : this.until(condition, forMs, mark);
   }
 
   reach(mark: string, condition: () => boolean, withinMs: number): Promise<boolean> {
@@ -572,15 +572,8 @@ export class ClusterEngine implements Cluster {
     return `${label} ${++this.commandNumber}`.padEnd(sizeBytes, ".");
   }
 
-  /**
-   * Calls `start` in a separate event. Returns undefined if the server isn't running, or if an edit skips the command.
-   */
+  /** Calls `start` in a separate event. Returns undefined if the server isn't running. */
   start(id: NodeId, command: unknown): Promise<Started | undefined> {
-    return this.edits.next("command") === undefined ? Promise.resolve(undefined) : this.startAgain(id, command);
-  }
-
-  /** Like `start`, for a retry. Edits don't count it as a new command. */
-  startAgain(id: NodeId, command: unknown): Promise<Started | undefined> {
     if (!this.allVoters.allows(command)) {
       const needs = `an id, and one or more distinct voters from 0 to ${this.size - 1}`;
       throw new Error(`this scenario submits ${JSON.stringify(command)}, but a change needs ${needs}`);
@@ -652,7 +645,7 @@ export class ClusterEngine implements Cluster {
           await this.host.bootClerk(clientClass),
           { name: service.name, operations },
           () => this.nowMs,
-          (...args) => (clientClass === undefined ? this.operate(...args) : this.begin(...args)),
+          (...args) => (clientClass === undefined ? this.operate(...args) : this.operate(...args)),
         ),
     );
   }
@@ -680,14 +673,8 @@ export class ClusterEngine implements Cluster {
     });
   }
 
-  /** Starts a clerk's operation. If an edit skips the operation, it returns an empty result immediately. */
+  /** Starts a clerk's operation. */
   private operate(clerk: NodeId, request: ClerkRequest, onAnswer: (value: string | undefined) => void): void {
-    if (this.edits.next("command", clerk) === undefined) return onAnswer("");
-    this.begin(clerk, request, onAnswer);
-  }
-
-  /** Starts a clerk's operation, which no edit can skip. */
-  private begin(clerk: NodeId, request: ClerkRequest, onAnswer: (value: string | undefined) => void): void {
     const { generation } = this.waiting;
     const returned = (value: string | undefined): void => {
       if (generation === this.waiting.generation) this.waiting.resume(() => onAnswer(value));
@@ -707,12 +694,10 @@ export class ClusterEngine implements Cluster {
     if (draw !== undefined) this.rng.restart(number, draw);
   }
 
-  /** Assigns the fault a number and injects it, unless an edit skips it. */
+  /** Assigns the fault a number and injects it. */
   private injectFault(act: (fault: number) => void): void {
-    const fault = this.edits.next("fault");
-    if (fault === undefined) return;
     if ((this.groups?.length ?? 1) === 1) this.recordElectableTerms();
-    act(fault);
+    act(++this.faultCount);
   }
 
   private recordElectableTerms(): void {
@@ -817,9 +802,7 @@ export class ClusterEngine implements Cluster {
       throw new Error(
         `this scenario waits ${everyMs} ms after redelivering requests: the wait must be longer than 0 ms`,
       );
-    const fault = this.edits.next("fault");
-    if (fault === undefined) return;
-    this.fault({ verb: "echo", count: requests.length, everyMs }, fault);
+    this.fault({ verb: "echo", count: requests.length, everyMs }, ++this.faultCount);
     for (let passedMs = 0; passedMs < forMs; passedMs += everyMs) {
       for (const request of requests) this.network.repeat(request);
       if (await this.until(done, everyMs)) return;

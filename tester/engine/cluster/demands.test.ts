@@ -422,31 +422,6 @@ test("at, atMost and atLeast report the expected and actual values", async () =>
   });
 });
 
-describe("a demand is waived if it depends on a step that the run's edits skipped", () => {
-  /** A correct cluster in which the followers learn of term 1 some time after the election. */
-  const late = { ...LED, 1: [[600, state(1, false)]] as ScriptedEffects };
-  /**
-   * Each demand would raise a false alarm here. A second run without the guard shows that the guard prevents the alarm.
-   */
-  const alarms: [string, string, (demands: Demands, cluster: ClusterEngine) => Promise<unknown> | void][] = [
-    ["same-term", "w1", (demands) => demands.calm(100)],
-    ["same-term", "w1.10", (demands) => demands.calm(100)],
-    [
-      "traffic",
-      "c1",
-      (demands, cluster) => demands.tryAt(0, "x").then(() => demands.atLeast(1, cluster.accepted, "", "")),
-    ],
-    ["index-of-start", "c1", (demands) => demands.tryAt(0, "x").then((taken) => demands.at(1, taken?.index ?? 0))],
-  ];
-  test.each(alarms)("%s, with %s", async (demand, edits, script) => {
-    const options = { edits, onStart: () => [started(1, 1)] };
-    expect(await unmet(late, script, options)).toBeUndefined();
-    const unguarded: typeof script = (demands, cluster) =>
-      script(Object.assign(demands, { isWaived: () => false }), cluster);
-    expect(await unmet(late, unguarded, options)).toMatchObject({ demand });
-  });
-});
-
 test("a leader that rejects a command while being deposed is retried when it leads a later term", async () => {
   const plan: ScriptedEffects = [
     [200, state(1, true)],

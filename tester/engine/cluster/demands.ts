@@ -2,15 +2,11 @@
  * The progress that a scenario can require of a cluster, such as "elect a leader" or "agree on a command", each within
  * a time limit. Only a healthy majority (healthy-majority.ts) is required to make progress. In this file, `members` are
  * the servers of that majority, and `cluster.unmet` records a missed requirement, which fails the run.
- *
- * Shrinking replays a failed run with edits that omit some of its faults, commands and waits. A correct program may
- * then miss a requirement that relied on an omitted action, so most requirements check `isWaived` before they fail.
  */
 import type { Disk } from "./disk";
 import { utf8Bytes } from "../../base/platform/utf8";
 import { brief } from "../trace/brief";
 import { canonical, canonicalOf } from "../trace/canonical";
-import type { ScenarioPart } from "../trace/edit";
 import type { DemandName, JsonText, NodeId, TrafficMeasure } from "../trace/event";
 import type { Voters } from "../trace/voters";
 import {
@@ -88,25 +84,12 @@ export class Demands {
   }
 
   /**
-   * Whether the run's edits have omitted an action of one of these kinds, such as a fault. Edits that change the set of
-   * nodes count as omitting a fault. Callers then skip the requirements that may depend on the action.
-   */
-  isWaived(...parts: readonly ScenarioPart[]): boolean {
-    const { edits } = this.cluster;
-    return edits.hasOmitted(...parts) || (edits.changesNodes && parts.includes("fault"));
-  }
-
-  /**
    * Returns the healthy majority, which must make progress now.
    *
    * @throws Error if there is none, which is a bug in the scenario and not in the submission
    */
   owing(): NodeId[] {
     const { cluster } = this;
-    // An edited scenario may require progress while it still holds messages that the original would have released.
-    // A walk never relies on that.
-    if (cluster.edits.changesScenario && cluster.hasPendingFaults && cluster.edits.last("walk") === undefined)
-      throw new Error("this scenario demands progress while messages are held back or a planned crash is pending");
     const members = cluster.healthy(this.servers);
     if (members === undefined) throw new Error("this scenario demands progress while no majority is healthy");
     if (cluster.isLossy && this.voters.possible.isBare(members)) {
@@ -175,7 +158,7 @@ export class Demands {
     // A leader that has replaced the first one may have won just now, so it gets the same time to announce its term.
     if (term !== firstTerm && inOtherTerm().length > 0)
       await cluster.waitUpTo(SETTLE_MS, () => inOtherTerm().length === 0);
-    if (inOtherTerm().length > 0 && !this.isWaived("command", "wait")) {
+    if (inOtherTerm().length > 0) {
       const expected = `all servers to be in term ${term} (${cluster.name(leader)}'s term) within ${SETTLE_MS} ms of the election`;
       cluster.unmet("same-term", inOtherTerm(), expected, this.describeTerms(members));
     }
@@ -200,10 +183,7 @@ export class Demands {
       const server = cluster.server(leader);
       return !server.isLeader || server.term !== term;
     };
-    // In an edited run, the majority may not be healthy here. `owing` then throws, so the program isn't blamed for an
-    // election.
-    if (cluster.edits.changesScenario) this.owing();
-    if ((await cluster.untilOver(hasLostLeadership, forMs)) && !this.isWaived("command", "wait")) {
+    if (await cluster.untilOver(hasLostLeadership, forMs)) {
       const members = cluster.healthy(this.servers) ?? this.servers;
       const why =
         members.length < this.servers.length
@@ -250,9 +230,7 @@ export class Demands {
       among.find(
         (id) => cluster.server(id).isLeader && !initialStates.has(leadershipKey(id)) && !cluster.mayHaveVotes(id),
       );
-    // If an edit has omitted the fault that cut these servers off, they may legitimately elect a leader.
-    const isEnforceable = !cluster.edits.changesScenario || !among.some((id) => cluster.reachesMajority(id));
-    if ((await cluster.untilOver(() => findNewLeader() !== undefined, forMs)) && isEnforceable) {
+    if (await cluster.untilOver(() => findNewLeader() !== undefined, forMs)) {
       const id = findNewLeader()!;
       const expected = `no new leader among ${cluster.name(...among)}, because they aren't a majority`;
       cluster.unmet("no-leader-without-majority", [id], expected, this.describeTerms(among));
@@ -264,8 +242,6 @@ export class Demands {
     const { cluster } = this;
     const members = this.owing();
     const command = options.command ?? cluster.command(label, options.sizeBytes);
-    // An edit has skipped this command, so return a plausible index without submitting anything.
-    if (cluster.edits.next("command") === undefined) return cluster.accepted;
     const whoApplies =
       options.by === "majority"
         ? "a majority applies"
@@ -287,7 +263,7 @@ export class Demands {
     while (leftUs() > 0) {
       const leader = cluster.claimant(members);
       const term = leader === undefined ? undefined : cluster.server(leader).term;
-      const attempt = leader === undefined ? undefined : await this.retryAt(leader, command);
+      const attempt = leader === undefined ? undefined : await this.tryAt(leader, command);
       if (attempt !== undefined) {
         attempts.push(attempt);
         if (attempts.length > 1) this.retries++;
@@ -327,7 +303,6 @@ export class Demands {
     const members = this.owing();
     const limitMs = this.agreeWithinMs(members);
     const findLagging = (): NodeId[] => this.votersAmong(members).filter((id) => cluster.server(id).applied < index);
-    if (this.isWaived("command")) return;
     const highestLeaderTerm = (): number =>
       Math.max(-1, ...members.map((id) => cluster.server(id)).map(({ isLeader, term }) => (isLeader ? term : -1)));
     const initialLeaderTerm = highestLeaderTerm();
@@ -419,7 +394,7 @@ export class Demands {
     const findForbidden = (): [number, JsonText] | undefined =>
       cluster.servers.flatMap(entriesOf).find(([index, command]) => isForbidden(index, canonical(command)));
     const isApplied = await cluster.untilOver(() => findForbidden() !== undefined, forMs);
-    if (!isApplied || this.isWaived("fault", "command", "wait")) return;
+    if (!isApplied) return;
     const [index, command] = findForbidden()!;
     const expected = `no server applies ${brief(command)} (index ${index}), because no majority could have stored it`;
     const servers = this.filterByApplied(cluster.servers, index, canonical(command));
@@ -432,11 +407,7 @@ export class Demands {
    */
   at(expected: number, got: number): void {
     const hasConsecutiveIndexes = this.cluster.differences.noOps === undefined;
-    if (
-      (got < expected || got > expected + this.retries) &&
-      hasConsecutiveIndexes &&
-      !this.isWaived("fault", "command", "wait")
-    )
+    if ((got < expected || got > expected + this.retries) && hasConsecutiveIndexes)
       this.cluster.unmet("index-of-start", [], `index ${expected}`, `index ${got}`);
   }
 
@@ -447,7 +418,7 @@ export class Demands {
     const missing = this.votersAmong(this.owing()).filter(
       (id) => this.filterByApplied([id], index, canonicalCommand).length === 0,
     );
-    if (missing.length === 0 || this.isWaived("command")) return;
+    if (missing.length === 0) return;
     const got = missing.map((id) => `${cluster.name(id)} has ${cluster.commandAt(id, index) ?? "nothing"} there`);
     cluster.unmet(
       "agreement",
@@ -463,7 +434,7 @@ export class Demands {
    * @param law the law that should report the failure. The `unmet` event carries its name.
    */
   that(isMet: boolean, expected: string, got = "something else", law?: { name: string }): void {
-    if (isMet || this.isWaived("fault", "command", "wait")) return;
+    if (isMet) return;
     this.cluster.unmet("own", [], `${expected}`, `${got}`, { law: law?.name });
   }
 
@@ -483,7 +454,7 @@ export class Demands {
   atMost(limit: number, count: number, what: string | Counted, why: string, law?: { name: string }): void {
     const { text, ...measure } = toCounted(what);
     this.noteLimit({ what: text, value: count, limit, why });
-    if (count <= limit || this.isWaived("fault", "command", "wait")) return;
+    if (count <= limit) return;
     const more = { law: law?.name, traffic: { ...measure, bound: "upper" } } as const;
     this.cluster.unmet("traffic", [], `at most ${limit} ${text}: ${why}`, `${count} ${text}`, more);
   }
@@ -492,7 +463,7 @@ export class Demands {
   atLeast(limit: number, count: number, what: string | Counted, why: string): void {
     const { text, ...measure } = toCounted(what);
     this.noteLimit({ what: text, value: count, limit, why, isLower: true });
-    if (count >= limit || this.isWaived("fault", "command", "wait")) return;
+    if (count >= limit) return;
     const more = { traffic: { ...measure, bound: "lower" } } as const;
     this.cluster.unmet("traffic", [], `at least ${limit} ${text}: ${why}`, `${count} ${text}`, more);
   }
@@ -538,8 +509,7 @@ export class Demands {
     this.noteLimit({ what, value: Math.max(0, ...voters.map(sizeOf)), limit: limitBytes });
     const large = voters.filter((id) => sizeOf(id) > limitBytes);
     const got = large.map((id) => `${this.cluster.name(id)} has ${sizeOf(id)} bytes`).join(", ");
-    if (large.length > 0 && !this.isWaived("fault", "command", "wait"))
-      this.cluster.unmet(demand, large, expected, got);
+    if (large.length > 0) this.cluster.unmet(demand, large, expected, got);
   }
 
   /** Requires that no server has saved a snapshot. */
@@ -553,10 +523,6 @@ export class Demands {
   /** Calls `start` on a server without requiring anything. Returns the result if the server accepted the command. */
   async tryAt(id: NodeId, command: unknown): Promise<Started | undefined> {
     return ifAccepted(await this.cluster.start(id, command));
-  }
-
-  private async retryAt(id: NodeId, command: unknown): Promise<Started | undefined> {
-    return ifAccepted(await this.cluster.startAgain(id, command));
   }
 
   private agreeWithinMs(members: readonly NodeId[]): number {

@@ -97,15 +97,18 @@ async function play(injure: (typeof FAULTS)[string], edits: string): Promise<Lon
 
 test.each(Object.entries(FAULTS))("removing one %s leaves all other random draws unchanged", async (_, injure) => {
   const whole = await play(injure, "");
-  const without = await play(injure, "f1");
+  const without = await play(
+    (cluster, first, second) => (first === 0 ? undefined : injure(cluster, first, second)),
+    "",
+  );
   expect(without.trace.hash()).not.toBe(whole.trace.hash());
   expect(befell(without)).toEqual(befell(whole));
 });
 
-test("removing a link's first losses leaves all other random draws unchanged", async () => {
+test("losing a link's first messages leaves all other random draws unchanged", async () => {
   const nothing = (): void => undefined;
   const whole = await play(nothing, "");
-  const without = await play(nothing, "m0-1.0-9");
+  const without = await play(nothing, "l0-1.0,l0-1.1,l0-1.2");
   expect(without.trace.hash()).not.toBe(whole.trace.hash());
   expect(befell(without)).toEqual(befell(whole));
 });

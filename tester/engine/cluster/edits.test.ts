@@ -91,34 +91,6 @@ test("a timer that is cleared at once doesn't move the clock", async () => {
   expect(lone.cluster.server(0).aheadUs).toBe(0);
 });
 
-test("edits skip and shorten waits", async () => {
-  await playExactly(
-    silent,
-    async (cluster) => {
-      expect(await cluster.untilOver(() => true, 100)).toBe(false);
-      expect(await cluster.untilOver(() => false, 100, "never")).toBe(false);
-      await cluster.sleep(100);
-      expect([cluster.nowMs, cluster.marks.all.length]).toEqual([30 + 4, 1]);
-    },
-    { edits: "w1,w2.30,w3.4" },
-  );
-});
-
-test("a skipped fault of any kind leaves no trace", async () => {
-  const lone = await playExactly(
-    silent,
-    async (cluster) => {
-      expect(cluster.hold({}).caught).toEqual([]);
-      cluster.partition([0], [1]);
-      cluster.pause(0);
-      cluster.crashWithin(0, () => 0);
-      await cluster.deliverAgain([], { thenWaitMs: 5 });
-    },
-    { edits: "f1-5" },
-  );
-  expect([lone.trace.events.slice(3), lone.cluster.hasPendingFaults, lone.cluster.nowMs]).toEqual([[], false, 0]);
-});
-
 test("a redraw changes the scenario's choices from its fault on", () => {
   const [plain, edited] = ["", "r2.7"].map((edits) => new LoneCluster(silent, { edits }).cluster);
   const areSame = [1, 2, 3].map(() => {

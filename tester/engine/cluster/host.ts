@@ -195,7 +195,6 @@ export class Host implements Nodes {
 
   /** Boots a server that is down, from the contents of its disk. */
   async boot(id: NodeId): Promise<void> {
-    if (this.options.edits.isAbsent(id)) return;
     const server = this.servers[id];
     const { role, maxRaftState, stateMachine } = this.options;
     const { state, snapshot } = server.disk;
@@ -217,19 +216,16 @@ export class Host implements Nodes {
   }
 
   /**
-   * Creates a clerk, and returns its id. The clerk boots immediately unless an edit omits it.
+   * Creates a clerk, and returns its id. The clerk boots immediately.
    *
-   * @param runs the name of a class in the service's `otherClients`, to use instead of the clerk. Edits never omit such
-   *   a client.
+   * @param runs the name of a class in the service's `otherClients`, to use instead of the clerk.
    */
   async bootClerk(runs?: string): Promise<NodeId> {
     const clerk = this.addClerk();
     const setup = { role: "clerk", me: -1, client: this.clerks.length - 1, maxRaftState: -1, runs };
-    if (runs !== undefined || !this.options.edits.isAbsent(clerk.id)) {
-      const earlier = this.clientClasses;
-      this.clientClasses = [...earlier, runs ?? ""];
-      await this.bootProcess(clerk, { ...setup, earlier }, this.options.groups?.[0]);
-    }
+    const earlier = this.clientClasses;
+    this.clientClasses = [...earlier, runs ?? ""];
+    await this.bootProcess(clerk, { ...setup, earlier }, this.options.groups?.[0]);
     return clerk.id;
   }
 

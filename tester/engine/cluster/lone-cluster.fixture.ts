@@ -151,13 +151,6 @@ export function asIfReal(): LoneOptions {
   return { real: { clock: new Simulator(), host: (options) => new Host(options) } };
 }
 
-/** Makes a fault, a command and a wait, all harmless, so that the edits `f1`, `c1` and `w1` have something to skip. */
-export async function skippableSteps(cluster: ClusterEngine): Promise<void> {
-  cluster.disconnect();
-  cluster.edits.next("command");
-  await cluster.sleep(0);
-}
-
 /** A server that does nothing. */
 export const silent: Behaviour = () => () => [];
 

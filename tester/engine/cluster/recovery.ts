@@ -32,7 +32,7 @@ interface RecoveryCluster extends Pick<Cluster, "size" | "nowMs" | "claimant" | 
   healthy(): NodeId[] | undefined;
   deadlineMs(limitMs: number): number;
   until(condition: () => boolean, withinMs: number): Promise<boolean>;
-  startAgain(id: NodeId, command: unknown): ReturnType<Host["start"]>;
+  start(id: NodeId, command: unknown): ReturnType<Host["start"]>;
   unmet(demand: "recovery" | "leader", servers: readonly NodeId[], expected: string, got: string): void;
 }
 
@@ -114,7 +114,7 @@ export class Recoveries {
     const withinMs = cluster.patience * RECOVERY_WITHIN_MS;
     const isOver = (): boolean => this.remembers(id) || this.leadershipKey(id) !== leadership;
     if (await cluster.until(isOver, PROBE_AFTER_MS)) return false;
-    const probe = this.takesCommands ? await cluster.startAgain(leader, cluster.command("set restart_seq")) : undefined;
+    const probe = this.takesCommands ? await cluster.start(leader, cluster.command("set restart_seq")) : undefined;
     const leaderAppliedAtStart = cluster.server(leader).applied;
     if ((await cluster.until(isOver, cluster.deadlineMs(withinMs))) || isOver()) return false;
     // The time is up. The server must have applied what the leader had applied when the wait began, and also the probe

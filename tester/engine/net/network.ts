@@ -216,8 +216,8 @@ export class Network {
 
   /**
    * Decides a message's delay, and whether it is lost or duplicated. An edit (a change written in the run's replay
-   * token) can override this for one message: it can lose, delay or duplicate ("double") the message, or exempt it from
-   * the profile's random faults. A node's messages to itself are always exempt.
+   * token) can override this for one message: it can lose, delay or duplicate ("double") the message. A node's
+   * messages to itself are exempt from the profile's random faults.
    */
   private drawMessageFate(from: NodeId, to: NodeId, number: number, baseProfile: NetworkProfile): Fate {
     const edit = from === to ? "exempt" : this.edits.messageEdit(from, to, number);

@@ -2,15 +2,7 @@ import { parseEdits, printEdits, type Edit } from "./edit";
 
 /** The type requires an example of each kind. */
 const EXAMPLES: { [Kind in Edit["kind"]]: [text: string, edit: Edit & { kind: Kind }] } = {
-  fault: ["f3-9", { kind: "fault", range: [3, 9] }],
-  command: ["c3", { kind: "command", range: [3] }],
-  wait: ["w3-3", { kind: "wait", range: [3, 3] }],
-  step: ["t2-4", { kind: "step", range: [2, 4] }],
-  node: ["k2", { kind: "node", range: [2] }],
-  shorten: ["w3.120", { kind: "shorten", wait: 3, ms: 120 }],
-  size: ["s3", { kind: "size", servers: 3 }],
-  exempt: ["m0-1.3-17", { kind: "exempt", from: 0, to: 1, range: [3, 17] }],
-  exemptAll: ["m", { kind: "exemptAll" }],
+  retired: ["f3-9", { kind: "retired", text: "f3-9" }],
   lose: ["l0-1.17", { kind: "lose", from: 0, to: 1, number: 17 }],
   delay: ["h1-0.0", { kind: "delay", from: 1, to: 0, number: 0 }],
   double: ["d2-1.4", { kind: "double", from: 2, to: 1, number: 4 }],
@@ -42,8 +34,8 @@ test("each kind of edit round-trips through parsing and printing", () => {
 });
 
 test("malformed or out-of-range edits are rejected with an error message", () => {
-  const malformed = "x1 e0-1.2 l0.1 f1.2 f c1- w-1 w1-3.20 w1x2 k m1 l0-1.2-3 , p7 q412.7 q412.7.Loss g3 g3.1.1";
-  const beyond = "s0 s8 g0.1 g8.1 p7.0.60 p7.3.0 p7.10.60 p7.3.1000000001 w1.99999999999999999999 m0-1.3-1000000001";
+  const malformed = "x1 e0-1.2 l0.1 f w-1 w1x2 k l0-1.2-3 , p7 q412.7 q412.7.Loss g3 g3.1.1";
+  const beyond = "g0.1 g8.1 p7.0.60 p7.3.0 p7.10.60 p7.3.1000000001";
   for (const text of `${malformed} ${beyond}`.split(" ")) expect(() => parseEdits(text)).toThrow("isn't an edit");
   expect(() => parseEdits("f2,lose")).toThrow(/^"lose" isn't an edit\. Use these forms, separated by commas/);
   expect(() => parseEdits("ua,ua")).toThrow("only one list of playground moves");

@@ -1,6 +1,6 @@
 /**
- * An edit is one change to a run's schedule, such as "skip the third fault". A token, the text that replays a run,
- * lists its edits: `f3,l0-1.17`. This file defines the type, and converts edits to and from that syntax.
+ * An edit is one change to a run's schedule, such as "lose this message". A token, the text that replays a run,
+ * lists its edits: `x0.12,l0-1.17`. This file defines the type, and converts edits to and from that syntax.
  *
  * `EDITS_FORM` lists the forms. These details don't fit there:
  *
@@ -22,13 +22,6 @@ import type { StepList } from "./steps";
 import { DIMENSIONS, type Extent } from "./dimensions";
 
 const EDITS_FORM = [
-  "f3, c3, w3   skip the third fault, command or wait (f3-9: a range)",
-  "t3           skip the third step of an extra run",
-  "w3.120       end the third wait after 120 ms",
-  "s3           run with three servers",
-  "k2           never boot node 2 (clerks are numbered after servers)",
-  "m0-1.17      deliver message 17 from S0 to S1 without faults",
-  "m0-1.3-17    do that for a range of messages (m alone: for all)",
   "l0-1.17      lose message 17 (h delays it, and d duplicates it)",
   "x0.12        crash S0 before its 12th send, save, reply or apply",
   "e0.5         fire the fifth timer of S0 immediately",
@@ -56,12 +49,6 @@ const DEPTH_MAX = 9;
 
 /** The largest cluster that any lab part promises to test. */
 export const SERVERS_MAX = 7;
-
-/** A single number, or an inclusive range. */
-export type Range = readonly [first: number, last?: number];
-
-/** A kind of step that shrinking can leave out of a scenario. */
-export type ScenarioPart = "fault" | "command" | "wait" | "step";
 
 /** An alternative way to continue a run from one of its events (docs/internals/search.md#audits). */
 export interface Audit {
@@ -92,19 +79,13 @@ export interface ContinuationAudit {
 export type AnyAudit = Audit | ContinuationAudit;
 
 /**
- * One change to a run's schedule. Faults, commands and waits are identified by their number in the run, messages by
- * their link and their number on that link, and effects and timers by their number on their server. The rest of the
+ * One change to a run's schedule. Messages are identified by their
+ * link and their number on that link, and effects and timers by their number on their server. The rest of the
  * schedule is unchanged (docs/internals/determinism.md#randomness).
  */
 export type Edit =
-  /** Omits the steps or nodes in `range`. An omitted node never boots. */
-  | { kind: ScenarioPart | "node"; range: Range }
-  | { kind: "shorten"; wait: number; ms: number }
-  /** Overrides the scenario's cluster size. */
-  | { kind: "size"; servers: number }
-  /** `exempt` protects messages from loss, duplication and extra delay. */
-  | { kind: "exempt"; from: NodeId; to: NodeId; range: Range }
-  | { kind: "exemptAll" }
+  /** A stored token may have an edit that is no longer played (stories/versions.ts). */
+  | { kind: "retired"; text: string }
   | { kind: "lose" | "delay" | "double"; from: NodeId; to: NodeId; number: number }
   /**
    * `crash` crashes the server just before effect `number`. `expire` makes the server's timer `number` fire
@@ -134,15 +115,7 @@ export type EditOf<Kind extends Edit["kind"]> = Edit & { kind: Kind };
 
 /** The syntax of each kind of edit, with field names in braces. */
 const FORMS: Readonly<Record<Edit["kind"], string>> = {
-  fault: "f{range}",
-  command: "c{range}",
-  wait: "w{range}",
-  step: "t{range}",
-  node: "k{range}",
-  shorten: "w{wait}.{ms}",
-  size: "s{servers}",
-  exempt: "m{from}-{to}.{range}",
-  exemptAll: "m",
+  retired: "{text}",
   lose: "l{from}-{to}.{number}",
   delay: "h{from}-{to}.{number}",
   double: "d{from}-{to}.{number}",
@@ -170,7 +143,7 @@ const NAME = "[a-z][a-z-]{0,39}";
 
 /** The fields that aren't a single number. */
 const FIELDS: Readonly<Record<string, EditField | undefined>> = {
-  range: { pattern: /\d+(?:-\d+)?/, ...NUMBERS },
+  text: { pattern: /[fcwtks]\d[\d.-]*|m[\d.-]*/, read: String, write: String },
   members: { pattern: /\d+(?:-\d+)*/, ...NUMBERS },
   names: {
     pattern: new RegExp(`${NAME}(?:\\.${NAME}){0,19}`),

@@ -1,4 +1,5 @@
-import type { Range } from "./edit";
+/** A single number, or an inclusive range. */
+type Range = readonly [first: number, last?: number];
 
 /** Returns the shortest sorted list of ranges that covers the numbers: `[3, 5]` and `[9]` for 4, 3, 9, 5. */
 export function groupIntoRanges(numbers: readonly number[]): Range[] {

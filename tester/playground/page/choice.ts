@@ -50,7 +50,7 @@ export class TestChoice {
    */
   selectToken(token: string): boolean {
     const [, lab, test, seed = ""] = /^([^/]+)\/([^/]+)\/(.+)$/.exec(token) ?? [];
-    // The Seeds field takes a seed with edits (`7+f3`) as it is, and a plain seed as a range (`7..7`).
+    // The Seeds field takes a seed with edits (`7+x0.3`) as it is, and a plain seed as a range (`7..7`).
     return this.set(lab, test, seed.includes("+") ? seed : `${seed}..${seed}`);
   }
 

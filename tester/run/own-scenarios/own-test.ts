@@ -79,7 +79,7 @@ export function loadOwnTest(lab: string, name: string, script: OwnScript, listen
       const printed: string[] = [];
       listener?.onStart(printed);
       return play(script, context, printed).catch((thrown: unknown) => {
-        if (!engineOf(context.cluster).edits.changesScenario) listener?.onError(thrown);
+        listener?.onError(thrown);
         throw toCodeMistake(thrown, script);
       });
     };

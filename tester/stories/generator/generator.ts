@@ -100,13 +100,10 @@ async function killAmidFaults(state: WalkState): Promise<void> {
   await REQUIREMENTS.kill.demand(context);
 }
 
-/**
- * Plays one step of a walk with this chance, unless an edit in the run's token omits it. Each step has its own number
- * and its own random choices, so omitting one leaves the others as they are.
- */
-async function maybePlayStep({ cluster, rng }: StoryContext, ppm: number, play: () => unknown): Promise<void> {
+/** Plays one step of a walk with this chance. Each step has its own random choices. */
+async function maybePlayStep({ rng }: StoryContext, ppm: number, play: () => unknown): Promise<void> {
   const nextSeed = rng.int(1, DRAW_MAX);
-  if (rng.chance(ppm) && cluster.edits.next("step") !== undefined) await play();
+  if (rng.chance(ppm)) await play();
   rng.restart(0, nextSeed);
 }
 

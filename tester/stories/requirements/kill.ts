@@ -16,12 +16,9 @@ export async function killInTurn(context: StoryContext, chosen: readonly NodeId[
   await workload.offer(cluster.claimant(servers) ?? first[0], rng.int(0, 2));
   if (cluster.hasService) cluster.hold({ where: ({ to }) => to >= cluster.size });
   for (const from of first) for (const to of context.except(from)) cluster.cut(from, to);
-  // An edit in the run's token may have omitted the cuts above. Without them, the check wouldn't be fair.
-  if (cluster.edits.hasOmitted("fault")) return;
   cluster.kill(...first);
   await cluster.sleep(HEARTBEAT_MS);
   cluster.disconnect(...servers);
-  if (cluster.edits.hasOmitted("fault")) return;
   cluster.kill(...context.except(...first));
   await cluster.sleep(WATCHED_MS);
 }
