@@ -88,6 +88,13 @@ test.each([
   expect((await firstBroken(changes, "2a/initial-election/1"))?.rule).not.toBe(SHORT);
 });
 
+test("a follower that polls, and runs early once, gets both possible reasons", async () => {
+  const { trace, outcome } = await play([...timeouts(70, 380), ...POLLS], "2a/initial-election/1");
+  const { broken, facts } = diagnose(trace.events, outcome.violation!);
+  expect(broken).toEqual([]);
+  expect(facts![1].text).toMatch(/^Heartbeats come every 100 ms, so either/);
+});
+
 test("a failure ends at the third miss, after more than the usual sample", async () => {
   const { failovers } = (await play(timeouts(3000, 3300), "2a/failovers/1")).outcome;
   expect(countMisses(failovers!)).toBe(3);

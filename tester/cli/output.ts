@@ -42,6 +42,7 @@ import type { Rerun } from "./rerun";
 import { hasHint } from "./student/failure/hints";
 import { saveLastShown } from "./student/failure/last-shown";
 import { areHintsAllowed } from "./student/failure/taken-hints";
+import { missesRate } from "../run/outcome";
 
 /** Describes the other output that must fit on the screen together with a failure message. */
 export interface Screen {
@@ -111,7 +112,7 @@ export function offersHint(failure: ExplainedResult): boolean {
 
 /** Whether to suggest `raftlab shrink`, which searches for a shorter run that fails in the same way. */
 export function canShrink({ shown: run, trace }: ExplainedResult): boolean {
-  return trace !== undefined && isWorthShrinking(traceOf(run!, trace).events, run!.violation!);
+  return trace !== undefined && !missesRate(run!) && isWorthShrinking(traceOf(run!, trace).events, run!.violation!);
 }
 
 /** Returns where and how the timeline page and the log of a failed run are written. */

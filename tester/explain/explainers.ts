@@ -4,7 +4,7 @@
  * If an explainer is missing or throws, the report names no rule.
  */
 import type { Violation } from "../laws/violation";
-import type { Broken, Explanation, Explainer } from "./diagnosis";
+import type { Broken, Explanation, Explainer, Fact } from "./diagnosis";
 import { isAboutProgress } from "./ranking";
 import { TraceIndex } from "./trace-index";
 import { selectKeyEvents } from "./key-events";
@@ -18,7 +18,7 @@ import * as px from "./px/diagnose";
 import * as raft from "./raft/diagnose";
 import { brokenInWholeRun, splitIntoGroups } from "./groups";
 import { findingsBeforeStalls } from "./stalled-run";
-import { findTimingMistake } from "./timing";
+import { describeEarlyCandidate, findTimingMistake } from "./timing";
 import * as vr from "./vr/diagnose";
 
 const EXPLAINERS: Readonly<Partial<Record<string, Explainer>>> = { raft, vr, px };
@@ -109,6 +109,11 @@ export function diagnose(
   const found = explainerOf(events).diagnose(events, violation, states);
   // A broken rule may cause any pattern of elections, and a stalled thread any delay.
   const hasOtherCause = found.broken.some(({ isHint }) => !isHint) || events.some(({ kind }) => kind === "stall");
-  const mistake = hasOtherCause ? undefined : findTimingMistake(events, violation);
-  return mistake === undefined ? found : { ...found, broken: [mistake], facts: [] };
+  if (hasOtherCause) return found;
+  const mistake = findTimingMistake(events, violation);
+  // If no line sets the timeout that is at fault, a leader's long silence may still point to the heartbeats' timer.
+  const isRelevant = ({ kind }: Fact): boolean => kind === "no-heartbeat" && mistake?.subcase === "unplaced-timer";
+  if (mistake !== undefined) return { ...found, broken: [mistake], facts: found.facts?.filter(isRelevant) };
+  const early = describeEarlyCandidate(events, violation);
+  return early.length === 0 ? found : { ...found, facts: (found.facts ?? []).toSpliced(1, 0, ...early) };
 }

@@ -5,6 +5,7 @@
  */
 import { groupBy } from "../base/group-by";
 import {
+  isEarly,
   JITTER_US,
   readElectionTiming,
   summarizeTimers,
@@ -17,7 +18,7 @@ import { formatTimeouts } from "../engine/trace/failover-sample";
 import type { Violation } from "../laws/violation";
 import { protocolIn } from "../protocols/protocols";
 import { findStartOfWait } from "../run/order/beginning";
-import { rule, type Broken, type Rule } from "./diagnosis";
+import { rule, type Broken, type Fact, type Rule } from "./diagnosis";
 import { RECENT_US } from "./trace-index";
 
 /** The advice of the READMEs (docs/internals/bounds.md#the-rate-of-slow-failovers). */
@@ -88,17 +89,14 @@ function describeTimers(timing: Pick<ElectionTiming, "timeouts" | "heartbeatUs">
 
 /** Finds a follower that ran before the next heartbeat was due, or candidates that give up before any reply is back. */
 function findTooShort(scene: Scene): Verdict | undefined {
-  const { candidacies, attempts, timeouts, heartbeatUs = 0, roundTripUs = 0, violation, name } = scene;
+  const { candidacies, attempts, timeouts, heartbeatUs, roundTripUs = 0, violation, name } = scene;
   const rule = "timeouts-outlast-heartbeats";
   const witness = candidacies.findLast(
-    ({ fire, timeout }) =>
-      violation.atUs - fire.atUs < RECENT_US &&
-      timeout?.after === "heartbeat" &&
-      timeout.lengthUs <= heartbeatUs + JITTER_US,
+    ({ fire, timeout }) => violation.atUs - fire.atUs < RECENT_US && isEarly(timeout, heartbeatUs),
   );
   if (witness !== undefined) {
     const { server, timeout } = witness;
-    const what = `The timeout is shorter than the heartbeats. ${name(server)} ran for leader ${ms(timeout!.lengthUs)} after a heartbeat, before the next was due`;
+    const what = `The timeout is shorter than the heartbeats. ${name(server)} ran for leader ${ms(timeout!.lengthUs)} after a heartbeat, before the next one`;
     return { rule, witness, what, isUnplaced: rangeOf(timeouts)[0] >= SHORTEST_US / 2 };
   }
   if (attempts.length < SPLITS_MIN || rangeOf(timeouts)[1] >= roundTripUs) return undefined;
@@ -172,4 +170,13 @@ export function findTimingMistake(events: readonly TraceEvent[], violation: Viol
     // A server that polls has no line that sets this timer.
     ...((verdict.isUnplaced === true || timeout?.arm === undefined) && { subcase: "unplaced-timer" }),
   };
+}
+
+/** If a leader lost its term to a follower that ran too early for an unknown reason, names the two possible ones. */
+export function describeEarlyCandidate(events: readonly TraceEvent[], { law }: Violation): Fact[] {
+  if (law !== "calm" && law !== "same-term") return [];
+  const { candidacies, heartbeatUs } = readElectionTiming(events);
+  if (heartbeatUs === undefined || !candidacies.at(-1)?.isUnexplained) return [];
+  const text = `Heartbeats come every ${Math.floor(heartbeatUs / 1_000)} ms, so either they don't restart the election timeout, or it can be shorter than that.`;
+  return [{ kind: "early-candidate", text }];
 }

@@ -10,6 +10,7 @@ import { line, shown, shownLine, type Shown } from "../base/text/shown";
 import { type Failure, type RunReport } from "../explain/run-report";
 import { DEMANDS } from "../laws/demands";
 import { isOwnError } from "../run/order/simplicity";
+import { missesRate } from "../run/outcome";
 import { describeAudit } from "./audit-note";
 import { chooseBestSentences, type BestSentences } from "./best-sentence";
 import type { CodeContext } from "./code-context";
@@ -55,8 +56,8 @@ export interface BriefOptions extends FailureOptions {
  */
 const MEASURED_DEMANDS: readonly string[] = ["traffic", "state-size", "snapshot-size", "operation-speed", "own"];
 
-function isMeasured(law: string, failovers: RunReport["run"]["failovers"]): boolean {
-  return MEASURED_DEMANDS.includes(law) || (law === "leader" && failovers !== undefined);
+function isMeasured(run: RunReport["run"]): boolean {
+  return MEASURED_DEMANDS.includes(run.violation!.law) || missesRate(run);
 }
 
 /**
@@ -196,7 +197,7 @@ type Claim = [part: keyof Parts, rows?: number | undefined];
 
 /** Returns the parts' claims, most important first. A part that appears again may grow if rows are left. */
 function listClaims(
-  { harm, failovers }: RunReport["run"],
+  run: RunReport["run"],
   { violation: { law } }: Failure,
   { source, sentences }: BestSentences,
   { frame }: Parts,
@@ -204,7 +205,7 @@ function listClaims(
 ): Claim[] {
   // A demand's sentence only repeats its title.
   const violationClaims: Claim[] = law in DEMANDS ? [] : [["what", 4]];
-  const measured: Claim[] = isMeasured(law, failovers) || source === "law" ? [["compared", 4]] : [];
+  const measured: Claim[] = isMeasured(run) || source === "law" ? [["compared", 4]] : [];
   // The other facts are in the same part as the best sentences. Limit the first claim to the best sentences, so that
   // the code excerpt gets its rows before the other facts.
   // If not even one of them fits, the length is 0, and the claim falls back to the maximum.
@@ -221,7 +222,7 @@ function listClaims(
     ["page"],
     ["offers"],
     // This failure costs points only because several extra runs repeated it, so the explanation gets its rows early.
-    ...(harm === "repeated" ? [["harm"] satisfies Claim] : []),
+    ...(run.harm === "repeated" ? [["harm"] satisfies Claim] : []),
     ...measured,
     ["origin"],
     ["stack", 2],

@@ -18,6 +18,11 @@ export function isExtraRun({ edits, auditedAtUs }: Pick<RunOutcome, "edits" | "a
   return auditedAtUs !== undefined || filterEdits(parseEdits(edits), "walk").length > 0;
 }
 
+/** Whether the run failed because too many of its failovers were slow. No single election shows that. */
+export function missesRate({ violation, failovers }: Pick<RunOutcome, "violation" | "failovers">): boolean {
+  return violation?.law === "leader" && failovers !== undefined;
+}
+
 /**
  * The exit codes (docs/internals/determinism.md#verdicts). With several outcomes, the worst wins: 3, then 1, 2 and 0.
  */

@@ -20,7 +20,7 @@ test("changing a limit updates only its numbers in the text", () => {
   const before = readKitFile("labs/2a/README.md");
   const after = withBounds("labs/2a/README.md", before, other);
   expect(after).toContain("**There is a leader within 1.5 s**");
-  expect(after).toMatch(/should fit into\s+1\.5 s|should\s+fit into 1\.5 s/);
+  expect(after).toMatch(/must\s+fit\s+into\s+1\.5 s/);
   expect(after.replaceAll("1.5 s", "5 s")).toBe(before);
 });
 

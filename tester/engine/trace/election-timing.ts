@@ -14,6 +14,10 @@ import { isTurn, splitIntoTurns, type Turn } from "./turns";
 
 /** A timer fires up to 1 ms late, and a heartbeat may take 1.5 ms longer than the one before. */
 export const JITTER_US = 3_000;
+/** A server that runs twice within this time has a short timeout, even if nothing restarts it. */
+const HASTY_US = 200_000;
+/** The heartbeat interval that the READMEs suggest. It stands in for one that a run doesn't show. */
+const USUAL_HEARTBEAT_US = 100_000;
 
 /** One election timeout of a server. */
 export interface Timeout {
@@ -34,6 +38,11 @@ export interface Candidacy {
   timeout: Timeout | undefined;
   /** Whether no request of this term had reached the server before. */
   isUnaware: boolean;
+  /**
+   * Set if a server that polls ran before the next heartbeat was due. Its timeout may be that short, but it may just as
+   * well ignore heartbeats, so `timeout` is unknown.
+   */
+  isUnexplained?: boolean;
 }
 
 export interface ElectionTiming {
@@ -182,21 +191,28 @@ function heartbeatOf({ heartbeatGapsUs, winnerDelaysUs, candidacies }: TimingRea
   return isSteady && candidacies.every(({ timeout }) => timeout?.lengthUs !== delayUs) ? delayUs : undefined;
 }
 
-/**
- * A server that polls, and runs before the next heartbeat is due, may have a short timeout. But it may just as well
- * ignore heartbeats.
- */
-function isAmbiguous({ after, arm, lengthUs }: Timeout, { heartbeatGapsUs }: TimingReader, heartbeatUs = 0): boolean {
-  const hasSeenHeartbeats = heartbeatGapsUs.length > 0;
-  return after === "heartbeat" && arm === undefined && hasSeenHeartbeats && lengthUs <= heartbeatUs + JITTER_US;
+/** Whether a timeout ran out before the next heartbeat was due. */
+export function isEarly(timeout: Timeout | undefined, heartbeatUs = USUAL_HEARTBEAT_US): boolean {
+  return timeout?.after === "heartbeat" && timeout.lengthUs <= heartbeatUs + JITTER_US;
+}
+
+/** Whether servers have repeatedly run again so soon that their timeouts are short, whatever restarts them. */
+function hasHastyServers(candidacies: readonly Candidacy[]): boolean {
+  const gapsUs = [...groupBy(candidacies, ({ server }) => server).values()].flatMap((own) =>
+    own.slice(1).map(({ fire }, i) => fire.atUs - own[i].fire.atUs),
+  );
+  return gapsUs.filter((us) => us < HASTY_US).length > 1;
 }
 
 export function readElectionTiming(events: readonly TraceEvent[]): ElectionTiming {
   const reader = new TimingReader();
   for (const item of splitIntoTurns(events)) if (isTurn(item)) reader.read(item);
   const heartbeatUs = heartbeatOf(reader);
+  const isHasty = hasHastyServers(reader.candidacies);
   const candidacies = reader.candidacies.map((each) =>
-    each.timeout && isAmbiguous(each.timeout, reader, heartbeatUs) ? { ...each, timeout: undefined } : each,
+    !isHasty && isEarly(each.timeout, heartbeatUs) && each.timeout!.arm === undefined
+      ? { ...each, timeout: undefined, isUnexplained: true }
+      : each,
   );
   const expired = candidacies.flatMap(({ timeout }) => timeout ?? []);
   const timed = expired.filter(({ arm }) => arm !== undefined);

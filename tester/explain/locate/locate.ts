@@ -73,7 +73,8 @@ class SuspectSearch {
     if (stuck.isLocked) return stuck;
     if (isDeadlock(violation)) return { ...stuck, step: locateDeadlock(run, this.report.failure!.violation) };
     // Once a mistake is proven, the place where the cluster got stuck later would only mislead.
-    const symptom = this.hasProvenRule ? undefined : stuck.step;
+    const isUnplaced = this.report.diagnosis?.broken.at(0)?.subcase === "unplaced-timer";
+    const symptom = this.hasProvenRule && !isUnplaced ? undefined : stuck.step;
     const diagnosed = this.locateFromDiagnosis() ?? symptom;
     // In a storm of requests, the line that exceeded the budget says little.
     if (diagnosed !== undefined && (this.hasProvenRule || violation.law === "budget"))

@@ -12,6 +12,8 @@ import type { Site } from "../../explain/locate/site";
 import { messagePhrasesIn } from "../../explain/message-phrases";
 import type { RunReport } from "../../explain/run-report";
 import { isAboutReplicas } from "../../explain/service/layers";
+import { findStartOfWait } from "../../run/order/beginning";
+import { missesRate } from "../../run/outcome";
 import { ClientKinds } from "../cluster-view/client-kinds";
 import type { Action } from "./actions";
 import { buildDrawing } from "./drawing";
@@ -106,7 +108,8 @@ function narrateFailingRun(run: NarratedRun, runReport: RunReport, context: Cont
   // An `unmet` event only marks where the tester stopped waiting, so it doesn't show when things went wrong.
   const ruleEvent = originEvent?.kind === "unmet" ? undefined : originEvent;
   const cause = ruleEvent ?? (site && findSuspectEvent(run, site, end));
-  const blame: Blame = { violation, diagnosis: runReport.diagnosis, end, cause, code };
+  const start = missesRate(runReport.run) ? findStartOfWait(run.events) : undefined;
+  const blame: Blame = { violation, diagnosis: runReport.diagnosis, end, cause, code, start };
   const runNarrative =
     story === undefined ? narrateSelectedEvents(run, blame, context) : narrateCounterexample(story, blame);
   const mark = (event: TraceEvent | undefined, change: Partial<NarrativeStep>): unknown =>
@@ -163,6 +166,7 @@ function narrateSelectedEvents(run: NarratedRun, blame: Blame, context: Context)
   // Unlike `add`, this skips an event that would say nothing new, or that is only part of a clerk's search for the
   // leader.
   const offer = (event: TraceEvent, maxSteps: number): void => {
+    if (event.n < (blame.start?.n ?? 0)) return;
     if (narrative.steps.length < maxSteps && outline.wouldAddStep(event) && !request?.isDetour(event))
       add([event], maxSteps);
   };

@@ -23,6 +23,8 @@ export interface Blame {
   cause: TraceEvent | undefined;
   /** The event in which the code frame's line ran. */
   code: TraceEvent | undefined;
+  /** If the run is a series of failovers: the start of the last one, which stands for the others. */
+  start?: TraceEvent | undefined;
 }
 
 type MaybeEvents = readonly (TraceEvent | undefined)[];

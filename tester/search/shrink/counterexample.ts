@@ -19,7 +19,7 @@ import type { EventOf, TraceEvent } from "../../engine/trace/event";
 import { isDelivery, type StepList } from "../../engine/trace/steps";
 import { Trace } from "../../engine/trace/trace";
 import type { RunReply } from "../../run/child/child-messages";
-import { workOf } from "../../run/outcome";
+import { missesRate, workOf } from "../../run/outcome";
 import { SearchBudget } from "../../run/search-loop/budget";
 import { proposeLists, isListable, isStuck, type FailedRun } from "./first-lists";
 import type { Pacing } from "./recorder";
@@ -73,6 +73,7 @@ export async function shrinkRun(name: RunName, plan: ShrinkPlan): Promise<Shrink
   const original = await plan.run({ ...name, trace: "unless passed", runSize: true });
   const none = { original, runs: 1, isComplete: true };
   if (original.outcome.verdict !== "fail") return { ...none, whyNone: "no failure" };
+  if (missesRate(original.outcome)) return { ...none, whyNone: "own demand" };
   if (original.trace === undefined) return { ...none, whyNone: "no trace" };
   const { events } = Trace.parse(original.trace);
   const violation = original.outcome.violation!;
