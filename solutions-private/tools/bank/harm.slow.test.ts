@@ -176,7 +176,7 @@ describe("a flood in every walk", () => {
 
   /** Returns the outcome, and the edits of each run that began. */
   async function follow(change: Change, walkEvents: number, plan = QUICK_FOLLOW_UPS) {
-    const abilities = { ...usual.abilities!, walkEvents, isAudited: false, hasWideWalks: false };
+    const abilities = { ...usual.abilities!, walkEvents, isAudited: false, hasWideWalks: false, servers: [3, 4, 5] };
     const test = { ...usual, abilities };
     const begun: string[] = [];
     const options = { ...plan, begins: (edits: string) => void begun.push(edits) };
