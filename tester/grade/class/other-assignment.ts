@@ -5,7 +5,7 @@
 import { shownLine } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import { describeParts } from "../folder/one-assignment";
-import { partsNamedBy, chooseTargetColumns } from "../formats/gradebook-targets";
+import { partsNamedBy, chooseTargetColumns, readTitle } from "../formats/gradebook-targets";
 import { someNames, type HandedIn } from "../intake/handed-in";
 import { warning, type Listener } from "../listener";
 import type { Gradebook } from "../roster/gradebook-rows";
@@ -28,23 +28,28 @@ function assignmentOf({ name, assignment, start = "" }: HandedIn): string {
 }
 
 /**
- * Whether the gradebook has a column for the lab parts in `named`, but the grades would go into another column that the
- * instructor didn't choose.
+ * Whether the work is another assignment's, unless the instructor says otherwise: the platform itself gives that title,
+ * or the gradebook has another column for the lab parts in `named`.
  */
-function hasOwnColumn(named: readonly string[], { book, parts, gradebookColumn }: Assignment): boolean {
-  if (book === undefined || gradebookColumn !== undefined) return false;
+function needsConfirmation(
+  named: readonly string[],
+  isPlatformTitle: boolean,
+  { book, parts, gradebookColumn }: Assignment,
+): boolean {
+  if (gradebookColumn !== undefined) return false;
+  if (book === undefined) return isPlatformTitle;
   const [filled, second] = chooseTargetColumns(book, parts, undefined);
   const isColumnOfNamedParts = (column: Column): boolean =>
     column !== filled.column && column.meaning === undefined && partsNamedBy(column, parts).join() === named.join();
   // If several columns are filled, --gradebook-column couldn't confirm them, so the caller only warns.
-  return second === undefined && book.table.columns.some(isColumnOfNamedParts);
+  return second === undefined && (isPlatformTitle || book.table.columns.some(isColumnOfNamedParts));
 }
 
 /**
  * Warns of submissions whose names mention other lab parts. Names alone are no proof, because a course may renumber its
  * labs or use one repository all term.
  *
- * @throws UsageError if the gradebook shows that they belong to another assignment
+ * @throws UsageError if the platform or the gradebook shows that they belong to another assignment
  */
 export function checkAssignment(submissions: readonly HandedIn[], graded: Assignment, listener: Listener): void {
   for (const [title, own] of groupBy(submissions, assignmentOf)) {
@@ -52,7 +57,8 @@ export function checkAssignment(submissions: readonly HandedIn[], graded: Assign
     if (named.length === 0 || named.some((part) => graded.parts.includes(part))) continue;
     const names = someNames(own.map(({ name }) => name));
     const problem = `You are grading ${describeParts(graded.parts)}, but the download has work for ${inQuotes(title)}: ${names}.`;
-    if (!hasOwnColumn(named, graded)) warning(listener).result(problem);
+    const isPlatformTitle = own[0].assignment !== undefined && readTitle(title, graded.parts).isClear;
+    if (!needsConfirmation(named, isPlatformTitle, graded)) warning(listener).result(problem);
     else
       throw new UsageError(
         shownLine(`${problem} Correct the download or --labs, or confirm the column with --gradebook-column.`),

@@ -245,6 +245,11 @@ describe("with a column for each assignment,", () => {
       expect(warnings()).toContain("You are grading Lab 2A, but");
     },
   );
+
+  test("another lab's title needs one even if the gradebook has no column for it", async () => {
+    const { grade } = courseWith({ [uploadTo("Lab 2B")]: RAFT });
+    await expect(grade()).rejects.toThrow("You are grading Lab 2A, but");
+  });
 });
 
 test.each([
