@@ -148,6 +148,9 @@ test("after one resubmission, the three commands send one grade", async () => {
   clearLogs(canvas);
   const waiting = await withToken(upload.commands);
   expect([waiting.code, writesTo(canvas)]).toEqual([2, []]);
+  // Her total was given for her old files, so it waits until its row changes.
+  const table = join(course, "grades/adjustments.csv");
+  writeFileSync(table, readFileSync(table, "utf8").replace(new RegExp(`/${student.login},.*`), "$& again"));
   await withToken([download.commands.at(-1)!, grade.commands.at(-1)!]);
   const { stdout, code } = await withToken(upload.commands, "yes\n");
   expect([code, matchesShownOutput(upload.output!, stdout) || stdout]).toEqual([0, true]);

@@ -42,7 +42,8 @@ export function isOtherAssignment(
   { memory }: Pick<EarlierGrading, "memory">,
   assignment: Assignment | undefined,
 ): boolean {
-  const [old, now] = [memory?.assignment?.url, assignment?.url];
+  const old = memory?.assignment?.url;
+  const now = assignment?.url;
   return old !== undefined && now !== undefined && old !== now;
 }
 

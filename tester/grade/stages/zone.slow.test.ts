@@ -8,7 +8,8 @@ const { timeZone: _, ...UNSTATED } = LATE;
 /** Five hours behind this machine, so that 21:30 there is after midnight here. It is never UTC. */
 const HOURS = SystemZone.instance.offset(Date.UTC(2026, 11, 7)) / 60;
 const OFFSET = Math.floor(HOURS === 5 ? -1 : HOURS - 5);
-const [WRITTEN, ZONE] = [`${OFFSET < 0 ? "" : "+"}${OFFSET}:00`, `Etc/GMT${OFFSET < 0 ? "+" : ""}${-OFFSET}`];
+const WRITTEN = `${OFFSET < 0 ? "" : "+"}${OFFSET}:00`;
+const ZONE = `Etc/GMT${OFFSET < 0 ? "+" : ""}${-OFFSET}`;
 
 test("without any time, nobody has a grade until the instructor says that nobody was late", async () => {
   const { grade, imported, said } = courseWith(BOTH);

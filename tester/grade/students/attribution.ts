@@ -91,6 +91,11 @@ function whyLatenessIsUnknown(
   return hasAnyTimes ? undefined : "no times";
 }
 
+/** A roster may have times only for the late students. */
+function hasTimeOrStatus({ submittedAtMs, status }: Enrolled): boolean {
+  return submittedAtMs !== undefined || status?.hasSubmitted === true;
+}
+
 /** Whether an input has a time, a date or a flag for this submission, or would have a flag if it were late. */
 function showsLateness({ platform, datesMs, timing }: TimedSubmission): boolean {
   const { submittedAtMs, isFlagged, problems } = timing;
@@ -145,10 +150,7 @@ export function attributeGrades(
   const attempts = new Map([...countedFor.keys()].map((student) => [studentKey(student), attemptsOf(student)]));
   const namesOf = (matches: (each: (typeof attributed)[number]) => boolean): string[] =>
     attributed.filter(matches).map(({ name }) => name);
-  // A roster may have times only for the late students.
-  const hasAnyTimes =
-    attributed.some(showsLateness) ||
-    !!roster?.students.some(({ submittedAtMs, status }) => submittedAtMs ?? status?.hasSubmitted);
+  const hasAnyTimes = attributed.some(showsLateness) || !!roster?.students.some(hasTimeOrStatus);
   const teammates = attributed.flatMap(({ students, authors }) => students.filter((owner) => !authors.includes(owner)));
   return {
     grades: grades.map((grade) => {
