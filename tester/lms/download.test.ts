@@ -1,10 +1,11 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { CLASS_FILE } from "../grade/platforms/downloaded/class-file";
 import { DOWNLOADED } from "../grade/platforms/downloaded/downloaded";
 import type { Manifest } from "../grade/platforms/platform";
 import { clearLogs, enrollClass, LATE, ON_TIME } from "./canvas/class.fixture";
 import { CanvasStandIn } from "./canvas/stand-in.fixture";
+import { earlierFolderOf } from "./class-plan";
 import { NO_INTERFERENCE } from "./server.fixture";
 import { classIn, download, scratchFolders, TOKEN } from "./session.fixture";
 
@@ -57,15 +58,45 @@ test("a second download fetches only new attempts, and keeps the files that they
   expect(await download(canvas.url, out)).toMatchObject({ fetched: ["s7"], replaced: ["s7"] });
   expect(canvas.store.log).toHaveLength(1);
   expect(readdirSync(join(out, "s7"))).toEqual(["lab.zip"]);
-  expect(read(".earlier/s7/raft.ts")).toBe("// by s7");
+  expect(read(`${classIn(out).submissions[4].earlier[0].folder}/raft.ts`)).toBe("// by s7");
   expect(classIn(out).students[7]).toMatchObject({ login: "renamed", folder: "s8" });
 });
 
-test("a student who has changed groups keeps her own work, and a newcomer shares her group's", async () => {
-  canvas.students[9].group = 1;
-  canvas.students[6].group = canvas.students[7].group = 2;
+test("a team is those who submitted together, whichever groups they are in now", async () => {
+  const [, second, third] = canvas.students;
+  const folders = async (): Promise<unknown[]> =>
+    (await download(canvas.url, out)).contents.students.map(({ folder }) => folder).filter((_, i) => i < 3 || i > 7);
+  canvas.students[9].group = canvas.students[8].group = 1;
+  second.group = 2;
+  canvas.enroll("Student 11", "s11", { group: 2 });
+  expect(await folders()).toEqual(["group-1", "group-1", "group-1", "s9", undefined, undefined]);
+  canvas.submit(third, { "raft.ts": "again" }, LATE);
+  expect(await folders()).toEqual(["group-1", "s2", "group-1", "group-1", "group-1", undefined]);
+  expect(read("s2/raft.ts")).toBe("// by s3");
+});
+
+test("a second download at the same time is refused, and changes nothing", async () => {
+  let second: Promise<unknown> | undefined;
+  canvas.site.interfere = async ({ url }, handle) => {
+    if (url.pathname.endsWith("/sections")) await (second ??= download(canvas.url, out).catch(String));
+    return handle();
+  };
   await download(canvas.url, out);
-  expect([6, 7, 9].map((i) => classIn(out).students[i].folder)).toEqual(["s7", "s8", "group-1"]);
+  expect(await second).toContain("writing into this folder");
+  expect(readdirSync(out).filter((name) => !/^s\d$/.test(name))).toEqual([".gitignore", "group-1", CLASS_FILE]);
+});
+
+test("a download that was killed before its first class file, or just after a move, resumes", async () => {
+  mkdirSync(join(out, ".download"), { recursive: true });
+  await download(canvas.url, out);
+  const { version } = classIn(out).submissions[4];
+  canvas.submit(canvas.students[6], { "lab.zip": "new" }, LATE);
+  mkdirSync(join(out, ".earlier"));
+  renameSync(join(out, "s7"), join(out, earlierFolderOf("s7", version)));
+  expect(asTheGraderSeesIt().submissions.get("s7")?.problem).toContain("Run raftlab download again");
+  await download(canvas.url, out);
+  expect([readdirSync(join(out, ".earlier")).length, read("s7/lab.zip")]).toEqual([1, "new"]);
+  expect([...asTheGraderSeesIt().submissions.keys()]).toContain(earlierFolderOf("s7", version));
 });
 
 test("a file that doesn't arrive whole withholds one grade, until the next download has it", async () => {
@@ -88,8 +119,8 @@ test("an interrupted download leaves no old file under a new time", async () => 
     return handle();
   };
   await expect(download(canvas.url, out)).rejects.toThrow("doesn't accept the token");
-  expect(existsSync(join(out, "s7/raft.ts"))).toBe(false);
-  expect(asTheGraderSeesIt().submissions.get("s7")?.problem).toContain('lacks its file "raft.ts"');
+  expect(readdirSync(join(out, "s7"))).toEqual([]);
+  expect(asTheGraderSeesIt().submissions.get("s7")?.problem).toContain('lacks its file "raft-1.ts"');
 });
 
 test("a file above the limit isn't fetched, and withholds the grade only if it may be code", async () => {
@@ -122,9 +153,11 @@ test("no name leaves its folder or replaces another file", async () => {
     "a",
     "a/b",
     "RAFT.ts",
+    "raft.ts.new",
     "raft.ts",
     `${"明".repeat(200)}.ts`,
   ];
+  canvas.students[6].usedNames = [];
   canvas.submit(canvas.students[6], Object.fromEntries(names.map((name) => [name, name])), ON_TIME);
   Object.assign(canvas.students[6], { login: "../..", name: "../.." });
   await download(canvas.url, out);

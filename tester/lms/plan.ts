@@ -4,94 +4,167 @@
  * confirms it.
  */
 import { groupBy } from "../base/group-by";
-import { uploadedPoints } from "./page-name";
+import { deadlineAt, type Facts } from "../grade/platforms/downloaded/class-file";
+import { factsOf, findChangedLateness, findChangedWork } from "./facts";
+import { hasPointsOf, parsePageName } from "./page-name";
+import type { SentLog } from "./sent-log";
 import type { Assignment, Cell, Mark } from "./service";
 
 /** What the graded folder has for a student. */
 export interface Result {
-  /** Her cell's version at the time of the download. */
-  version: string;
+  /** Her cell at the time of the download. An older folder has only the version. */
+  facts: Facts | Pick<Facts, "version" | "page">;
+  /** Her submission's name, which her teammates share. */
+  submission?: string | undefined;
   /** Absent if she has no grade. */
   mark?: Mark;
   /** Set if she has submitted, but has no grade yet. */
-  isWithheld?: boolean;
+  isWithheld?: boolean | undefined;
+  /** Her 0, if nothing in the folder may be hers. It is due after `afterMs` and after the platform's deadline. */
+  ifMissing?: { mark: Mark; afterMs: number };
 }
 
-/** What the upload does for one student. `same` means that the platform already has her mark. */
-export type Step = { cell: Cell } & (
-  | { kind: "send"; mark: Mark }
-  | { kind: "same" | "no submission" }
-  /** `left`: the student is left alone for good. `held`: her grade waits until the instructor has done something. */
-  | { kind: "left" | "held"; why: string }
-);
+/** What the decisions need, beside a cell. */
+export interface Upload {
+  assignment: Assignment;
+  /** By user. */
+  results: ReadonlyMap<string, Result>;
+  log: SentLog;
+}
 
-/** @param result undefined if she wasn't in the download */
-export function decide(cell: Cell, result: Result | undefined, assignment: Assignment): Step {
-  const { version = "", mark, isWithheld } = result ?? {};
-  const { points } = cell;
-  const retainedText = points === undefined ? "" : `, and keeps ${points}`;
+/** What the upload does for one student. */
+export type Step = { cell: Cell } &
+  /** `same`: the platform already has her mark. */
+  (
+    | { kind: "send" | "same"; mark: Mark }
+    | { kind: "no submission" }
+    /** `left`: the student is left alone for good. `held`: her grade waits until the instructor has done something. */
+    | { kind: "left" | "held"; why: string; isStale?: true }
+  );
+
+const NO_GRADE: Mark = { points: undefined, isFinal: false, comment: "" };
+
+function keeping({ points }: Cell): string {
+  return points === undefined ? "" : `, and keeps ${points}`;
+}
+
+export function decide(reading: Cell, upload: Upload): Step {
+  const cell = upload.log.complete(reading);
+  const { facts = { version: "" }, mark, isWithheld } = upload.results.get(cell.user) ?? {};
   if (cell.isExcused) return { cell, kind: "left", why: "is excused" };
-  if (cell.version !== version) return { cell, kind: "held", why: `has submitted since the download${retainedText}` };
-  if (isWithheld) return { cell, kind: "held", why: `has no grade yet${retainedText}` };
-  if (mark !== undefined) return decideOnMark(cell, mark, assignment);
-  // She has no grade in the graded folder, but the platform still has the points of an earlier upload.
-  const hasStaleUpload = points !== undefined && points === uploadedPoints(cell.pages);
-  return hasStaleUpload
-    ? { cell, kind: "held", why: `has lost the grade: remove the ${points} by hand` }
-    : { cell, kind: "no submission" };
+  const change =
+    findChangedWork(cell, facts) ?? (mark && findChangedLateness(cell, recordOf(cell, upload), mark.isFinal));
+  if (change) return { cell, kind: "held", why: `${change} since the download${keeping(cell)}`, isStale: true };
+  if (isWithheld) return { cell, kind: "held", why: `has no grade yet${keeping(cell)}` };
+  return mark === undefined ? decideWithoutGrade(cell, upload) : decideOnMark(cell, mark, upload);
 }
 
-function decideOnMark(cell: Cell, mark: Mark, assignment: Assignment): Step {
-  const { points } = cell;
-  if (isDelivered(cell, mark)) return { cell, kind: "same" };
+/** A fact that the folder hasn't recorded counts as unchanged. */
+function recordOf(cell: Cell, { results }: Upload): Facts {
+  const facts = results.get(cell.user)?.facts;
+  return facts && "team" in facts ? facts : factsOf(cell);
+}
+
+function decideWithoutGrade(cell: Cell, upload: Upload): Step {
+  const { ifMissing } = upload.results.get(cell.user) ?? {};
+  const { points, dueMs } = cell;
+  const isUploaded = hasUploadedPoints(cell, upload);
+  const hasNothing = cell.version === "" && !cell.isOutsider;
+  // Points without a grader come from the platform's own policy for missing work.
+  if (hasNothing && ifMissing !== undefined && (points !== undefined || cell.counted === undefined)) {
+    const isOverdue = dueMs !== undefined && Date.now() > Math.max(deadlineAt(dueMs), ifMissing.afterMs);
+    if (isOverdue) return decideOnMark(cell, ifMissing.mark, upload);
+    // Her deadline has moved since she got the 0.
+    const hasZero = points === undefined ? parsePageName(cell.pages.at(-1))?.points === 0 : points === 0 && isUploaded;
+    if (hasZero) return decideOnMark(cell, NO_GRADE, upload);
+  }
+  if (isUploaded && points !== 0)
+    return { cell, kind: "held", why: `has lost the grade: remove the ${points} by hand` };
+  if (hasNothing) return { cell, kind: "no submission" };
+  return { cell, kind: "left", why: `isn't known as an author of the team's work${keeping(cell)}: see --match` };
+}
+
+function decideOnMark(cell: Cell, wanted: Mark, upload: Upload): Step {
+  const { points, pageWaitsUntil } = cell;
+  const mark = { ...wanted, keepsFeedback: pageWaitsUntil !== undefined };
+  if (isDelivered(cell, mark)) return { cell, kind: "same", mark };
+  const replacesPoints = points !== undefined && points !== mark.points;
   // Points that differ from both the new mark and the last upload were entered by a person, and are never overwritten.
-  if (points !== undefined && points !== mark.points && points !== uploadedPoints(cell.pages))
+  if (replacesPoints && !hasUploadedPoints(cell, upload))
     return { cell, kind: "left", why: `has ${points}, entered by hand; raftlab gives ${mark.points}` };
-  if (cell.closed !== undefined) return { cell, kind: "held", why: `doesn't get ${mark.points}: ${cell.closed}` };
-  if (mark.points > assignment.maximum && !assignment.takesBonus)
-    return { cell, kind: "held", why: `doesn't get ${mark.points}: the platform takes no more than the maximum` };
-  return { cell, kind: "send", mark };
+  const obstacle = (replacesPoints ? whyNotOurs(cell, upload) : undefined) ?? whyRefused(cell, mark, upload.assignment);
+  if (obstacle === undefined) return { cell, kind: "send", mark };
+  const what = mark.points === undefined ? `keeps ${points}` : `doesn't get ${mark.points}`;
+  return { cell, kind: "held", why: `${what}: ${obstacle}` };
+}
+
+/** Whether her points are those of her newest page, or of a later upload from this folder that brought no page. */
+function hasUploadedPoints({ user, points, pages }: Cell, { log, assignment }: Upload): boolean {
+  const sent = log.pagesOf(user);
+  const candidates = [pages.at(-1), ...sent.slice(sent.lastIndexOf(pages.at(-1)!) + 1)];
+  return candidates.some((page) => hasPointsOf(page, points, assignment.maximum));
 }
 
 /**
- * Whether the platform already has the mark: the same points, the page as the newest one and not duplicated, and no
- * late deduction on top of points that already include the course's penalty.
+ * Returns why this folder must not replace an upload of another. It may if it was graded afterward, unless that would
+ * undo an adjustment that it lacks.
  */
-function isDelivered({ points, pages, isPenalized }: Cell, mark: Mark): boolean {
-  const hasPageOnce = pages.at(-1) === mark.page.name && pages.at(-2) !== mark.page.name;
-  return points === mark.points && hasPageOnce && !(isPenalized && mark.isFinal);
+function whyNotOurs(cell: Cell, upload: Upload): string | undefined {
+  const name = cell.pages.at(-1)!;
+  const page = parsePageName(name);
+  if (page?.maximum === undefined || upload.log.pagesOf(cell.user).includes(name)) return undefined;
+  const start = `another graded folder has sent ${cell.points}`;
+  if (page.isAdjusted) return `${start}, with an adjustment. Use that folder, or clear the grade on the platform`;
+  return name === upload.results.get(cell.user)?.facts.page ? undefined : `${start} since the download`;
 }
 
-const SHARED_GRADE_REASON =
-  'is in a group whose grades must differ: turn on "Assign Grades to Each Student Individually"';
+function whyRefused(cell: Cell, { points, isFinal }: Mark, assignment: Assignment): string | undefined {
+  if (cell.closed !== undefined) return cell.closed;
+  if (isPenalizedTwice(cell, { points, isFinal }) && assignment.howToEndPenalty)
+    return `the platform would add its late penalty to yours, so ${assignment.howToEndPenalty}`;
+  if (points === cell.points) return undefined;
+  if (cell.isLocked) return "the grade is locked or overridden in the gradebook";
+  const isTooHigh = (points ?? 0) > assignment.maximum && !assignment.takesBonus;
+  return isTooHigh ? "the platform takes no more than the maximum" : undefined;
+}
 
-/**
- * Decides for each student. Where the platform gives one grade to a whole group, a grade is sent only if it is right
- * for every member.
- *
- * @param results by user
- */
-export function planUpload(
-  cells: readonly Cell[],
-  results: ReadonlyMap<string, Result>,
-  assignment: Assignment,
-): Step[] {
-  const steps = cells.map((cell) => decide(cell, results.get(cell.user), assignment));
+export function isPenalizedTwice(cell: Cell, { points, isFinal }: Pick<Mark, "points" | "isFinal">): boolean {
+  return cell.isPenalized && isFinal && points !== 0;
+}
+
+/** Whether the platform has the mark's points with no second penalty, and its page as the newest and only once. */
+function isDelivered(cell: Cell, mark: Mark): boolean {
+  const [last, before] = [cell.pages.at(-1), cell.pages.at(-2)];
+  const hasPage = mark.keepsFeedback || (last === mark.page?.name && (last === undefined || before !== last));
+  return cell.points === mark.points && hasPage && !isPenalizedTwice(cell, mark);
+}
+
+/** Decides for each student, and holds those whose grade depends on a teammate's cell. */
+export function planUpload(cells: readonly Cell[], upload: Upload): Step[] {
+  const steps = cells.map((cell) => decide(cell, upload));
+  const submissionOf = ({ cell }: Step): string | undefined => upload.results.get(cell.user)?.submission;
+  const stale = new Set(steps.filter((step) => "isStale" in step).map(submissionOf));
   const groups = groupBy(steps, ({ cell }) => cell.group);
-  return steps.map((step) => {
+  return steps.map((step): Step => {
     const { cell } = step;
-    if (step.kind !== "send" || cell.group === undefined) return step;
-    const isSafe = groups.get(cell.group)!.every((other) => mayShare(other, step.mark, cell));
-    return isSafe ? step : { cell, kind: "held", why: SHARED_GRADE_REASON };
+    if (step.kind !== "send") return step;
+    // A team gets the latest deadline of its members.
+    if (submissionOf(step) !== undefined && stale.has(submissionOf(step)))
+      return { cell, kind: "held", why: `has a teammate whose facts have changed${keeping(cell)}`, isStale: true };
+    const isSafe = cell.group === undefined || groups.get(cell.group)!.every((each) => mayShare(each, step.mark, cell));
+    return isSafe ? step : { cell, kind: "held", why: `doesn't get ${step.mark.points ?? "a change"}: ${ONE_GRADE}` };
   });
 }
+
+export const ONE_GRADE =
+  'Canvas gives the whole group one grade, so edit the assignment, and turn on "Assign Grades to Each Student Individually"';
 
 /**
  * Whether it is harmless that sending `mark` for `cell` also writes it for this teammate. The platform skips an excused
  * teammate, unless the write also waives the late policy, which would end her excuse.
  */
 function mayShare(teammate: Step, mark: Mark, cell: Cell): boolean {
-  if (teammate.cell.isExcused) return !(cell.isPenalized && mark.isFinal);
-  if (teammate.kind === "send") return teammate.mark.points === mark.points;
-  return teammate.kind === "same" && teammate.cell.points === mark.points;
+  if (teammate.cell.isExcused) return !isPenalizedTwice(cell, mark);
+  if (teammate.kind === "no submission") return mark.points === undefined && teammate.cell.points === undefined;
+  return "mark" in teammate && teammate.mark.points === mark.points;
 }

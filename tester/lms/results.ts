@@ -5,55 +5,61 @@
 import { UsageError } from "../base/usage-error";
 import { readGradesFile } from "../grade/folder/grades-file";
 import { readMemoryFile } from "../grade/folder/memory-file";
-import { standalonePage } from "../grade/pages/standalone-page";
-import { originSchema } from "../grade/platforms/downloaded/class-file";
-import { hasTotal, type Grade } from "../grade/result";
-import { scalePoints, sheetLines, sheetOf } from "../grade/sheet";
-import { pageNameOf } from "../grade/students/own-grade";
+import { deadlineAt, originSchema, type Origin } from "../grade/platforms/downloaded/class-file";
+import { hasTotal } from "../grade/result";
 import { gradeFinder, hasLostSubmission } from "../grade/students/published";
 import type { StudentRow } from "../grade/students/row";
 import { personOf } from "../grade/students/table";
-import { pageName } from "./page-name";
+import { deadlineWith, type LateRule } from "../grade/time/deadline";
+import { markFor, markForMissingWork } from "./marks";
 import type { Result } from "./plan";
-import type { Mark } from "./service";
 
 export interface GradedClass {
   url: string;
+  /** The assignment's maximum at the time of the download. */
+  maximum: number;
   /** The lab parts that were graded. */
   labs: string[];
-  /** Whether the grading had a late penalty. */
-  chargesLateness: boolean;
-  /** Returns the results by user, with points out of `maximum`. */
-  resultsFor(maximum: number): Map<string, Result>;
+  /** Whether a submission belongs to no known student, and wasn't declared to be nobody's. */
+  hasUnmatched: boolean;
+  /** By user. */
+  results: Map<string, Result>;
 }
 
 /** @throws UsageError if the folder has no grades of a download */
 export function readGradedClass(out: string): GradedClass {
   const { grades, students: rows = [], provenance } = readGradesFile(out);
-  const { data: origin } = originSchema.safeParse(readMemoryFile(out)?.assignment);
+  const memory = readMemoryFile(out);
+  const { data: origin } = originSchema.safeParse(memory?.assignment);
   if (origin === undefined)
     throw new UsageError(
       `The submissions in ${out} didn't come from raftlab download, so there is nowhere to upload to.`,
     );
-  const chargesLateness = (provenance?.late?.percentADay ?? 0) > 0;
-  // Is there a graded submission that belongs to no known student, and wasn't declared to be nobody's?
+  const { url, maximum } = origin;
+  const late = provenance?.late ?? { percentADay: 0 };
+  const grading = { out, maximum, isFinal: late.percentADay > 0, changes: memory?.history?.lastChanges ?? [] };
+  const zero = markForMissingWork(grading);
   const hasUnmatched = grades.some(({ students = [], isForNobody }) => students.length === 0 && !isForNobody);
   const gradeOf = gradeFinder(grades);
   const byUser = new Map(rows.map((row) => [personOf(row).canvasId, row]));
-  const resultOf = ({ user, version }: (typeof origin.students)[number], maximum: number): Result => {
-    const row = byUser.get(user);
+  const resultOf = (facts: Origin["students"][number]): Result => {
+    const row = byUser.get(facts.user);
     const grade = row && gradeOf(row);
-    if (grade && hasTotal(grade)) return { version, mark: markFor(grade, out, maximum, chargesLateness) };
-    // She has submitted (her version isn't ""), and her work may be one that wasn't matched to her. Her grade is then
-    // withheld, instead of counting as no submission.
-    const mayBeUnmatched = version !== "" && (row === undefined || hasUnmatched);
-    return { version, isWithheld: mayBeUnmatched || (row !== undefined && awaitsGrade(row)) };
+    if (grade && hasTotal(grade))
+      return { facts, submission: grade.submission, mark: markFor(grade, facts.isPenalized === true, grading) };
+    // A submission without a student may be hers.
+    if (row === undefined || hasUnmatched)
+      return { facts, isWithheld: facts.version !== "" || (row && awaitsGrade(row)) };
+    if (grade !== undefined || awaitsGrade(row)) return { facts, isWithheld: true };
+    return { facts, ifMissing: { mark: zero, afterMs: lastMomentOf(row, facts.due, late) } };
   };
+  const labs = grades.at(0)?.labs.map(({ lab }) => lab) ?? [];
   return {
-    url: origin.url,
-    labs: grades.at(0)?.labs.map(({ lab }) => lab) ?? [],
-    chargesLateness,
-    resultsFor: (maximum) => new Map(origin.students.map((student) => [student.user, resultOf(student, maximum)])),
+    url,
+    maximum,
+    labs,
+    hasUnmatched,
+    results: new Map(origin.students.map((each) => [each.user, resultOf(each)])),
   };
 }
 
@@ -61,15 +67,8 @@ function awaitsGrade(row: StudentRow): boolean {
   return row.submissions.length > 0 || row.isWaiting || row.isMissing || hasLostSubmission(row);
 }
 
-/**
- * Returns what to upload for a grade: its points scaled to `maximum`, its report page, and a comment. `isFinal` says
- * that the points already include the course's late penalty.
- */
-function markFor(grade: Grade, out: string, maximum: number, isFinal: boolean): Mark {
-  const sheet = sheetOf(grade);
-  const points = scalePoints(sheet, maximum);
-  const read = (): string => standalonePage(out, pageNameOf(grade));
-  const scaled = points === sheet.earned ? [] : [`In this gradebook: ${points} of ${maximum} points`];
-  const comment = [...sheetLines(grade, sheet), ...scaled, "Download the attached page to see why."].join("\n");
-  return { points, isFinal, page: { name: pageName(points, read()), read }, comment };
+/** Returns until when her work would be on time by the course's own deadline, roster and grace. */
+function lastMomentOf({ extension = "" }: StudentRow, due: string | undefined, late: LateRule): number {
+  const ownMs = deadlineWith(extension, late.dueMs ?? 0);
+  return Math.max(ownMs, deadlineAt(due ?? 0)) + 60_000 * (late.graceMinutes ?? 0);
 }

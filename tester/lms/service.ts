@@ -11,8 +11,8 @@ export interface Assignment {
   dueMs: number | undefined;
   /** Whether a grade may exceed the maximum. */
   takesBonus: boolean;
-  /** Whether the platform deducts points for late work by itself. */
-  deductsForLateness: boolean;
+  /** How the instructor turns off the platform's late penalty, as a clause. Absent if `save` can waive it. */
+  howToEndPenalty?: string;
   /** A sentence for each setting that rules out an upload. */
   obstacles: string[];
   /** A sentence for each setting that the instructor should know of before she agrees to one. */
@@ -20,45 +20,53 @@ export interface Assignment {
 }
 
 export interface RemoteFile {
-  /** As the student named it, so it may be anything. */
+  /** As the student or the platform named it, so it may be anything. */
   name: string;
   url: string;
   sizeBytes: number;
+  /** Set if a file can be older than its attempt. */
+  changedAtMs?: number;
 }
 
-/** The newest attempt of a student or a team. */
-export interface Work {
-  /** The same for all who share this work, and for all its attempts. */
-  owner: string;
+export interface Attempt {
   /** Changes with each new attempt or file. */
   version: string;
   submittedAtMs: number;
   files: RemoteFile[];
+}
+
+/** What a student or a team has handed in. */
+export interface Work {
+  /** The same for all who submitted this work together. */
+  owner: string;
+  /** At least one, oldest first. */
+  attempts: Attempt[];
+  isDraft?: boolean;
+  /** Set if the platform gives each author a copy, so that it knows them even after the teams change. */
+  hasKnownAuthors?: true;
   /** Set if the platform shows it for several students who are no team, and can't say whose it is. */
   isUnclaimed?: boolean;
 }
 
-export interface Participant {
+/** A student, her work and her entry in the assignment's gradebook column, as the platform has them now. */
+export interface Cell {
   /** The platform's number for this user. */
   user: string;
   name: string;
   id: string;
   login: string;
   section: string;
+  /** The team that she submitted with, or else her present one. */
   team: string;
-  /** Her own deadline, after overrides and extensions. */
+  /** Her own deadline, after overrides and extensions. Undefined if she has none, or if it is waived. */
   dueMs: number | undefined;
-  /** What her {@link Cell} has as its `version` now. */
-  version: string;
-  work: Work | undefined;
-}
-
-/** A student's entry in the assignment's gradebook column, as the platform has it now. */
-export interface Cell {
-  user: string;
-  name: string;
+  /** The late days that a grader has typed. They replace the time of her work. */
+  daysLate?: number | undefined;
   /** Changes when she submits. It is "" until she does. */
   version: string;
+  work: Work | undefined;
+  /** Set if her present or former team has work that the platform doesn't show as hers. */
+  isOutsider: boolean;
   /** The points that a grader has entered. */
   points: number | undefined;
   /** The points in the gradebook, after the platform's own deductions. */
@@ -66,28 +74,47 @@ export interface Cell {
   /** The file names of the pages (HTML grade reports) that `upload` has attached, oldest first. */
   pages: string[];
   isExcused?: boolean;
+  /** Set if the gradebook fixes her points, so that only her page can change. */
+  isLocked?: boolean;
   /** Set if the platform can't take a grade for her for another reason, which this gives as a clause. */
   closed?: string | undefined;
-  /** Whether the gradebook hides her grade from her. */
-  isHidden?: boolean;
-  /** Whether the platform's late policy applies to her work. */
-  isPenalized?: boolean;
+  /** Set if she wouldn't see a new grade at once. The clause follows "until". */
+  hiddenUntil?: string | undefined;
+  /** Set if she must not get a page yet. The clause follows "until". */
+  pageWaitsUntil?: string | undefined;
+  /** Set if the platform doesn't show her feedback, so that `pages` is empty. */
+  unseen?: Unseen | undefined;
+  /** Whether the platform's late penalty applies to her work. */
+  isPenalized: boolean;
   /** The same for all students whose grade the platform overwrites together with hers. */
   group?: string | undefined;
 }
 
-/** Returns a cell's `name`. Two students may have the same name. */
-export function labelOf(name: string, login: string | null | undefined): string {
-  return login ? `${name} (${login.replace(/@.*/, "")})` : name;
+export interface Unseen {
+  /** Changes whenever someone saves her grade or feedback. It is "" until then. */
+  stamp: string;
+  /** Set if she has points, and the platform doesn't show those either. */
+  hasPoints: boolean;
 }
 
-/** What a student should get: her points, her report page and a comment. */
+export interface Page {
+  name: string;
+  /**
+   * A page can have megabytes, so it is read when it is sent.
+   *
+   * @param seenPoints the points of the last page that she could see
+   */
+  read: (seenPoints?: number) => string;
+}
+
+/** What a student should get: her points, her report page and a comment. Without points, an earlier upload is undone. */
 export interface Mark {
-  points: number;
+  points: number | undefined;
   /** Whether the points already follow the course's late rule, so that the platform must deduct nothing. */
   isFinal: boolean;
-  /** A page can have megabytes, so it is read when it is sent. */
-  page: { name: string; read: () => string };
+  page?: Page | undefined;
+  /** Set if only the points change, and all feedback stays as it is. */
+  keepsFeedback?: boolean;
   comment: string;
 }
 
@@ -95,11 +122,10 @@ export type OnProgress = (done: number, total: number) => void;
 
 export interface Service {
   readonly assignment: Assignment;
-  listParticipants(onProgress: OnProgress): Promise<Participant[]>;
-  fetchFile(file: RemoteFile): Promise<Uint8Array>;
   listCells(onProgress: OnProgress): Promise<Cell[]>;
   /** Reads a listed cell again. */
   readCell(user: string): Promise<Cell>;
+  fetchFile(file: RemoteFile): Promise<Uint8Array>;
   /**
    * Writes what a cell lacks of a mark, judging by its last reading. After an error, some of that may have arrived, so
    * read the cell again before another try.

@@ -7,6 +7,8 @@ import { downloadClass, type DownloadResult } from "./download";
 import { withService } from "./open-service";
 import { pageName } from "./page-name";
 import { planUpload, type Result, type Step } from "./plan";
+import { cautionLines } from "./plan-text";
+import { SentLog } from "./sent-log";
 import { uploadMarks } from "./upload";
 
 export const TOKEN = "7~ThisTokenMustStaySecret";
@@ -32,28 +34,38 @@ export function pageFor(name: string, points: number): string {
   return `<h1>${name}</h1>${points}`;
 }
 
+/** A graded folder, as `upload` reads it. */
+export interface Graded {
+  out: string;
+  results: ReadonlyMap<string, Result>;
+}
+
 /** @param points by folder. A submission without any has no grade yet. */
-export function resultsOf(out: string, points: Readonly<Record<string, number>>, isFinal = true): Map<string, Result> {
-  return new Map(
-    classIn(out).students.map(({ user, version, folder = "" }): [string, Result] => {
-      if (!(folder in points)) return [user, { version, isWithheld: version !== "" }];
-      const html = pageFor(folder, points[folder]);
-      const page = { name: pageName(points[folder], html), read: () => html };
-      return [user, { version, mark: { points: points[folder], isFinal, page, comment: "Your grade" } }];
-    }),
-  );
+export function resultsOf(out: string, points: Readonly<Record<string, number>>, isFinal = true): Graded {
+  const { students, maximum } = classIn(out);
+  const resultOf = (facts: ClassFile["students"][number]): Result => {
+    const { folder = "" } = facts;
+    if (!(folder in points)) return { facts, isWithheld: facts.version !== "" };
+    const html = pageFor(folder, points[folder]);
+    const page = { name: pageName({ points: points[folder], maximum, isAdjusted: false }, html), read: () => html };
+    return { facts, submission: folder, mark: { points: points[folder], isFinal, page, comment: "Your grade" } };
+  };
+  return { out, results: new Map(students.map((student) => [student.user, resultOf(student)])) };
 }
 
 /** @param whileAsking runs between the plan and the first write */
 export function upload(
   url: string,
-  results: ReadonlyMap<string, Result>,
+  { out, results }: Graded,
   whileAsking?: () => void,
-): Promise<{ plan: Step[]; outcomes: Step[] }> {
+): Promise<{ plan: Step[]; outcomes: Step[]; cautions: string[] }> {
   return withService(url, QUICK, async (session) => {
-    const plan = planUpload(await session.service.listCells(() => undefined), results, session.service.assignment);
+    const { assignment } = session.service;
+    const context = { assignment, results, log: new SentLog(out) };
+    const plan = planUpload(await session.service.listCells(() => undefined), context);
     whileAsking?.();
-    return { plan, outcomes: await uploadMarks(session, plan, results, () => undefined) };
+    const outcomes = await uploadMarks(session, plan, context, () => undefined);
+    return { plan, outcomes, cautions: cautionLines(plan, assignment) };
   });
 }
 
@@ -63,6 +75,6 @@ export function readSettings(url: string): Promise<{ obstacles: string[]; cautio
 
 /** Returns each step's reason, or else its kind, by the student's login or name. */
 export function inWords(steps: readonly Step[]): Record<string, string> {
-  const keyOf = ({ cell: { name } }: Step): string => /\(([^@)]*)/.exec(name)?.[1] ?? name;
+  const keyOf = ({ cell: { name, login } }: Step): string => login.replace(/@.*/, "") || name;
   return Object.fromEntries(steps.map((step) => [keyOf(step), "why" in step ? step.why : step.kind]));
 }

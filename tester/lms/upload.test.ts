@@ -1,9 +1,18 @@
 import { clearLogs, enrollClass, LATE, pagesOf, writesTo } from "./canvas/class.fixture";
 import { CanvasStandIn, TEACHER, type Student } from "./canvas/stand-in.fixture";
 import { pageName } from "./page-name";
-import { cautionLines, outcomeLines, planLines } from "./plan-text";
-import type { Assignment } from "./service";
-import { download, inWords, pageFor, readSettings, resultsOf, scratchFolders, TOKEN, upload } from "./session.fixture";
+import { outcomeLines, planLines } from "./plan-text";
+import {
+  classIn,
+  download,
+  inWords,
+  pageFor,
+  readSettings,
+  resultsOf,
+  scratchFolders,
+  TOKEN,
+  upload,
+} from "./session.fixture";
 
 const POINTS = { "group-1": 20, s4: 18, s5: 15, s6: 14, s7: 0, s8: 12.34, s9: 22 };
 
@@ -57,8 +66,9 @@ test("a regrade sends only what differs, and names those whom it leaves alone", 
     "  Student 6 (s6) has 19, entered by hand; raftlab gives 1.",
     "  Student 7 (s7) is excused.",
     "  Student 9 (s9) has no grade yet, and keeps 22.",
+    "To grade what has changed, download and grade again.",
     "4 students are up to date.",
-    "1 student has no submission, and gets no grade.",
+    "No submission, and no new grade: Student 10 (s10).",
   ]);
   expect(scores().slice(4, 9)).toEqual([15, 19, 0, 13, 22]);
   expect(canvas.students.map(({ comments }) => comments.length)).toEqual([1, 1, 1, 1, 1, 1, 1, 2, 1, 0]);
@@ -86,35 +96,94 @@ test("a cleared grade, and the 0 of the policy for missing work, are nobody's de
 
 test("a student can't make a grade that was entered by hand look like ours", async () => {
   gradeByHand(6, 3);
-  const files = [canvas.keepFile(pageName(3, ""), Buffer.from(""))];
+  const files = [canvas.keepFile(pageName({ points: 3, maximum: 20, isAdjusted: false }, ""), Buffer.from(""))];
   student(6).comments.push({ id: 1, author: student(6).id, text: "Look", files });
   await send();
   expect(canvas.scoreOf(student(6))).toBe(3);
 });
 
 describe("Canvas's late policy", () => {
-  const cautionsOf = async (plan: Parameters<typeof cautionLines>[0], isFinal: boolean): Promise<string[]> =>
-    cautionLines(plan, (await readSettings(canvas.url)) as Assignment, isFinal);
-
   test("deducts nothing from a grade that has the course's penalty, even if it is turned on later", async () => {
     canvas.percentADay = undefined;
+    await download(canvas.url, out);
     await send();
     expect(student(4).lateStatus).toBeUndefined();
     canvas.percentADay = 25;
-    const { plan } = await send();
+    expect(inWords((await send()).plan).s4).toContain("has come under the platform's late penalty since the download");
+    await download(canvas.url, out);
+    const { cautions } = await send();
     expect([canvas.scoreOf(student(4)), student(4).comments.length]).toEqual([18, 1]);
-    expect(await cautionsOf(plan, true)).toEqual([expect.stringContaining('1 late student becomes "None"')]);
+    expect(cautions[0]).toContain('1 late student becomes "None"');
   });
 
   test("deducts once if the course has no penalty, and the command shows that", async () => {
-    const { plan, outcomes } = await upload(canvas.url, resultsOf(out, POINTS, false));
+    const { cautions, outcomes } = await upload(canvas.url, resultsOf(out, POINTS, false));
     expect(canvas.scoreOf(student(4))).toBe(13);
-    expect(await cautionsOf(plan, false)).toEqual([expect.stringContaining("will deduct its own")]);
+    expect(cautions[0]).toContain("will deduct its own");
     expect(outcomeLines(outcomes)).toContain("  Student 4 (s4)  18 → 13");
   });
 });
 
+test.each([
+  ["an extension", () => canvas.overrides[0].students!.push(student(4).id), "has got the deadline 10 December 2026"],
+  ["a waiver", () => (student(4).lateStatus = "extended"), "has had the deadline waived"],
+  ["typed days", () => Object.assign(student(4), { lateStatus: "late", secondsLate: 1 }), "the late days changed"],
+  ["the end of the late policy", () => (canvas.percentADay = undefined), "freed of the platform's late penalty"],
+])("%s after the download holds that student", async (_, change, words) => {
+  canvas.overrides[0].dueAt = "2026-12-10T12:00:00Z";
+  await download(canvas.url, out);
+  change();
+  const { plan } = await upload(canvas.url, resultsOf(out, POINTS, false));
+  expect([inWords(plan).s4, ...scores().slice(3, 5)]).toEqual([expect.stringContaining(words), undefined, 15]);
+});
+
+test("an extension for one member holds her team", async () => {
+  canvas.assignment.grade_group_students_individually = true;
+  canvas.overrides[0].students!.push(student(2).id);
+  expect(inWords((await send()).plan).s1).toBe("has a teammate whose facts have changed");
+  expect(scores().slice(0, 4)).toEqual([undefined, undefined, undefined, 18]);
+});
+
+test("the plan says who sees her grade at once", async () => {
+  canvas.assignment.post_manually = true;
+  expect((await send()).cautions.at(-1)).toBe("9 grades stay hidden until you post the grades.");
+  student(7).postedAt = LATE;
+  expect((await send({ s7: 1, s8: 1 })).cautions).toEqual([
+    "These students see their grades at once: Student 7 (s7).",
+    "1 grade stays hidden until you post the grades.",
+  ]);
+});
+
+test("a closed grading period is known before any write", async () => {
+  student(6).isInClosedPeriod = true;
+  expect(inWords((await send()).plan).s6).toBe("doesn't get 14: the grading period is closed");
+  for (const each of canvas.students) each.isInClosedPeriod = true;
+  expect((await readSettings(canvas.url)).obstacles).toEqual([expect.stringContaining("grading period is closed")]);
+});
+
 describe("a group that Canvas grades together", () => {
+  test("follows an inactive member until she has a grade of her own", async () => {
+    student(2).isInactive = true;
+    await send();
+    await send({ "group-1": 19 });
+    gradeByHand(2, 5);
+    expect(inWords((await send({ "group-1": 18 })).plan).s1).toContain("an inactive teammate");
+    expect(scores().slice(0, 3)).toEqual([19, 5, 19]);
+  });
+
+  test("is left alone if a member gets a grade by hand while the instructor reads the plan", async () => {
+    await send({}, () => gradeByHand(3, 5));
+    expect(scores().slice(0, 3)).toEqual([undefined, undefined, 5]);
+  });
+
+  test("keeps its deadline after its late status has become None", async () => {
+    canvas.submit(student(1), { "raft.ts": "" }, LATE);
+    await download(canvas.url, out);
+    expect((await send()).outcomes.filter(({ kind }) => kind !== "same")).toEqual([]);
+    await download(canvas.url, out);
+    expect([student(3).lateStatus, classIn(out).students[2].due]).toEqual(["none", "2026-12-08T04:59:59.000Z"]);
+  });
+
   test("is left alone if one member's grade was entered by hand", async () => {
     gradeByHand(2, 5);
     expect(inWords((await send()).plan).s1).toContain("Each Student Individually");
@@ -177,7 +246,6 @@ test.each([
   [{ anonymize_students: true }, "obstacles", "anonymous grading"],
   [{ grading_type: "pass_fail" }, "obstacles", "Display Grade as"],
   [{ published: false }, "obstacles", "isn't published"],
-  [{ post_manually: true }, "cautions", "until you post them"],
 ] as const)("%j gets a sentence", async (setting, kind, words) => {
   Object.assign(canvas.assignment, setting);
   expect((await readSettings(canvas.url))[kind]).toEqual([expect.stringContaining(words)]);

@@ -6,8 +6,9 @@ import { groupBy } from "../base/group-by";
 import { Failures } from "./failures";
 import { mapInParallel } from "./in-parallel";
 import type { Session } from "./open-service";
-import { decide, type Result, type Step } from "./plan";
-import type { OnProgress } from "./service";
+import { pointsOnPage } from "./page-name";
+import { decide, planUpload, type Step, type Upload } from "./plan";
+import type { Cell, Mark, OnProgress } from "./service";
 
 /**
  * Sends the planned grades, and returns a new `Step` for each of those students. Its kind is `same` only if a fresh
@@ -17,7 +18,7 @@ import type { OnProgress } from "./service";
 export async function uploadMarks(
   session: Session,
   plan: readonly Step[],
-  results: ReadonlyMap<string, Result>,
+  upload: Upload,
   onProgress: OnProgress,
 ): Promise<Step[]> {
   const cells = plan.filter(({ kind }) => kind === "send").map(({ cell }) => cell);
@@ -25,27 +26,51 @@ export async function uploadMarks(
   const outcomes = new Map<string, Step>();
   // Members of a group take turns, because each one's write changes the others' cells.
   await mapInParallel([...groupBy(cells, (cell) => cell.group ?? cell).values()], async (members) => {
+    const group = plan.map(({ cell }) => cell).filter(({ group }) => group !== undefined && group === members[0].group);
+    let checked: Promise<Step[]> | undefined;
     for (const cell of members) {
-      const hold = (error: unknown): Step => ({ cell, kind: "held", why: `failed: ${failures.explain(error)}` });
-      outcomes.set(cell.user, await deliver(session, cell.user, results.get(cell.user)).catch(hold));
+      try {
+        const step = (await (checked ??= checkGroup(session, group, upload))).find(
+          (each) => each.cell.user === cell.user,
+        );
+        outcomes.set(cell.user, step && step.kind !== "send" ? step : await deliver(session, cell.user, upload));
+      } catch (error) {
+        outcomes.set(cell.user, { cell, kind: "held", why: `failed: ${failures.explain(error)}` });
+      }
       onProgress(outcomes.size, cells.length);
     }
   });
   return cells.map(({ user }) => outcomes.get(user)!);
 }
 
+/** Plans again for a group that gets one grade. The first write gives all members their points, so all are logged. */
+async function checkGroup({ service }: Session, group: readonly Cell[], upload: Upload): Promise<Step[]> {
+  const steps = planUpload(await mapInParallel(group, ({ user }) => service.readCell(user)), upload);
+  for (const step of steps)
+    if (step.kind === "send") upload.log.add({ user: step.cell.user, page: step.mark.page?.name ?? "" });
+  return steps;
+}
+
 /** Every try starts by reading, so a write whose answer was lost isn't repeated. */
-function deliver({ service, retry }: Session, user: string, result: Result | undefined): Promise<Step> {
-  const check = async (): Promise<Step> => decide(await service.readCell(user), result, service.assignment);
+function deliver({ service, retry }: Session, user: string, upload: Upload): Promise<Step> {
   return retry(async () => {
-    const before = await check();
+    const before = decide(await service.readCell(user), upload);
     if (before.kind !== "send") return before;
-    await service.save(user, before.mark);
-    const after = await check();
+    const { points, page, keepsFeedback } = before.mark;
+    upload.log.add({ user, page: page?.name ?? "" });
+    await service.save(user, withHistory(before.mark, before.cell, upload));
+    const cell = await service.readCell(user);
+    if (cell.unseen && !keepsFeedback) upload.log.add({ user, page: page?.name ?? "", stamp: cell.unseen.stamp });
+    const after = decide(cell, upload);
     if (after.kind !== "send") return after;
-    const { cell } = after;
-    const found =
-      cell.points === before.mark.points ? "shows another page or status" : `shows ${cell.points ?? "no grade"}`;
-    return { cell, kind: "held", why: `failed: ${before.mark.points} was saved, but the platform ${found}` };
+    const found = cell.points === points ? "shows another page or status" : `shows ${cell.points ?? "no grade"}`;
+    return { cell, kind: "held", why: `failed: ${points ?? "no grade"} was saved, but the platform ${found}` };
   });
+}
+
+/** Her page tells of a change only if she could see the page before it. */
+function withHistory(mark: Mark, { pages, hiddenUntil }: Cell, { assignment }: Upload): Mark {
+  const { page } = mark;
+  const seenPoints = hiddenUntil === undefined ? pointsOnPage(pages.at(-1), assignment.maximum) : undefined;
+  return { ...mark, page: page && { name: page.name, read: () => page.read(seenPoints) } };
 }

@@ -9,12 +9,14 @@ import { counted } from "../../base/text/counted";
 import { few } from "../../base/text/few";
 import { line, shownLine } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
+import { EARLIER_FOLDER } from "../../grade/platforms/downloaded/class-file";
 import { timeInWords } from "../../grade/time/deadline";
-import { downloadClass, EARLIER_FOLDER, readClassFolder, type DownloadResult } from "../../lms/download";
+import { downloadClass, readClassFolder, type DownloadResult } from "../../lms/download";
 import { recognizeAddress, withService, type Session, type SessionOptions } from "../../lms/open-service";
 import { planUpload } from "../../lms/plan";
 import { cautionLines, outcomeLines, planLines } from "../../lms/plan-text";
 import { readGradedClass } from "../../lms/results";
+import { SentLog } from "../../lms/sent-log";
 import type { OnProgress } from "../../lms/service";
 import { uploadMarks } from "../../lms/upload";
 import { createProgress } from "../../report/terminal/progress";
@@ -57,12 +59,18 @@ export function download(url: string, out: string): Promise<number> {
   });
 }
 
-function describeDownload({ contents, fetched, replaced, problems }: DownloadResult, out: string): string[] {
+function describeDownload(
+  { contents, cells, fetched, replaced, drafts, problems }: DownloadResult,
+  out: string,
+): string[] {
   const { students, submissions } = contents;
-  const unclaimed = submissions.filter(({ folder }) => !students.some((student) => student.folder === folder));
-  // A student's `version` identifies the latest submission, and is "" if there is none.
-  const absent = students.filter(({ version }) => version === "").map(({ name }) => name);
-  const teamless = students.filter(({ version, folder }) => version !== "" && folder === undefined);
+  const unclaimed = submissions.filter(({ owner }) =>
+    cells.some(({ work }) => work?.isUnclaimed && work.owner === owner),
+  );
+  const without = cells.filter((_, i) => students[i].folder === undefined);
+  const absent = without.filter(({ work, isOutsider }) => !work && !isOutsider).map(({ name }) => name);
+  const teamless = without.filter(({ work }) => work?.isUnclaimed);
+  const outsiders = without.filter(({ work, isOutsider }) => (work ? !work.isUnclaimed : isOutsider));
   const candidates = few(
     teamless.map(({ name, login, id }) => `${name} (${login || id})`),
     NAMED_MAX,
@@ -72,6 +80,11 @@ function describeDownload({ contents, fetched, replaced, problems }: DownloadRes
   return [
     `${counted(students.length, "student")}, ${counted(submissions.length, "submission")}, ${fetched.length} fetched: ${out}`,
     ...formatList("No submission", absent),
+    ...formatList("Drafts that were never submitted, and are graded as they are", drafts),
+    ...formatList(
+      "Not in their team when it submitted, so no grade without --match FOLDER=LOGIN+LOGIN",
+      outsiders.map(({ name }) => name),
+    ),
     ...formatList(`Older files were moved to ${join(out, EARLIER_FOLDER)}`, replaced),
     ...unclaimed.map(
       ({ folder }) =>
@@ -88,20 +101,25 @@ export function upload(out: string, { yes = false }: { yes?: boolean }): Promise
     printAssignment(session);
     if (assignment.obstacles.length > 0)
       throw new UsageError(`Nothing was uploaded. ${assignment.obstacles.join(" ")}`);
-    const results = graded.resultsFor(assignment.maximum);
+    if (assignment.maximum !== graded.maximum)
+      throw new UsageError(
+        `Nothing was uploaded. The pages count out of ${graded.maximum} points, and the assignment's maximum has changed. Download and grade again.`,
+      );
+    const upload = { assignment, results: graded.results, log: new SentLog(out) };
     // The plan has an entry for each student's cell in the platform's gradebook. Its kind is "send" for a grade to
     // upload, and "held" for one that must wait until the instructor has done something.
-    const plan = planUpload(await session.service.listCells(createProgressReporter("read")), results, assignment);
+    const plan = planUpload(await session.service.listCells(createProgressReporter("read")), upload);
     for (const sentence of planLines(plan)) printer.result(sentence);
+    if (graded.hasUnmatched) printer.result("A submission has no student, so nobody gets 0 for missing work yet.");
     const count = plan.filter(({ kind }) => kind === "send").length;
     if (count === 0) return plan.some(({ kind }) => kind === "held") ? EXIT.unknown : EXIT.pass;
-    for (const sentence of cautionLines(plan, assignment, graded.chargesLateness)) printer.result(sentence);
+    for (const sentence of cautionLines(plan, assignment)) printer.result(sentence);
     const what = `${counted(count, "grade")} for Lab ${graded.labs.join(", ").toUpperCase()}`;
     if (!yes && !(await confirm(`Upload ${what} to "${assignment.title}"?`))) {
       printer.result("Nothing was uploaded. Answer yes, or add --yes.");
       return EXIT.unknown;
     }
-    const outcomes = await uploadMarks(session, plan, results, createProgressReporter("sent"));
+    const outcomes = await uploadMarks(session, plan, upload, createProgressReporter("sent"));
     for (const sentence of outcomeLines(outcomes)) printer.result(sentence);
     return [...plan, ...outcomes].some(({ kind }) => kind === "held") ? EXIT.unknown : EXIT.pass;
   });

@@ -59,11 +59,12 @@ export async function gradeClass(
 ): Promise<GradedClass> {
   return inScratchFolder(async (scratch) => {
     const { out, forget = [] } = typed;
-    const download = openClass(folder, scratch);
+    const revision = revisionOf(out);
+    const memory = readMemoryFile(out, [...forget, ...Object.keys(pickChoices(typed))]);
+    const download = openClass(folder, scratch, memory?.assignment);
     checkOutputFolder(folder, out);
     keepOutOfGit(folder);
-    const revision = revisionOf(out);
-    const log = new NoticeLog(listener, readMemoryFile(out, [...forget, ...Object.keys(pickChoices(typed))])?.remarks);
+    const log = new NoticeLog(listener, memory?.remarks);
     const { plan, grading } = planClass(download, typed, scratch, log);
     createOutputFolder(out);
     reportConfinement(typed.confined, log.about("class"));

@@ -3,8 +3,12 @@
  * one folder, or a set of separately uploaded files), and reads each attempt's files. An entry is whole if it is an
  * attempt by itself, and loose if it is one of several uploaded files.
  */
+import { join } from "node:path";
+import { isFolder } from "../../base/disk";
 import { groupBy } from "../../base/group-by";
 import { foldName, isDocument, isDraft, isTestFile, showName } from "../../submission/file-name";
+import { FolderTree } from "../../submission/folder-tree";
+import { surveyFiles } from "../../submission/survey";
 import { isMainFile } from "../../submission/take";
 import { languageOfFile } from "../../submission/languages";
 import { originalName } from "../../submission/restored-names";
@@ -69,14 +73,26 @@ export function isLooseDocument({ isWhole, file }: DownloadEntry): boolean {
   return !isWhole && (isDocument(file) || isTestFile(file));
 }
 
+/** Returns the paths of a folder's files. */
+export function listFiles(folder: string): string[] {
+  return isFolder(folder) ? surveyFiles(new FolderTree(folder)).files.map((path) => path.join("/")) : [];
+}
+
 function readWholeAttempt(entry: DownloadEntry, labs: readonly string[]): Attempt {
-  const { path, order } = entry;
+  const { path, order, platform } = entry;
+  // A folder from a web service holds separately uploaded files, which the platform may have renamed.
+  const names = platform?.manifest?.versionSuffix ? listFiles(path) : [];
+  const uploads = names.map((file) => ({ ...entry, file, path: join(path, file) }));
+  const isFlat = names.length > 0 && names.every((name) => !name.includes("/"));
+  if (isFlat && newestFiles(uploads).some(({ file }) => !names.includes(file)))
+    return { ...readLooseAttempt(uploads, labs), entries: [entry] };
   return { entries: [entry], path, order, contents: collectForLabs(path, labs) };
 }
 
 /** Returns the newest upload of each file, under the name that its student gave it. */
 function newestFiles(uploads: readonly DownloadEntry[]): readonly DownloadEntry[] {
-  const version = uploads[0].platform?.names?.versionSuffix;
+  const { names: reader, manifest } = uploads[0].platform ?? {};
+  const version = (reader ?? manifest)?.versionSuffix;
   if (version === undefined) return uploads;
   // Of two files with the same order number, neither is newer, so each keeps its name.
   const byOrder = groupBy(uploads, ({ order }) => order);

@@ -9,8 +9,8 @@ import type { DownloadEntry } from "./download";
 /**
  * Returns the names that a --match can use for just this entry or its attempt, rather than for all of its owner's work.
  */
-export function namesOfAttempt({ name, attempt, owner }: DownloadEntry): string[] {
-  return [name, withoutArchiveEnding(name), attempt ?? name].filter((each) => each !== owner);
+export function namesOfAttempt({ name, attempt, alias, owner }: DownloadEntry): string[] {
+  return [name, withoutArchiveEnding(name), attempt ?? alias ?? name].filter((each) => each !== owner);
 }
 
 /**

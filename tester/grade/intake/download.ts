@@ -14,7 +14,7 @@ import { matchSubmission } from "../students/match/owners";
 import { isCollection } from "./folder-names";
 import { readManifests, type DownloadManifest } from "./manifest";
 import { parseUploadNames } from "./read-names";
-import type { ListedSubmission, Platform, Upload } from "../platforms/platform";
+import type { Assignment, ListedSubmission, Platform, Upload } from "../platforms/platform";
 import { platformOfManifest } from "../platforms/platforms";
 import { lostItems, NOTHING_UNPACKED } from "./skipped-files";
 
@@ -29,7 +29,7 @@ export interface Download {
   unpacked: Unpacked;
 }
 
-export interface DownloadEntry extends Upload, Partial<Omit<ListedSubmission, "owner">> {
+export interface DownloadEntry extends Upload, Partial<Omit<ListedSubmission, "owner" | "order">> {
   platform?: Platform;
   name: string;
   path: string;
@@ -41,11 +41,11 @@ export interface DownloadEntry extends Upload, Partial<Omit<ListedSubmission, "o
   skipped: readonly Skipped[];
 }
 
-/** @throws FileError if a manifest is unreadable */
-export function listDownload(folder: string): Download {
+/** @param saved what a graded folder has saved of its last download @throws FileError if a manifest is unreadable */
+export function listDownload(folder: string, saved?: Assignment): Download {
   const items = new FolderTree(folder).list([], Infinity).sort(byName);
   const names = items.map(({ name }) => name);
-  return { folder, items, manifest: readManifests(folder, names), unpacked: NOTHING_UNPACKED };
+  return { folder, items, manifest: readManifests(folder, names, saved), unpacked: NOTHING_UNPACKED };
 }
 
 /** Whether some names aren't in Unicode, in the download's zip or in the folder that `unzip` made of it. */
@@ -70,7 +70,7 @@ function whyNotASubmission(
   platformInfo: Partial<DownloadEntry> | undefined,
   roster: Directory<KnownStudent> | undefined,
 ): string | undefined {
-  if (isHousekeeping(name)) return "It belongs to the platform or the operating system.";
+  if (isHousekeeping(name) && platformInfo === undefined) return "It belongs to the platform or the operating system.";
   if (platformInfo?.isText) return "It is typed text, a link or a receipt, not an uploaded file.";
   if (platformInfo !== undefined) return undefined;
   if (kind === "folder" && isEmptyCollection(name, path, roster)) return "It is empty, and its name isn't a student's.";
@@ -97,7 +97,7 @@ export function listEntries(
     const { name, kind } = item;
     const metadata = manifest.submissions.get(stemOf(item));
     const platformInfo: Partial<DownloadEntry> | undefined = metadata
-      ? { ...metadata, order: metadata.submittedAtMs ?? NaN }
+      ? { order: metadata.submittedAtMs ?? NaN, ...metadata }
       : named.get(name);
     const defaults = { owner: stemOf(item), file: "", isLate: false, order: NaN, isText: false };
     const isWhole = kind !== "file" || (archiveEnding(name) !== undefined && !isDocument(name)) || !platformInfo?.file;

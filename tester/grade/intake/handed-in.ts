@@ -3,18 +3,19 @@
  * uploaded something. It also builds the ledger's rows, which say what became of each file and folder.
  */
 import { few } from "../../base/text/few";
-import { groupBy } from "../../base/group-by";
+import { groupBy, indexBy } from "../../base/group-by";
 import { showName, withoutArchiveEnding } from "../../submission/file-name";
 import { byName } from "../../submission/tree";
 import type { Directory, KnownStudent } from "../students/match/directory";
 import { possibleTeamsAmong } from "../students/match/owners";
+import { timeOfFiles } from "./attempt-time";
 import { isLooseDocument, type Attempt } from "./attempts";
 import { sharedPrefix } from "../submission-names";
 import type { AuthorInfo } from "./author-info";
 import { listEntries, type Download, type DownloadEntry, isHousekeeping } from "./download";
 
 import { byEntry } from "./ledger";
-import type { LedgerRow } from "../result";
+import type { Grade, LedgerRow } from "../result";
 import type { OpenKind } from "../candidate/candidate";
 import { chooseAttempt, type ChosenAttempt } from "./newest-attempt";
 import { openDownload, withoutWrapper } from "./open-download";
@@ -60,6 +61,7 @@ interface IntakeOptions {
   labs?: readonly string[] | undefined;
   /** Whether a --match assigns the submission or the attempt of this name to nobody. */
   isForNobody?: (name: string) => boolean;
+  lastGrades?: readonly Grade[] | undefined;
 }
 
 const DISCARDED = { state: "replaced", reason: "A --match gives it to nobody, so an earlier attempt counts." } as const;
@@ -70,7 +72,7 @@ const DISCARDED = { state: "replaced", reason: "A --match gives it to nobody, so
  */
 export function buildInventory(
   download: Download,
-  { roster, labs = [], isForNobody = () => false }: IntakeOptions = {},
+  { roster, labs = [], isForNobody = () => false, lastGrades = [] }: IntakeOptions = {},
 ): Inventory {
   const entries = listEntries(download, roster);
   const rows = entries.flatMap(({ name, dismissal }): LedgerRow[] =>
@@ -82,13 +84,14 @@ export function buildInventory(
   );
   const namePrefix = sharedPrefix([...entriesByOwner.values()].map(([{ owner }]) => owner));
   const submissions: HandedIn[] = [];
+  const lastByName = indexBy(lastGrades, "submission");
   for (const ownEntries of entriesByOwner.values()) {
     const discarded = findDiscarded(ownEntries, isForNobody);
     const choice = chooseAttempt(
       ownEntries.filter((entry) => !discarded.includes(entry)),
       labs,
     );
-    const submission = buildSubmission(choice, namePrefix);
+    const submission = buildSubmission(choice, namePrefix, lastByName);
     submissions.push({
       ...submission,
       ...earlierNamesIn(ownEntries, submission),
@@ -132,6 +135,8 @@ export function isUnlisted({ name }: HandedIn): boolean {
   return platformOfNumbered(name) !== undefined;
 }
 
+const UNDATED_REMEDY = "To settle this, copy its code into the submission's folder, and enter its time in the roster.";
+
 function buildSubmission(
   {
     attempt: {
@@ -140,28 +145,34 @@ function buildSubmission(
       order,
       contents: { spareNote },
     },
+    first,
     open,
     openKind,
   }: ChosenAttempt,
   start: string,
+  lastGrades: ReadonlyMap<string, Grade>,
 ): HandedIn {
   const { owner } = entries.at(-1)!;
-  const [{ name: entry, attempt, isWhole, submittedAtMs, datesMs, submitters, platform, author, assignment }] = entries;
+  const [{ name: entry, attempt, isWhole, changedAtMs, submitters, platform, author, assignment }] = entries;
   // A dated folder or archive keeps its own name, which saved matches and adjustments may use.
   const name = attempt !== undefined && isWhole ? withoutArchiveEnding(entry) : (attempt ?? owner);
-  const isLate = entries.some((each) => each.isLate && !isLooseDocument(each));
-  const uploadOrder = platform && order > 0 && Number.isFinite(order) ? order : undefined;
+  const isLate = first.entries.some((each) => each.isLate && !isLooseDocument(each));
+  const submittedAtMs = timeOfFiles(first, lastGrades.get(name));
+  const uploadOrder = changedAtMs ? submittedAtMs : platform && order > 0 && Number.isFinite(order) ? order : undefined;
+  const isUndated = changedAtMs !== undefined && submittedAtMs === undefined;
   return {
     name,
     path,
     spareNote,
     uploadOrder,
-    open,
-    openKind,
+    open:
+      open ??
+      (isUndated ? `Its newest files aren't code, and the time of ${entry} is unknown. ${UNDATED_REMEDY}` : undefined),
+    openKind: openKind ?? (isUndated ? "attempts" : undefined),
     isLate,
     submittedAtMs,
     commit: typeof path === "string" ? readHeadCommit(path) : undefined,
-    datesMs,
+    datesMs: first.entries[0].datesMs,
     submitters,
     platform,
     author,

@@ -5,7 +5,7 @@
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { FileError, readTextFile } from "../../base/platform/text-file";
-import type { ListedSubmission, Manifest, Platform } from "../platforms/platform";
+import type { Assignment, ListedSubmission, Manifest, Platform } from "../platforms/platform";
 import { platformOfManifest } from "../platforms/platforms";
 
 export interface DownloadManifest extends Manifest {
@@ -18,14 +18,14 @@ export interface DownloadManifest extends Manifest {
  * @param names the folder's entries
  * @throws FileError if a file is unreadable or contradicts another, because the names and the late days depend on it
  */
-export function readManifests(folder: string, names: readonly string[]): DownloadManifest {
+export function readManifests(folder: string, names: readonly string[], saved?: Assignment): DownloadManifest {
   const submissions = new Map<string, ListedSubmission & { platform: Platform }>();
   let last: Manifest | undefined;
   for (const name of names) {
     const platform = platformOfManifest(name);
     if (platform?.manifest === undefined) continue;
     const file = join(folder, name);
-    last = platform.manifest.read(readTextFile(file, platform.manifest.bytesMax).text, file);
+    last = platform.manifest.read(readTextFile(file, platform.manifest.bytesMax).text, file, saved);
     for (const [entry, listed] of last.submissions) {
       const each = { ...listed, platform };
       const [old, now] = [submissions.get(entry) ?? each, each].map(({ writtenTime: _, ...facts }) => facts);

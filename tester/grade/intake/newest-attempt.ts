@@ -8,6 +8,7 @@ import { isEntryFile } from "../../submission/take";
 import { createLookup, findImportedFile, resolveRelativePath, findRelativeSpecifiers } from "../../submission/imports";
 import { archiveEnding, isTestFile, showName } from "../../submission/file-name";
 import { languageOfFile } from "../../submission/languages";
+import { findFirstWithSameFiles } from "./attempt-time";
 import { groupIntoAttempts, isLooseDocument, type Attempt } from "./attempts";
 import type { DownloadEntry } from "./download";
 import type { LedgerRow } from "../result";
@@ -20,6 +21,8 @@ const NAMES_SHOWN = 6;
 
 export interface ChosenAttempt {
   attempt: Attempt;
+  /** The attempt whose time counts, because the graded files haven't changed since. */
+  first: Attempt;
   /** Why the attempt can't be graded yet, and how to settle that. */
   open: string | undefined;
   openKind: OpenKind | undefined;
@@ -78,6 +81,8 @@ function whyUngradable(newest: Attempt, older: readonly Attempt[]): string | und
   // A download may have only the last attempt, so a report that was handed in afterward hides the code.
   if (instead === "documents" && newest.entries.every(isLooseDocument))
     return describeProblemAndRemedy(newest, "It isn't code, but the platform may have an earlier attempt.");
+  if (instead === "documents" && newest.entries[0].alias !== undefined)
+    return `${namesOf([newest])}: It isn't code, so it may be the wrong file. To settle this, put the code into the folder, or enter a total in adjustments.csv.`;
   const objection = older.length === 0 ? objectionToSoleUpload(newest.contents) : (problem ?? doubt);
   if (objection !== undefined) return describeProblemAndRemedy(newest, objection);
   const lacking = older.flatMap((each) => findFileLeftBehind(newest, each) ?? []).at(0);
@@ -129,7 +134,8 @@ export function chooseAttempt(entries: readonly DownloadEntry[], labs: readonly 
   const [attempt = attempts[0], ...older] = attempts.filter(({ contents }) => contents.instead !== "documents");
   const ties = findTies(attempt, older);
 
-  const { problem } = attempt.entries[0];
+  // A newer attempt may only seem to have no code, because its files are missing.
+  const { problem } = entries.find((each) => each.problem && each.order > attempt.order) ?? attempt.entries[0];
   const skipped = entries.flatMap((entry) => entry.skipped);
   const unpackProblem = objectionToSkipped(skipped, { hasCode: attempt.contents.files.length > 0 });
   const open =
@@ -153,6 +159,7 @@ export function chooseAttempt(entries: readonly DownloadEntry[], labs: readonly 
   const kind = ties.length > 0 ? "attempts" : attempt.contents.problem === undefined ? "files" : "unreadable";
   return {
     attempt,
+    first: findFirstWithSameFiles(attempt, older),
     open,
     openKind: unpackProblem === undefined ? (open === undefined ? undefined : kind) : "unreadable",
     rows: entries.map((entry) => ({ entry: entry.name, ...rowOf(entry) })),

@@ -15,13 +15,14 @@ import { matchSubmission } from "../students/match/owners";
 import { isHousekeeping, listDownload, type Download } from "./download";
 import { mayNameStudent } from "./folder-names";
 import { listInnerUploads } from "./inner-uploads";
+import type { Assignment } from "../platforms/platform";
 import { platformOfManifest } from "../platforms/platforms";
 import { parseUploadNames } from "./read-names";
 import { enterWrapper } from "./skipped-files";
 
 /** @param scratch a folder to unpack a zip into @throws UsageError if the path or its metadata is unreadable */
-export function openDownload(path: string, scratch: string): Download {
-  if (isFolder(path)) return listDownload(realPath(path));
+export function openDownload(path: string, scratch: string, saved?: Assignment): Download {
+  if (isFolder(path)) return listDownload(realPath(path), saved);
   if (archiveEnding(path) === undefined || !isFile(path))
     throw new UsageError(
       `There is no folder or zip ${path}. Name your platform's download, or a folder of submissions.`,
@@ -33,7 +34,7 @@ export function openDownload(path: string, scratch: string): Download {
     // The whole class depends on a manifest, which may be inside the download's wrapper.
     const manifest = unpacked.skipped.find((each) => each.path.slice(0, 2).some(platformOfManifest));
     if (manifest !== undefined) throw new Refusal(manifest.sentence, "Download it again.");
-    return { ...listDownload(folder), isUnpacked: true, unpacked };
+    return { ...listDownload(folder, saved), isUnpacked: true, unpacked };
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
     throw new UsageError(`${path}: ${error.message.replace("Create a new zip", "Download it again")}`);

@@ -80,6 +80,14 @@ export interface ListedSubmission {
   submittedAtMs?: number | undefined;
   /** That time as it is written, if its offset may be the course's. */
   writtenTime?: string | undefined;
+  /** Greater for a newer attempt of this owner. By default, it is the time. */
+  order?: number;
+  /** A name for just this attempt in a --match, if its folder has the submission's name. */
+  alias?: string;
+  /**
+   * Set if the attempt's time is when its graded files last changed. It has the files that are older than the attempt.
+   */
+  changedAtMs?: ReadonlyMap<string, number>;
   /** Why it can't be graded yet, and how to settle that. */
   problem?: string | undefined;
 }
@@ -105,7 +113,7 @@ export interface Assignment {
 }
 
 export interface Manifest {
-  /** By their folders in the download. */
+  /** By their folders in the download. An owner may have several attempts. */
   submissions: ReadonlyMap<string, ListedSubmission>;
   /** The class, which is used if there is no --roster. */
   people?: readonly ListedPerson[] | undefined;
@@ -115,8 +123,10 @@ export interface Manifest {
 export interface ManifestReader {
   isFile: (name: string) => boolean;
   bytesMax: number;
-  /** @param file its name, for error messages @throws FileError */
-  read: (text: string, file: string) => Manifest;
+  /** @param file its path @param last what the graded folder has saved of its last download @throws FileError */
+  read: (text: string, file: string, last?: Assignment) => Manifest;
+  /** Matches what the platform may have appended to the names of an attempt's files. */
+  versionSuffix?: RegExp;
   /** Set if the download has folders whose authors only the manifest knows. */
   numbered?: { folder: RegExp; listedIn: string };
   /** A clause that says how to keep the manifests of two downloads in one folder. */

@@ -118,7 +118,8 @@ function joinClass(
     listing === NO_LISTING ? undefined : buildClassTable(withoutDeparted(firstJoin.rows), listing);
   const matches = new ConfirmedMatches(options.match);
   const isForNobody = (name: string): boolean => matches.of(name) === "";
-  const found = buildInventory(download, { roster: provisionalTable?.directory, labs, isForNobody });
+  const lastGrades = ledgerOptions.last?.graded?.grades;
+  const found = buildInventory(download, { roster: provisionalTable?.directory, labs, isForNobody, lastGrades });
   const inventory =
     provisionalTable && ledgerOptions.last ? withReopened(found, provisionalTable, ledgerOptions.last) : found;
   reportLeftOut(inventory, listener);

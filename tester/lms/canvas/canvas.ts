@@ -4,17 +4,17 @@
  * Her `Cell` is her current entry in the gradebook, and a `Mark` is the points, page and comment that she should get.
  */
 import * as z from "zod";
-import { groupBy } from "../../base/group-by";
-import { idSchema } from "../connection";
+import { idSchema, Refusal } from "../connection";
 import { mapInParallel } from "../in-parallel";
-import { isPageName } from "../page-name";
-import type { Assignment, Cell, Mark, OnProgress, Participant, RemoteFile, Service } from "../service";
-import type { WebPlatform, Work } from "../service";
-import { labelOf } from "../service";
+import { parsePageName } from "../page-name";
+import { isPenalizedTwice, ONE_GRADE } from "../plan";
+import type { Assignment, Cell, Mark, OnProgress, RemoteFile, Service, WebPlatform } from "../service";
 import { CanvasApi, NotFound } from "./api";
+import { enteredPoints, flag, INCLUDES, pagesOf, submissionSchema, time, versionOf } from "./submissions";
+import { withWaiver, worksOf, type AttachedPage, type Submission, type TeamWork } from "./submissions";
 
-const time = z.iso.datetime({ offset: true }).transform(Date.parse).nullish();
-const flag = z.boolean().nullish();
+const DAY_S = 86_400;
+
 const idAndNameSchema = z.object({ id: idSchema, name: z.string() });
 
 const settingsSchema = z.object({
@@ -26,11 +26,15 @@ const settingsSchema = z.object({
   moderated_grading: flag,
   anonymize_students: flag,
   post_manually: flag,
+  in_closed_grading_period: flag,
   group_category_id: idSchema.nullish(),
   grade_group_students_individually: flag,
 });
 
 const latePolicySchema = z.object({ late_policy: z.object({ late_submission_deduction_enabled: flag }) });
+
+/** By assignment, and then by user. */
+const dueDatesSchema = z.record(z.string(), z.record(z.string(), z.object({ in_closed_grading_period: flag })));
 
 const userSchema = idAndNameSchema.extend({
   sis_user_id: z.string().nullish(),
@@ -38,32 +42,13 @@ const userSchema = idAndNameSchema.extend({
   enrollments: z.array(z.object({ course_section_id: idSchema })).default([]),
 });
 
-const fileSchema = z.object({ id: idSchema, display_name: z.string(), url: z.string(), size: z.number() });
-
-const commentSchema = z.object({
-  id: idSchema,
-  author_id: idSchema.nullish(),
-  attachments: z.array(fileSchema.pick({ display_name: true })).default([]),
-});
-
-const submissionSchema = z.object({
-  user_id: idSchema,
-  attempt: z.number().nullish(),
-  submitted_at: time,
-  cached_due_date: time,
-  attachments: z.array(fileSchema).default([]),
-  score: z.number().nullish(),
-  entered_score: z.number().nullish(),
-  grader_id: idSchema.nullish(),
-  excused: flag,
-  late: flag,
-  submission_comments: z.array(commentSchema).default([]),
-});
-
-type Settings = z.infer<typeof settingsSchema>;
+type Settings = z.infer<typeof settingsSchema> & {
+  deductsForLateness: boolean;
+  closedPeriods: z.infer<typeof dueDatesSchema>[string];
+};
 type User = z.infer<typeof userSchema>;
-type Group = z.infer<typeof idAndNameSchema>;
-type Submission = z.infer<typeof submissionSchema>;
+type Named = z.infer<typeof idAndNameSchema>;
+type Group = Named & { members: string[] };
 
 export const canvas: WebPlatform = {
   name: "Canvas",
@@ -76,10 +61,13 @@ export const canvas: WebPlatform = {
   async open(address, connection) {
     const api = new CanvasApi(address, connection);
     const path = address.pathname.slice(1);
-    const course = path.replace(/\/assignments.*/, "");
+    const [course, id] = path.split("/assignments/");
     const settings = await api.get(`${path}?override_assignment_dates=false`, settingsSchema);
-    const assignment = describeAssignment(settings, await hasLatePolicy(api, course));
-    return new CanvasService(api, { course, submissions: `${path}/submissions` }, settings, assignment);
+    const policies = {
+      deductsForLateness: await hasLatePolicy(api, course),
+      closedPeriods: settings.in_closed_grading_period ? await readClosedPeriods(api, course, id) : {},
+    };
+    return new CanvasService(api, { course, submissions: `${path}/submissions` }, { ...settings, ...policies });
   },
 };
 
@@ -93,7 +81,14 @@ async function hasLatePolicy(api: CanvasApi, course: string): Promise<boolean> {
   }
 }
 
-function describeAssignment(settings: Settings, deductsForLateness: boolean): Assignment {
+/** A student's own deadline decides her grading period. */
+async function readClosedPeriods(api: CanvasApi, course: string, id: string): Promise<Settings["closedPeriods"]> {
+  const dates = await api.get(`${course}/effective_due_dates?assignment_ids[]=${id}`, dueDatesSchema);
+  return Object.values(dates).at(0) ?? {};
+}
+
+function describeAssignment(settings: Settings): Assignment {
+  const periods = Object.values(settings.closedPeriods);
   const maximum = settings.points_possible ?? 0;
   const obstacles = [
     settings.published === false && "The assignment isn't published, so Canvas takes no grades: publish it.",
@@ -101,182 +96,173 @@ function describeAssignment(settings: Settings, deductsForLateness: boolean): As
     settings.anonymize_students && "raftlab doesn't support anonymous grading: turn it off, or post the grades first.",
     (!["points", "percent"].includes(settings.grading_type) || maximum <= 0) &&
       'raftlab gives points: give the assignment some, and set "Display Grade as" to Points or Percentage.',
+    periods.length > 0 &&
+      periods.every((each) => each.in_closed_grading_period) &&
+      "The assignment's grading period is closed: ask your administrator to open it.",
   ];
-  const hidden = "The assignment's grades are posted manually, so students see no grade or page until you post them.";
   return {
     title: settings.name,
     maximum,
     dueMs: settings.due_at ?? undefined,
     takesBonus: true,
-    deductsForLateness,
     obstacles: obstacles.filter((each) => typeof each === "string"),
-    cautions: settings.post_manually ? [hidden] : [],
+    cautions: [],
   };
 }
 
 class CanvasService implements Service {
+  readonly assignment: Assignment;
   private users = new Map<string, User>();
+  private sections: Named[] = [];
+  /** Each student's present group, which is the one that Canvas grades. */
   private groups = new Map<string, Group>();
-  private readonly submissions = new Map<string, Submission>();
+  /** The last reading of each student's submission. */
+  private submissions = new Map<string, Submission>();
+  private readonly cells = new Map<string, Cell>();
 
   constructor(
     private readonly api: CanvasApi,
     private readonly paths: { course: string; submissions: string },
     private readonly settings: Settings,
-    readonly assignment: Assignment,
-  ) {}
+  ) {
+    this.assignment = describeAssignment(settings);
+  }
 
-  async listParticipants(onProgress: OnProgress): Promise<Participant[]> {
-    const submissions = await this.listSubmissions("", onProgress);
-    const sections = await this.api.list(`${this.paths.course}/sections`, idAndNameSchema);
-    const byGroup = groupBy(submissions, ({ user_id }) => this.groups.get(user_id)?.id);
-    return submissions.map((submission) => {
-      const user = this.users.get(submission.user_id)!;
-      const group = this.groups.get(user.id);
-      const shared = group && sharedWork(group, byGroup.get(group.id)!);
-      const ownSections = sections.filter(({ id }) => user.enrollments.some((each) => each.course_section_id === id));
-      return {
-        user: user.id,
-        name: user.name,
-        id: user.sis_user_id ?? "",
-        login: user.login_id ?? "",
-        section: ownSections.map(({ name }) => name).join(", "),
-        team: shared ? group.name : "",
-        dueMs: submission.cached_due_date ?? undefined,
-        version: versionOf(submission),
-        work: shared ?? workOf(submission, `user ${user.id}`),
-      };
-    });
+  /** Lists those who are students now. Canvas also has a submission for its Test Student. */
+  async listCells(onProgress: OnProgress): Promise<Cell[]> {
+    const { course, submissions } = this.paths;
+    const users = await this.api.list(`${course}/users?enrollment_type[]=student&include[]=enrollments`, userSchema);
+    this.users = new Map(users.map((user) => [user.id, this.settings.anonymize_students ? withoutName(user) : user]));
+    this.sections = await this.api.list(`${course}/sections`, idAndNameSchema);
+    this.groups = await this.listGroups(onProgress);
+    const all = await this.api.list(submissions + INCLUDES, submissionSchema);
+    this.submissions = new Map(
+      all.filter(({ user_id }) => this.users.has(user_id)).map((each) => [each.user_id, each]),
+    );
+    const works = worksOf([...this.submissions.values()]);
+    return mapInParallel([...this.submissions.keys()], (user) => this.cellOf(user, works));
+  }
+
+  async readCell(user: string): Promise<Cell> {
+    this.submissions.set(user, await this.api.get(this.pathOf(user) + INCLUDES, submissionSchema));
+    return this.cellOf(user, worksOf([...this.submissions.values()]));
   }
 
   fetchFile(file: RemoteFile): Promise<Uint8Array> {
     return this.api.download(file);
   }
 
-  async listCells(onProgress: OnProgress): Promise<Cell[]> {
-    return (await this.listSubmissions("?include[]=submission_comments", onProgress)).map((each) =>
-      this.cacheAsCell(each),
-    );
-  }
-
-  async readCell(user: string): Promise<Cell> {
-    return this.cacheAsCell(await this.api.get(`${this.pathOf(user)}?include[]=submission_comments`, submissionSchema));
-  }
-
-  async save(user: string, { points, isFinal, page, comment }: Mark): Promise<void> {
+  async save(user: string, mark: Mark): Promise<void> {
+    const { points, page, comment } = mark;
     const path = this.pathOf(user);
-    const submission = this.submissions.get(user)!;
-    const fields: [string, string][] = [["submission[posted_grade]", String(points)]];
+    const { attempt } = this.submissions.get(user)!;
+    const cell = this.cells.get(user)!;
+    const pages = this.pagesOf(user);
+    const fields: [string, string][] = [["submission[posted_grade]", String(points ?? "")]];
     // Final points already include the course's late penalty, so stop Canvas from deducting its own.
-    if (isFinal && this.isPenalized(submission)) fields.push(["submission[late_policy_status]", "none"]);
-    const pages = this.pagesOf(submission);
-    // Find the newest comments that already have this page. If there is one, it isn't attached again.
-    const commentsWithThisPage = pages.slice(pages.findLastIndex(({ name }) => name !== page.name) + 1);
-    if (commentsWithThisPage.length === 0) {
-      const id = await this.api.upload(`${path}/comments/files`, { name: page.name, content: page.read() });
+    const waives = isPenalizedTwice(cell, mark);
+    if (waives) fields.push(["submission[late_policy_status]", "none"]);
+    // The newest comments may already have this page, because a request that timed out can arrive after its retry.
+    const spare = page ? pages.slice(pages.findLastIndex(({ name }) => name !== page.name) + 1) : pages;
+    if (page && (waives || spare.shift() === undefined)) {
+      const name = waives ? withWaiver(page.name, cell.daysLate) : page.name;
+      const id = await this.api.upload(`${path}/comments/files`, { name, content: page.read() });
       fields.push(["comment[text_comment]", comment], ["comment[file_ids][]", id]);
       // Without an attempt, Canvas shows the comment under the first one.
-      if (submission.attempt) fields.push(["comment[attempt]", String(submission.attempt)]);
+      if (attempt) fields.push(["comment[attempt]", String(attempt)]);
     }
     await this.api.write("PUT", path, fields);
-    // Delete duplicate comments. A request that timed out can still arrive after its retry.
-    for (const { id } of commentsWithThisPage.slice(1)) await this.api.write("DELETE", `${path}/comments/${id}`);
+    for (const { id } of spare) await this.api.write("DELETE", `${path}/comments/${id}`);
   }
 
   private pathOf(user: string): string {
     return `${this.paths.submissions}/${user}`;
   }
 
-  /** Lists the submissions of those who are students now. Canvas also has one for its Test Student. */
-  private async listSubmissions(query: string, onProgress: OnProgress): Promise<Submission[]> {
-    const path = `${this.paths.course}/users?enrollment_type[]=student&include[]=enrollments`;
-    const users = await this.api.list(path, userSchema);
-    const isAnonymous = this.settings.anonymize_students;
-    this.users = new Map(users.map((user) => [user.id, isAnonymous ? withoutName(user) : user]));
-    this.groups = await this.listGroups(onProgress);
-    const submissions = await this.api.list(this.paths.submissions + query, submissionSchema);
-    return submissions.filter(({ user_id }) => this.users.has(user_id));
-  }
-
-  /** Returns each student's present group, which is the one that Canvas grades. */
   private async listGroups(onProgress: OnProgress): Promise<Map<string, Group>> {
     const { group_category_id: category } = this.settings;
-    const groups = category ? await this.api.list(`group_categories/${category}/groups`, idAndNameSchema) : [];
-    const members = await mapInParallel(
-      groups,
-      ({ id }) => this.api.list(`groups/${id}/users`, idAndNameSchema),
-      onProgress,
-    );
-    return new Map(groups.flatMap((group, i) => members[i].map(({ id }) => [id, group] as const)));
+    const named = category ? await this.api.list(`group_categories/${category}/groups`, idAndNameSchema) : [];
+    const withMembers = async (group: Named): Promise<Group> => {
+      const users = await this.api.list(`groups/${group.id}/users`, idAndNameSchema);
+      return { ...group, members: users.map(({ id }) => id) };
+    };
+    const groups = await mapInParallel(named, withMembers, onProgress);
+    return new Map(groups.flatMap((group) => group.members.map((id) => [id, group] as const)));
   }
 
-  /** Returns the pages in the staff's comments, oldest first. A student can attach a file of any name too. */
-  private pagesOf({ submission_comments }: Submission): { id: string; name: string }[] {
-    return submission_comments
-      .filter(({ author_id }) => !this.users.has(author_id ?? ""))
-      .sort((a, b) => a.id.localeCompare(b.id, "en", { numeric: true }))
-      .flatMap(({ id, attachments }) =>
-        attachments.map(({ display_name }) => ({ id, name: withoutCount(display_name) })),
-      )
-      .filter(({ name }) => isPageName(name));
+  private pagesOf(user: string): AttachedPage[] {
+    const submission = this.submissions.get(user);
+    return submission ? pagesOf(submission, (author) => this.users.has(author)) : [];
   }
 
-  private isPenalized({ late }: Submission): boolean {
-    return this.assignment.deductsForLateness && late === true;
+  /** Returns the group to which Canvas copies her grade and her late status, if it does. */
+  private gradedGroupOf(user: string): Group | undefined {
+    return this.settings.grade_group_students_individually ? undefined : this.groups.get(user);
   }
 
-  private cacheAsCell(submission: Submission): Cell {
-    const user = submission.user_id;
-    const { name, login_id } = this.users.get(user)!;
-    this.submissions.set(user, submission);
-    return {
+  private async cellOf(user: string, works: ReadonlyMap<string, TeamWork>): Promise<Cell> {
+    const submission = this.submissions.get(user)!;
+    const { name, sis_user_id, login_id, enrollments } = this.users.get(user)!;
+    const sections = this.sections.filter(({ id }) => enrollments.some((each) => each.course_section_id === id));
+    const group = this.groups.get(user);
+    const { work, team = group?.name ?? "" } = works.get(user) ?? {};
+    const isClosed = this.settings.closedPeriods[user]?.in_closed_grading_period;
+    const cell = {
       user,
-      name: labelOf(name, login_id),
+      name,
+      id: sis_user_id ?? "",
+      login: login_id ?? "",
+      section: sections.map((each) => each.name).join(", "),
+      team,
+      ...this.deadlineOf(submission),
       version: versionOf(submission),
+      work,
+      isOutsider:
+        !work &&
+        (group?.members ?? []).some((each) => this.submissions.get(each)?.group?.id === group!.id && works.has(each)),
       points: enteredPoints(submission),
       counted: submission.score ?? undefined,
-      pages: this.pagesOf(submission).map(({ name }) => name),
+      pages: this.pagesOf(user).map((each) => each.name),
       isExcused: submission.excused === true,
-      isPenalized: this.isPenalized(submission),
-      group: this.settings.grade_group_students_individually ? undefined : this.groups.get(user)?.id,
+      closed: isClosed ? "the grading period is closed" : await this.whyInactiveMemberObjects(submission),
+      hiddenUntil: this.settings.post_manually && !submission.posted_at ? "you post the grades" : undefined,
+      isPenalized: this.settings.deductsForLateness && submission.late === true,
+      group: this.gradedGroupOf(user)?.id,
     };
+    this.cells.set(user, cell);
+    return cell;
+  }
+
+  /** A grader can waive her deadline with the status "None" or "Extended", or type her late days. */
+  private deadlineOf(submission: Submission): Pick<Cell, "dueMs" | "daysLate"> {
+    const { user_id: user, late_policy_status: status, seconds_late, cached_due_date } = submission;
+    const dueMs = cached_due_date ?? undefined;
+    if (status === "late") return { dueMs, daysLate: Math.ceil((seconds_late ?? 0) / DAY_S) };
+    if (status !== "none") return { dueMs: status === "extended" ? undefined : dueMs };
+    // A new attempt ends a status. Pages without a maximum in their name don't record a waiver.
+    const pages = [...(this.gradedGroupOf(user)?.members ?? []), user].flatMap((each) =>
+      this.pagesOf(each).filter(({ attempt }) => attempt === this.submissions.get(each)!.attempt),
+    );
+    const ours = pages.findLast(
+      ({ name, waiver }) => waiver ?? (this.settings.deductsForLateness && parsePageName(name)!.maximum === undefined),
+    );
+    return { dueMs: ours && dueMs, daysLate: ours?.waiver?.daysLate };
+  }
+
+  /** A group's grade also goes to its inactive members, whom Canvas doesn't list. They may have grades of their own. */
+  private async whyInactiveMemberObjects(own: Submission): Promise<string | undefined> {
+    const inactive = this.gradedGroupOf(own.user_id)?.members.filter((each) => !this.users.has(each)) ?? [];
+    for (const member of inactive) {
+      const other = await this.api.get(this.pathOf(member), submissionSchema).catch((error: unknown) => {
+        if (!(error instanceof Refusal)) throw error;
+      });
+      if (!other || (other.excused && own.late) || ![undefined, enteredPoints(own)].includes(enteredPoints(other)))
+        return `an inactive teammate may have another grade. ${ONE_GRADE}`;
+    }
+    return undefined;
   }
 }
 
 function withoutName({ id }: User): User {
   return { id, name: `Student ${id}`, enrollments: [] };
-}
-
-/** Removes the number that Canvas may add to tell two files of one name apart, as in `…-1a2b3c4d-2.html`. */
-function withoutCount(name: string): string {
-  return name.replace(/(-[0-9a-f]{8})-\d+\.html$/, "$1.html");
-}
-
-/**
- * Returns the points that a grader entered. A score without a grader is ignored, because it comes from Canvas's policy
- * for missing work.
- */
-function enteredPoints({ entered_score, score, grader_id }: Submission): number | undefined {
-  const points = grader_id ? (entered_score ?? score) : undefined;
-  // Canvas adds its deduction back to get this number, which can leave a rounding error.
-  return typeof points === "number" ? Number(points.toFixed(6)) : undefined;
-}
-
-function versionOf({ submitted_at, attachments }: Submission): string {
-  return submitted_at ? [submitted_at, ...attachments.map(({ id }) => id).sort()].join(" ") : "";
-}
-
-function workOf(submission: Submission, owner: string): Work | undefined {
-  const { submitted_at: submittedAtMs, attachments } = submission;
-  const files = attachments.map(({ display_name, url, size }) => ({ name: display_name, url, sizeBytes: size }));
-  return submittedAtMs ? { owner, version: versionOf(submission), submittedAtMs, files } : undefined;
-}
-
-/**
- * Returns a group's work, or undefined if its members have different submissions. That can happen because a student who
- * changes groups takes her submission along.
- */
-function sharedWork({ id }: Group, members: readonly Submission[]): Work | undefined {
-  const submitted = members.filter(({ submitted_at }) => submitted_at);
-  return new Set(submitted.map(versionOf)).size === 1 ? workOf(submitted[0], `group ${id}`) : undefined;
 }

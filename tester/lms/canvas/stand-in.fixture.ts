@@ -4,6 +4,7 @@
  *
  * As in Canvas's cloud, files are on a second server, which must never see the token.
  */
+import { randomUUID } from "node:crypto";
 import { serve, type Answer, type Asked, type Server } from "../server.fixture";
 
 export const TEACHER = 7;
@@ -27,13 +28,26 @@ export interface Student {
   attempt: number;
   submittedAt?: string;
   files: StoredFile[];
+  /** The group that she was in when it submitted. */
+  submittedWith?: number | undefined;
+  /** Her earlier attempts, oldest first. */
+  history: HandIn[];
+  /** The names of all files that she has uploaded in the course. */
+  usedNames: string[];
+  isInactive?: boolean;
+  isInClosedPeriod?: boolean;
+  postedAt?: string | undefined;
   /** The points before the late policy. */
   entered?: number;
   grader?: number;
   isExcused?: boolean;
-  lateStatus?: string;
+  lateStatus?: string | undefined;
+  /** What a grader has typed beside the status "late". */
+  secondsLate?: number | undefined;
   comments: { id: number; author: number; text: string; attempt?: number | undefined; files: StoredFile[] }[];
 }
+
+type HandIn = Pick<Student, "attempt" | "submittedAt" | "files" | "submittedWith">;
 
 /** A section's or some students' own deadline. Null lifts the deadline. */
 export interface Override {
@@ -87,16 +101,32 @@ export class CanvasStandIn {
 
   enroll(name: string, login: string, more: Partial<Student> = {}): Student {
     const id = 5_001 + this.students.length;
-    const student = { id, name, login, section: 1, attempt: 0, files: [], comments: [], ...more };
+    const student = {
+      id,
+      name,
+      login,
+      section: 1,
+      attempt: 0,
+      files: [],
+      history: [],
+      usedNames: [],
+      comments: [],
+      ...more,
+    };
     this.students.push(student);
     return student;
   }
 
   /** A group's submission is copied to each member. It ends a late status that a teacher has set. */
   submit(author: Student, contents: Readonly<Record<string, string | Buffer>>, submittedAt: string): void {
-    const files = Object.entries(contents).map(([name, content]) => this.keepFile(name, Buffer.from(content)));
-    for (const each of this.teamOf(author))
-      Object.assign(each, { files, submittedAt, attempt: each.attempt + 1, lateStatus: undefined });
+    const files = Object.entries(contents).map(([name, content]) =>
+      this.keepFile(takeUnusedName(name, author.usedNames), Buffer.from(content)),
+    );
+    const submittedWith = this.assignment.group_category_id === null ? undefined : author.group;
+    for (const each of this.teamOf(author)) {
+      if (each.attempt > 0) each.history.push({ ...each });
+      Object.assign(each, { files, submittedAt, submittedWith, attempt: each.attempt + 1, lateStatus: undefined });
+    }
   }
 
   keepFile(name: string, bytes: Buffer): StoredFile {
@@ -123,11 +153,16 @@ export class CanvasStandIn {
   }
 
   private lateMsOf(student: Student): number {
-    if (student.isExcused || student.lateStatus === "none") return 0;
+    if (student.lateStatus === "late") return 1_000 * (student.secondsLate ?? 0);
     return Math.max(0, Date.parse(student.submittedAt ?? "") - Date.parse(this.dueAtOf(student) ?? "")) || 0;
   }
 
+  private isLate(student: Student): boolean {
+    return !student.isExcused && (student.lateStatus ? student.lateStatus === "late" : this.lateMsOf(student) > 0);
+  }
+
   private deductionOf(student: Student): number {
+    if (!this.isLate(student)) return 0;
     const percent = Math.ceil(this.lateMsOf(student) / DAY_MS) * (this.percentADay ?? 0);
     return Math.min(student.entered ?? 0, (percent * this.assignment.points_possible) / 100);
   }
@@ -150,12 +185,16 @@ export class CanvasStandIn {
     const student = this.students.find(({ id }) => id === Number(user));
     if (student !== undefined) return this.routeSubmission(asked, student, rest);
     const id = Number(/\d+/.exec(path)?.[0]);
+    const active = this.students.filter(({ isInactive }) => !isInactive);
+    const periods = active.map((each) => [each.id, { in_closed_grading_period: each.isInClosedPeriod ?? false }]);
     const groups = [...new Set(this.students.flatMap(({ group }) => group ?? []))];
     switch (path.replace(/^\/(files|groups|group_categories)\/\d+/, "/$1/N")) {
       case "/courses/12":
         return { json: { id: 12, name: "Distributed Systems" } };
       case "/courses/12/assignments/34":
-        return { json: this.assignment };
+        return { json: { ...this.assignment, in_closed_grading_period: active.some((each) => each.isInClosedPeriod) } };
+      case "/courses/12/effective_due_dates":
+        return { json: { 34: Object.fromEntries(periods) as object } };
       case "/courses/12/late_policy":
         return this.percentADay === undefined ? undefined : { json: { late_policy: this.latePolicy() } };
       case "/courses/12/sections":
@@ -164,11 +203,11 @@ export class CanvasStandIn {
           ["Monday", "Tuesday", "Wednesday"].map((name, i) => ({ id: i + 1, name })),
         );
       case "/courses/12/users":
-        return this.page(asked, this.students.map(userJson));
+        return this.page(asked, active.map(userJson));
       case "/courses/12/assignments/34/submissions":
         return this.page(
           asked,
-          [...this.students, testStudent()].map((each) => this.submissionJson(each, asked)),
+          [...active, testStudent()].map((each) => this.submissionJson(each, asked)),
         );
       case "/group_categories/N/groups":
         return this.page(
@@ -208,11 +247,13 @@ export class CanvasStandIn {
     const lateStatus = text("submission[late_policy_status]");
     if (grade !== undefined && (this.assignment.moderated_grading || !this.assignment.published))
       return failure(403, "user not authorized to perform that action");
+    if (student.isInClosedPeriod) return failure(403, "Cannot grade this assignment in a closed grading period");
     const team = this.assignment.grade_group_students_individually ? [student] : this.teamOf(student);
     for (const each of team) {
       if (grade !== undefined && (each === student || !each.isExcused))
         Object.assign(each, { entered: grade === "" ? undefined : Number(grade), grader: TEACHER, isExcused: false });
-      if (lateStatus !== undefined) Object.assign(each, { lateStatus, isExcused: false });
+      if (lateStatus !== undefined) Object.assign(each, { lateStatus, secondsLate: undefined, isExcused: false });
+      if (!this.assignment.post_manually) each.postedAt ??= new Date().toISOString();
     }
     const files = asked.form.getAll("comment[file_ids][]").flatMap((id) => this.files.get(Number(id)) ?? []);
     const comment = text("comment[text_comment]") ?? (files.length > 0 ? "Please see attached files." : undefined);
@@ -257,7 +298,13 @@ export class CanvasStandIn {
   }
 
   private submissionJson(student: Student, asked?: Asked): object {
-    const hasComments = asked?.url.searchParams.getAll("include[]").includes("submission_comments") ?? true;
+    const includes = asked?.url.searchParams.getAll("include[]") ?? ["submission_comments"];
+    const handInJson = ({ attempt, submittedAt, files, submittedWith: group }: HandIn): object => ({
+      attempt: attempt || null,
+      submitted_at: submittedAt ?? null,
+      ...(files.length > 0 && { attachments: files.map((file) => this.fileJson(file)) }),
+      ...(includes.includes("group") && { group: { id: group ?? null, name: group ? `Group ${group}` : null } }),
+    });
     const comments = student.comments.map(({ id, author, text, attempt, files }) => ({
       id,
       author_id: author,
@@ -269,20 +316,31 @@ export class CanvasStandIn {
       id: student.id + 50_000,
       assignment_id: 34,
       user_id: student.id,
-      attempt: student.attempt || null,
-      submitted_at: student.submittedAt ?? null,
+      ...handInJson(student),
       cached_due_date: this.dueAtOf(student),
       score: this.scoreOf(student) ?? null,
       entered_score: student.entered ?? null,
       points_deducted: this.deductionOf(student) || null,
       grader_id: student.grader ?? null,
       excused: student.isExcused ?? null,
-      late: this.lateMsOf(student) > 0,
+      posted_at: student.postedAt ?? null,
+      late: this.isLate(student),
+      seconds_late: this.lateMsOf(student) / 1_000,
       late_policy_status: student.lateStatus ?? null,
-      ...(student.files.length > 0 && { attachments: student.files.map((file) => this.fileJson(file)) }),
-      ...(hasComments && { submission_comments: comments }),
+      ...(includes.includes("submission_comments") && { submission_comments: comments }),
+      ...(includes.includes("submission_history") && {
+        submission_history: [...student.history, student].map(handInJson),
+      }),
     };
   }
+}
+
+/** A name that its user has used before gets a number from 1 to 7 before its extensions, and then a UUID. */
+function takeUnusedName(name: string, used: string[]): string {
+  const endings = ["", ...[1, 2, 3, 4, 5, 6, 7, randomUUID()].map((ending) => `-${ending}`)];
+  const names = endings.map((ending) => name.replace(/(?=(\.[a-z][a-z0-9]*)*$)/i, ending));
+  used.push(names.find((each) => !used.includes(each))!);
+  return used.at(-1)!;
 }
 
 function failure(status: number, message: string): Answer {
@@ -303,6 +361,8 @@ function testStudent(): Student {
     attempt: 1,
     submittedAt,
     files: [],
+    history: [],
+    usedNames: [],
     comments: [],
   };
 }

@@ -58,7 +58,9 @@ export class MoodleApi {
   }
 
   /** Stores files in a new draft area, and returns its id. Nobody else sees it, so another try does no harm. */
-  upload(files: readonly (Attachment & { folder: string })[]): Promise<number> {
+  async upload(files: readonly (Attachment & { folder: string })[]): Promise<number> {
+    if (files.length === 0)
+      return (await this.read("core_files_get_unused_draft_itemid", {}, z.object({ itemid: z.number() }))).itemid;
     return this.connection.retry(async () => {
       let area = 0;
       for (const file of files) {

@@ -1,7 +1,7 @@
 /** Parses one student's attempts at a Moodle assignment, with their files, grades and feedback. */
 import * as z from "zod";
 import { sha256 } from "../../base/platform/sha256";
-import type { RemoteFile, Work } from "../service";
+import type { Attempt, RemoteFile, Work } from "../service";
 
 const fileSchema = z.object({
   filename: z.string(),
@@ -21,7 +21,7 @@ const pluginsSchema = z
   )
   .default([]);
 
-const submissionSchema = z.object({
+export const submissionSchema = z.object({
   attemptnumber: z.number(),
   status: z.string(),
   timemodified: z.number(),
@@ -42,7 +42,11 @@ export const statusSchema = z.object({
     .object({
       submission: submissionSchema.optional(),
       teamsubmission: submissionSchema.optional(),
+      submissiongroup: z.number().optional(),
       extensionduedate: z.number().nullish(),
+      graded: z.boolean().optional(),
+      /** With a marking workflow, its state. */
+      gradingstatus: z.string().optional(),
     })
     .optional(),
   feedback: z.object({ grade: gradeSchema.optional(), plugins: pluginsSchema }).optional(),
@@ -51,15 +55,15 @@ export const statusSchema = z.object({
     .default([]),
 });
 
-type Status = z.infer<typeof statusSchema>;
+export type Status = z.infer<typeof statusSchema>;
 type Plugins = z.infer<typeof pluginsSchema>;
 
 interface MoodleFile extends RemoteFile {
   folder: string;
-  changedAtS: number;
+  changedAtMs: number;
 }
 
-export interface Attempt {
+export interface MoodleAttempt {
   number: number;
   /** It is `new` or `reopened` until she uploads something. */
   status: string;
@@ -71,7 +75,7 @@ export interface Attempt {
 }
 
 /** Returns at least one attempt, oldest first. A team's member also has an empty submission of her own. */
-export function parseAttempts({ lastattempt, feedback, previousattempts }: Status, isTeam: boolean): Attempt[] {
+export function parseAttempts({ lastattempt, feedback, previousattempts }: Status, isTeam: boolean): MoodleAttempt[] {
   const submission = (isTeam ? lastattempt?.teamsubmission : lastattempt?.submission) ?? NO_SUBMISSION;
   const isGraded = feedback?.grade?.attemptnumber === submission.attemptnumber;
   const last = {
@@ -103,23 +107,27 @@ function filesIn(plugins: Plugins): MoodleFile[] {
       folder: file.filepath,
       url: file.fileurl,
       sizeBytes: file.filesize,
-      changedAtS: file.timemodified,
+      changedAtMs: file.timemodified * 1_000,
     }));
 }
 
-/** Returns the newest attempt that she has made, even a draft. A reopened one may have copies of older files. */
-export function latestWork(attempts: readonly Attempt[], owner: string): Work | undefined {
-  const latest = attempts.findLast(
-    ({ status, files }) => status === "submitted" || (status === "draft" && files.length > 0),
-  );
-  if (latest === undefined) return undefined;
-  const fileStamps = latest.files.map(
-    ({ folder, name, sizeBytes, changedAtS }) => `${folder}${name} ${sizeBytes} ${changedAtS}\n`,
-  );
+/** Whether the student has handed in something, even as a draft. A reopened attempt may have copies of older files. */
+export function isMade({ status, files }: Pick<MoodleAttempt, "status" | "files">): boolean {
+  return status === "submitted" || (status === "draft" && files.length > 0);
+}
+
+export function workOf(attempts: readonly MoodleAttempt[], owner: string): Work | undefined {
+  const made = attempts.filter(isMade);
+  return made.length === 0
+    ? undefined
+    : { owner, attempts: made.map(handInOf), isDraft: made.at(-1)!.status === "draft" };
+}
+
+function handInOf({ number, changedAtMs, files }: MoodleAttempt): Attempt {
+  const stamps = files.map((file) => `${file.folder}${file.name} ${file.sizeBytes} ${file.changedAtMs / 1_000}\n`);
   return {
-    owner,
-    version: `${latest.number} ${latest.changedAtMs} ${sha256(fileStamps.sort()).slice(0, 8)}`,
-    submittedAtMs: latest.changedAtMs,
-    files: latest.files.map(({ folder, name, url, sizeBytes }) => ({ name: (folder + name).slice(1), url, sizeBytes })),
+    version: `${number} ${changedAtMs} ${sha256(stamps.sort()).slice(0, 8)}`,
+    submittedAtMs: changedAtMs,
+    files: files.map(({ folder, ...file }) => ({ ...file, name: (folder + file.name).slice(1) })),
   };
 }

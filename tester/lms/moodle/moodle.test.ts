@@ -89,12 +89,10 @@ test("a team has one folder, and the default group's work is nobody's", async ()
   expect(outcomes.map(({ cell }) => cell.counted).sort()).toEqual([100, 100, 43, 43, 90, 90]);
 });
 
-test("an anonymous student's grade is read back, although the gradebook stays empty", async () => {
-  const { url, out } = await downloaded("blind: first");
+test("an anonymous student has no name in the download", async () => {
+  const { out } = await downloaded("blind: first");
+  expect(JSON.stringify(classIn(out))).toContain("participant-46");
   expect(JSON.stringify(classIn(out))).not.toMatch(/Lovelace|@|moodle-/);
-  const { outcomes } = await upload(url, resultsOf(out, { "participant-46": 80 }));
-  expect(outcomes).toMatchObject([{ kind: "same", cell: { points: 80, counted: undefined } }]);
-  expect((await readSettings(url)).cautions).toEqual([expect.stringContaining("Reveal student identities")]);
 });
 
 test("an attempt that Moodle has opened is no new submission, and a regrade doesn't use it up", async () => {
@@ -109,7 +107,7 @@ test("an attempt that Moodle has opened is no new submission, and a regrade does
 
 test("each setting that rules out an upload gets a sentence", async () => {
   const { obstacles } = await readSettings(moodle.play("teams: unsupported"));
-  const topics = ["no scale", "marking workflow", "Feedback files", "attempt of her team"];
+  const topics = ["no scale", "Feedback files", "attempt of her team"];
   expect(obstacles).toEqual(topics.map((topic): unknown => expect.stringContaining(topic)));
 });
 

@@ -6,13 +6,16 @@
 import * as z from "zod";
 import { idSchema, Refusal } from "../connection";
 import { mapInParallel } from "../in-parallel";
-import { isPageName } from "../page-name";
-import type { Assignment, Cell, Mark, OnProgress, Participant, RemoteFile, Service, WebPlatform } from "../service";
-import { labelOf } from "../service";
+import { parsePageName } from "../page-name";
+import type { Assignment, Cell, Mark, OnProgress, RemoteFile, Service, WebPlatform } from "../service";
 import { MoodleApi, MoodleError } from "./api";
-import { parseAttempts, pointsSchema, statusSchema, latestWork, type Attempt } from "./attempts";
-import { describeAssignment, GRANT_MANUALLY, isBlind, readSettings, reopensAttempts } from "./settings";
-import { withoutEntities, type Settings } from "./settings";
+import { isMade, parseAttempts, pointsSchema, statusSchema, workOf, type MoodleAttempt, type Status } from "./attempts";
+import { describeAssignment, GRANT_MANUALLY, isBlind, plainName, readSettings, reopensAttempts } from "./settings";
+import type { Settings } from "./settings";
+import { Teams } from "./teams";
+
+const RELEASED = "released";
+const NAMES_REVEALED = 'you choose "Reveal student identities"';
 
 const userSchema = z.object({
   id: idSchema,
@@ -38,11 +41,30 @@ const itemSchema = z.object({
 
 const gradebookSchema = z.object({ usergrades: z.array(z.object({ gradeitems: z.array(itemSchema) })) });
 
-const gradesSchema = z.object({
-  assignments: z.array(z.object({ grades: z.array(z.object({ userid: idSchema, grade: pointsSchema })) })),
+const deadlineSchema = z.object({ duedate: z.number() });
+
+/** Its grader is -1 until someone saves it. */
+const savedGradeSchema = z.object({
+  userid: idSchema,
+  grade: pointsSchema,
+  grader: z.number(),
+  timemodified: z.number(),
 });
 
+const gradesSchema = z.object({ assignments: z.array(z.object({ grades: z.array(savedGradeSchema) })) });
+
 type User = z.infer<typeof userSchema>;
+type SavedGrade = z.infer<typeof savedGradeSchema>;
+type CellGrade = Pick<Cell, "points" | "counted" | "pages" | "isLocked" | "closed" | "unseen" | "isPenalized">;
+
+/** What Moodle says about one student. */
+interface Reading {
+  user: User;
+  status: Status;
+  dueMs: number | undefined;
+  /** Her entry in the gradebook. */
+  item: z.infer<typeof itemSchema> | undefined;
+}
 
 export const moodle: WebPlatform = {
   name: "Moodle",
@@ -61,146 +83,201 @@ export const moodle: WebPlatform = {
 class MoodleService implements Service {
   readonly assignment: Assignment;
   private users = new Map<string, User>();
-  private readonly attempts = new Map<string, Attempt[]>();
+  /** The last reading of each student. */
+  private readonly statuses = new Map<string, Status>();
+  private readonly teams: Teams;
+  private readonly isTeam: boolean;
 
   constructor(
     private readonly api: MoodleApi,
     private readonly settings: Settings,
   ) {
     this.assignment = describeAssignment(settings);
+    this.teams = new Teams(api, settings, this.statuses);
+    this.isTeam = settings.teamsubmission === 1;
   }
 
-  listParticipants(onProgress: OnProgress): Promise<Participant[]> {
-    return this.mapUsers((user) => this.readParticipant(user), onProgress);
+  /** Suspended and unconfirmed accounts are skipped: Moodle lists them, but answers no question about them. */
+  async listCells(onProgress: OnProgress): Promise<Cell[]> {
+    const args = { assignid: this.settings.id, groupid: 0, filter: "", includeenrolments: 0 };
+    const users = await this.api.read("mod_assign_list_participants", args, z.array(userSchema));
+    if (users.length === 0) throw new Refusal("Moodle lists no students; with separate groups, you must see them all");
+    this.users = new Map(users.map((user) => [user.id, user]));
+    const skipSuspended = (error: unknown): Reading[] => {
+      if (error instanceof MoodleError && ["suspended", "usernotconfirmed"].includes(error.code)) return [];
+      throw error;
+    };
+    const read = ({ id }: User): Promise<Reading[]> => this.read(id).then((one) => [one], skipSuspended);
+    const readings = (await mapInParallel(users, read, onProgress)).flat();
+    const grades = await this.readHiddenGrades();
+    return mapInParallel(readings, (reading) => this.cellOf(reading, grades));
+  }
+
+  async readCell(user: string): Promise<Cell> {
+    return this.cellOf(await this.read(user), await this.readHiddenGrades());
   }
 
   fetchFile(file: RemoteFile): Promise<Uint8Array> {
     return this.api.download(file);
   }
 
-  listCells(onProgress: OnProgress): Promise<Cell[]> {
-    return this.mapUsers(({ id }) => this.readCell(id), onProgress);
-  }
-
-  async readCell(user: string): Promise<Cell> {
-    const { attempts } = await this.readStatus(user);
-    const item = await this.readGradebook(user);
-    const { fullname, username, email } = this.users.get(user)!;
-    const last = attempts.at(-1)!;
-    this.attempts.set(user, attempts);
-    const isLockedOrOverridden = item?.gradeislocked || item?.gradeisoverridden;
-    const counted = item?.graderaw ?? undefined;
-    const pages = attempts.flatMap(({ feedbackFiles }) => feedbackFiles.map(({ name }) => name)).filter(isPageName);
-    return {
-      user,
-      name: labelOf(fullname, username ?? email),
-      version: latestWork(attempts, user)?.version ?? "",
-      points: isLockedOrOverridden ? counted : await this.findPoints(user, attempts, counted),
-      counted,
-      pages: pages.slice(-1),
-      closed: isLockedOrOverridden ? "the grade is locked or overridden in the gradebook" : this.whyAttemptIsLost(last),
-      isHidden: item?.gradeishidden === true,
-    };
-  }
-
   /** Moodle replaces all feedback, so the comment and the files of other graders go back with ours. */
-  async save(user: string, { points, page }: Mark): Promise<void> {
-    const { number, feedbackFiles, comment } = this.attempts.get(user)!.at(-1)!;
-    const files = [{ folder: "/", name: page.name, content: Buffer.from(page.read()) as Uint8Array }];
+  async save(user: string, mark: Mark): Promise<void> {
+    const status = this.statuses.get(user)!;
+    const { number, feedbackFiles, comment } = parseAttempts(status, this.isTeam).at(-1)!;
+    const { points, page, keepsFeedback } = mark;
+    if (keepsFeedback) return this.submitForm(user, number, points, {});
+    const files = page ? [{ folder: "/", name: page.name, content: Buffer.from(page.read()) as Uint8Array }] : [];
     for (const file of feedbackFiles)
-      if (!isPageName(file.name)) files.push({ ...file, content: await this.api.download(file) });
+      if (!parsePageName(file.name)) files.push({ ...file, content: await this.api.download(file) });
+    const area = await this.api.upload(files);
+    if (this.isUnreleased(status))
+      return this.submitForm(user, number, points, { [`files_${user}_filemanager`]: String(area) });
     await this.api.write("mod_assign_save_grade", {
       assignmentid: this.settings.id,
       userid: user,
-      grade: points,
+      grade: points ?? -1,
       attemptnumber: number,
       addattempt: 0,
-      workflowstate: "",
+      workflowstate: this.settings.markingworkflow === 1 ? RELEASED : "",
       applytoall: 0,
-      "plugindata[files_filemanager]": await this.api.upload(files),
+      "plugindata[files_filemanager]": area,
       "plugindata[assignfeedbackcomments_editor][text]": comment?.text ?? "",
       "plugindata[assignfeedbackcomments_editor][format]": comment?.format ?? 1,
     });
   }
 
   /**
-   * Returns why a grade must not be saved for this attempt, or undefined if it may be. Only a grade for the newest
-   * attempt reaches the gradebook. If that attempt was reopened automatically and is still unused, grading it would use
-   * it up and open yet another one.
+   * Saves through the grading form, which keeps the feedback that it isn't given. Nothing is released: a grade that
+   * nobody has begun to mark becomes "Marking completed".
    */
-  private whyAttemptIsLost({ status, number }: Attempt): string | undefined {
-    const isLost = reopensAttempts(this.settings) && status === "reopened" && number + 1 < this.settings.maxattempts;
-    return isLost ? `a new grade would cost an unused attempt, so ${GRANT_MANUALLY}` : undefined;
+  private submitForm(
+    user: string,
+    attempt: number,
+    points: number | undefined,
+    fields: Record<string, string>,
+  ): Promise<void> {
+    const { gradingstatus = "notmarked" } = this.statuses.get(user)!.lastattempt ?? {};
+    const form = new URLSearchParams({
+      grade: String(points ?? ""),
+      attemptnumber: String(attempt),
+      addattempt: "0",
+      applytoall: "0",
+      workflowstate: gradingstatus === "notmarked" ? "readyforreview" : gradingstatus,
+      ...fields,
+    });
+    const args = { assignmentid: this.settings.id, userid: user, jsonformdata: JSON.stringify(form.toString()) };
+    return this.api.write("mod_assign_submit_grading_form", args);
   }
 
-  /**
-   * Lists the students, and calls `read` for each. Suspended and unconfirmed accounts are skipped: Moodle lists them,
-   * but answers no question about them.
-   */
-  private async mapUsers<T>(read: (user: User) => Promise<T>, onProgress: OnProgress): Promise<T[]> {
-    const args = { assignid: this.settings.id, groupid: 0, filter: "", includeenrolments: 0 };
-    const users = await this.api.read("mod_assign_list_participants", args, z.array(userSchema));
-    if (users.length === 0) throw new Refusal("Moodle lists no students; with separate groups, you must see them all");
-    this.users = new Map(users.map((user) => [user.id, user]));
-    const skipSuspended = (error: unknown): T[] => {
-      if (error instanceof MoodleError && ["suspended", "usernotconfirmed"].includes(error.code)) return [];
-      throw error;
+  private async read(userid: string): Promise<Reading> {
+    const { id: assignid, course: courseid } = this.settings;
+    const status = await this.api.read("mod_assign_get_submission_status", { assignid, userid }, statusSchema);
+    const { duedate } = await this.api.read("mod_assign_get_participant", { assignid, userid }, deadlineSchema);
+    const { usergrades } = await this.api.read(
+      "gradereport_user_get_grade_items",
+      { courseid, userid },
+      gradebookSchema,
+    );
+    const items = usergrades.flatMap(({ gradeitems }) => gradeitems);
+    this.statuses.set(userid, status);
+    return {
+      user: this.users.get(userid)!,
+      status,
+      dueMs: duedate === 0 ? undefined : 1_000 * Math.max(duedate, status.lastattempt?.extensionduedate ?? 0),
+      item: items.find(({ itemmodule, iteminstance }) => itemmodule === "assign" && iteminstance === assignid),
     };
-    return (await mapInParallel(users, (user) => read(user).then((one) => [one], skipSuspended), onProgress)).flat();
   }
 
-  private async readParticipant(user: User): Promise<Participant> {
-    const { attempts, extensionS } = await this.readStatus(user.id);
-    const args = { assignid: this.settings.id, userid: user.id };
-    const { duedate } = await this.api.read("mod_assign_get_participant", args, z.object({ duedate: z.number() }));
-    // All students without a team share the submission of the "Default group".
-    const group = this.settings.teamsubmission === 1 ? (user.groupid ?? 0) : undefined;
-    const work = latestWork(attempts, group === undefined ? `user ${user.id}` : `group ${group}`);
-    const isUnclaimed = group === 0 && [...this.users.values()].filter(({ groupid }) => !groupid).length > 1;
-    const sections = user.groups.filter(({ id }) => id !== group).map(({ name }) => withoutEntities(name));
+  /** Returns the grades of the newest attempts, if the gradebook may lack them. A status then lacks them too. */
+  private async readHiddenGrades(): Promise<SavedGrade[]> {
+    if (!isBlind(this.settings) && this.settings.markingworkflow === 0) return [];
+    const args = { "assignmentids[0]": this.settings.id };
+    const { assignments } = await this.api.read("mod_assign_get_grades", args, gradesSchema);
+    return assignments.flatMap(({ grades }) => grades);
+  }
+
+  private isUnreleased({ lastattempt }: Status): boolean {
+    return this.settings.markingworkflow === 1 && lastattempt?.gradingstatus !== RELEASED;
+  }
+
+  private async cellOf(reading: Reading, grades: readonly SavedGrade[]): Promise<Cell> {
+    const { user, dueMs } = reading;
+    const { work, team, isOutsider } = await this.workOf(reading);
+    const sections = user.groups.filter(({ id }) => !this.isTeam || id !== user.groupid);
     return {
       user: user.id,
       name: user.fullname,
       id: isBlind(this.settings) ? `participant-${user.recordid}` : (user.idnumber ?? ""),
       login: user.username ?? user.email ?? "",
-      section: sections.join(", "),
-      team: group ? withoutEntities(user.groupname ?? `Group ${group}`) : "",
-      dueMs: duedate === 0 ? undefined : 1_000 * Math.max(duedate, extensionS),
-      version: work?.version ?? "",
-      work: work && { ...work, isUnclaimed },
+      section: sections.map(({ name }) => plainName(name)).join(", "),
+      team,
+      dueMs,
+      version: work?.attempts.at(-1)!.version ?? "",
+      work,
+      isOutsider,
+      ...this.gradeOf(
+        reading,
+        grades.find(({ userid }) => userid === user.id),
+      ),
+      hiddenUntil: this.whenVisible(reading),
+      pageWaitsUntil: isBlind(this.settings) ? NAMES_REVEALED : undefined,
     };
   }
 
-  private async readStatus(userid: string): Promise<{ attempts: Attempt[]; extensionS: number }> {
-    const args = { assignid: this.settings.id, userid };
-    const status = await this.api.read("mod_assign_get_submission_status", args, statusSchema);
-    const attempts = parseAttempts(status, this.settings.teamsubmission === 1);
-    return { attempts, extensionS: status.lastattempt?.extensionduedate ?? 0 };
+  private async workOf({ user, status }: Reading): Promise<Pick<Cell, "work" | "team" | "isOutsider">> {
+    if (!this.isTeam)
+      return { work: workOf(parseAttempts(status, false), `user ${user.id}`), team: "", isOutsider: false };
+    const found = await this.teams.teamOf(user.id);
+    const group = found?.group ?? user.groupid ?? 0;
+    const members = [...this.users.values()].filter(({ groupid = 0 }) => groupid === group);
+    const work = found && workOf(found.attempts, `group ${group}`);
+    return {
+      work: work && { ...work, isUnclaimed: group === 0 && members.length !== 1 },
+      team: group === 0 ? "" : plainName(members.at(0)?.groupname ?? `Group ${group}`),
+      isOutsider: found === undefined,
+    };
   }
 
-  private async readGradebook(userid: string): Promise<z.infer<typeof itemSchema> | undefined> {
-    const args = { courseid: this.settings.course, userid };
-    const { usergrades } = await this.api.read("gradereport_user_get_grade_items", args, gradebookSchema);
-    const items = usergrades.flatMap(({ gradeitems }) => gradeitems);
-    return items.find(({ itemmodule, iteminstance }) => itemmodule === "assign" && iteminstance === this.settings.id);
+  /** @param saved her newest attempt's grade, if the gradebook may lack it */
+  private gradeOf({ status, item, dueMs }: Reading, saved: SavedGrade | undefined): CellGrade {
+    const attempts = parseAttempts(status, this.isTeam);
+    const last = attempts.at(-1)!;
+    const isLocked = Boolean(item?.gradeislocked || item?.gradeisoverridden);
+    const counted = item?.graderaw ?? undefined;
+    const isUnreleased = this.isUnreleased(status);
+    // An earlier attempt's grade counts as long as the gradebook has it, or would have it.
+    const isCounted = counted !== undefined || isBlind(this.settings);
+    const earlier = isCounted ? attempts.findLast(({ points }) => points !== undefined)?.points : undefined;
+    const points = isLocked ? counted : (last.points ?? saved?.grade ?? earlier);
+    // Moodle lists no grade for a member of a team that has never submitted.
+    const hasPoints = points === undefined && !isLocked && status.lastattempt?.graded === true;
+    const stamp = saved && saved.grader > 0 ? `${saved.grader} ${saved.timemodified}` : hasPoints ? "graded" : "";
+    const pages = attempts.flatMap(({ feedbackFiles }) => feedbackFiles.map(({ name }) => name));
+    return {
+      points,
+      counted,
+      pages: pages.filter((name) => parsePageName(name)).slice(-1),
+      isLocked,
+      closed: hasPoints ? "Moodle doesn't show the grade that it would replace" : this.whyAttemptIsLost(last),
+      unseen: isUnreleased || hasPoints ? { stamp, hasPoints } : undefined,
+      isPenalized:
+        this.settings.gradepenalty === 1 && !isLocked && isMade(last) && last.changedAtMs > (dueMs ?? Infinity),
+    };
+  }
+
+  private whenVisible({ status, item }: Reading): string | undefined {
+    if (this.isUnreleased(status)) return "you release the grades";
+    if (isBlind(this.settings) && !this.settings.markinganonymous) return NAMES_REVEALED;
+    return item?.gradeishidden || this.settings.visible === 0 ? "you show the assignment and its grades" : undefined;
   }
 
   /**
-   * Returns the points that a grader has entered for a student. If her last attempt has no grade, an earlier attempt's
-   * grade still counts, provided that the gradebook has a grade. With anonymous grading the gradebook is always empty,
-   * so the earlier grade counts regardless.
-   *
-   * @param gradebookPoints her points in the gradebook, if any
+   * Returns why a grade must not be saved for this attempt, or undefined if it may be. Only a grade for the newest
+   * attempt reaches the gradebook. If that attempt is still unused, grading it would use it up and open another one.
    */
-  private async findPoints(user: string, attempts: Attempt[], gradebookPoints?: number): Promise<number | undefined> {
-    const newest = attempts.findLast(({ points }) => points !== undefined)?.points;
-    const last = attempts.at(-1)!.points;
-    if (!isBlind(this.settings)) return gradebookPoints === undefined ? last : newest;
-    if (last !== undefined) return last;
-    // While the gradebook is empty, Moodle's submission status includes a grade only if it also has feedback. So ask
-    // for the assignment's grades directly.
-    const args = { "assignmentids[0]": this.settings.id };
-    const { assignments } = await this.api.read("mod_assign_get_grades", args, gradesSchema);
-    return assignments.flatMap(({ grades }) => grades).find(({ userid }) => userid === user)?.grade ?? newest;
+  private whyAttemptIsLost(last: MoodleAttempt): string | undefined {
+    const isLost = reopensAttempts(this.settings) && !isMade(last) && last.number + 1 < this.settings.maxattempts;
+    return isLost ? `a new grade would cost an unused attempt, so ${GRANT_MANUALLY}` : undefined;
   }
 }

@@ -21,9 +21,14 @@ const settingsSchema = z.object({
   grade: z.number(),
   duedate: z.number(),
   teamsubmission: z.number(),
+  submissiondrafts: z.number(),
   blindmarking: z.number(),
   revealidentities: z.number(),
   markingworkflow: z.number(),
+  /** It is 1 if a released grade reaches the gradebook before the names are revealed. */
+  markinganonymous: z.number().optional(),
+  /** Moodle has "Grade penalties" since version 5. */
+  gradepenalty: z.number().optional(),
   attemptreopenmethod: z.string(),
   /** It is -1 if there is no limit. */
   maxattempts: z.number(),
@@ -61,7 +66,6 @@ export function describeAssignment(settings: Settings): Assignment {
     grade <= 0 && 'raftlab gives points, and supports no scale: set the grade\'s "Type" to "Point".',
     advancedgrading.some(({ method }) => method) &&
       'Moodle takes no points beside a rubric or a marking guide: choose "Simple direct grading".',
-    settings.markingworkflow === 1 && 'raftlab doesn\'t support a marking workflow: turn off "Use marking workflow".',
     !configs.some(({ plugin, subtype }) => plugin === "file" && subtype === "assignfeedback") &&
       'Moodle would drop the pages: in the assignment\'s settings, turn on "Feedback files" under "Feedback types".',
     settings.teamsubmission === 1 &&
@@ -71,16 +75,13 @@ export function describeAssignment(settings: Settings): Assignment {
   const cautions = [
     reopensAttempts(settings) &&
       `Saving a grade can open the student's next attempt, which moves her page to "Previous attempts" and blocks a later correction. To avoid that, ${GRANT_MANUALLY}.`,
-    isBlind(settings) &&
-      'Submissions are anonymous, so the gradebook stays empty until you choose "Reveal student identities".',
-    settings.visible === 0 && "The assignment is hidden, so students see no page until you show it.",
   ];
   return {
-    title: withoutEntities(settings.name),
+    title: plainName(settings.name),
     maximum: grade,
     dueMs: duedate === 0 ? undefined : duedate * 1_000,
     takesBonus: false,
-    deductsForLateness: false,
+    howToEndPenalty: 'set the assignment\'s "Grade penalties" to "No"',
     obstacles: obstacles.filter((each) => typeof each === "string"),
     cautions: cautions.filter((each) => typeof each === "string"),
   };
@@ -88,7 +89,14 @@ export function describeAssignment(settings: Settings): Assignment {
 
 const ENTITIES: Readonly<Record<string, string>> = { amp: "&", lt: "<", gt: ">", quot: '"', "#039": "'" };
 
-/** Moodle escapes the names of assignments and groups. */
-export function withoutEntities(name: string): string {
-  return name.replace(/&(amp|lt|gt|quot|#039);/g, (_, entity: string) => ENTITIES[entity]);
+/** The two ways to write a text in several languages, one after the other. Each captures the first. */
+const TRANSLATIONS = [
+  /<span\b[^>]*\blang=[^>]*>(.*?)<\/span>(?:\s*<span\b[^>]*\blang=[^>]*>.*?<\/span>)*/gis,
+  /\{mlang [^}]*\}(.*?)\{mlang\}(?:\s*\{mlang [^}]*\}.*?\{mlang\})*/gis,
+];
+
+/** Returns the name of an assignment or a group as text, in its first language. Moodle stores it as HTML. */
+export function plainName(name: string): string {
+  const first = TRANSLATIONS.reduce((text, pattern) => text.replace(pattern, "$1"), name);
+  return first.replace(/&(amp|lt|gt|quot|#039);/g, (_, entity: string) => ENTITIES[entity]);
 }

@@ -4,10 +4,7 @@
  */
 import { parseCanvasAssignment, IDENTITY, keyOf, type Column } from "../../roster/table/columns";
 import { NO_ACCOUNT, type GradeColumn, type Platform, type PlatformTable } from "../platform";
-import { parseCanvasNames } from "./names";
-
-/** If a student uploads the same name again, Canvas appends `-1` to `-7`, and after that a UUID. */
-const VERSION_SUFFIX = /-(\d+|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})(?=(\.[a-z][a-z0-9]*)+$)/i;
+import { parseCanvasNames, VERSION_SUFFIX } from "./names";
 
 /** Matches the names in Canvas's special rows: the maximum points, and the test student. */
 const NON_STUDENT_ROW = /^(points possible|student, test|test student)$/i;

@@ -7,6 +7,9 @@ import { archiveEnding, withoutArchiveEnding } from "../../../submission/file-na
 import { isAssignmentName } from "../../submission-names";
 import type { Classmates, Upload } from "../platform";
 
+/** If a student uploads the same name again, Canvas appends `-1` to `-7`, and after that a UUID. */
+export const VERSION_SUFFIX = /-(\d+|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})(?=(\.[a-z][a-z0-9]*)+$)/i;
+
 /** Matches `lovelaceada_LATE_12345_67890_raft.ts`: the student, the user id, the attachment id and the file. */
 const CANVAS = /^(?<who>.*?)_(?<late>LATE_)?(?<user>\d+)_(?<attachment>\d+)_(?<file>.+)$/s;
 const CANVAS_LATE = /^(?<who>.*?)_(?<late>LATE_)(?<user>\d+)_(?<attachment>\d+)_(?<file>.+)$/s;

@@ -1,62 +1,115 @@
 /**
  * The adapter for a folder of submissions that `raftlab download` wrote. Its manifest, raftlab-download.json, has the
- * students, their teams, times and deadlines.
+ * students, their teams, attempts, times and deadlines.
  */
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { isFolder, listFolder } from "../../../base/disk";
 import { groupBy } from "../../../base/group-by";
 import { isDocument } from "../../../submission/file-name";
-import type { ListedSubmission, Manifest, Platform } from "../platform";
-import { CLASS_FILE, CLASS_FILE_BYTES_MAX, originSchema, parseClassFile } from "./class-file";
+import { teamKey } from "../../roster/table/person";
+import { VERSION_SUFFIX } from "../canvas/names";
+import type { Assignment, ListedSubmission, Manifest, Platform } from "../platform";
+import {
+  CLASS_FILE,
+  CLASS_FILE_BYTES_MAX,
+  deadlineAt,
+  originSchema,
+  parseClassFile,
+  withTeamsKept,
+} from "./class-file";
+import type { ClassFile, StoredAttempt, StoredSubmission } from "./class-file";
+
+const DAY_MS = 86_400_000;
+
+type Student = ClassFile["students"][number];
 
 export const DOWNLOADED: Platform = {
   name: "raftlab download",
-  manifest: { isFile: (name) => name === CLASS_FILE, bytesMax: CLASS_FILE_BYTES_MAX, read: readClassFile },
+  manifest: {
+    isFile: (name) => name === CLASS_FILE,
+    bytesMax: CLASS_FILE_BYTES_MAX,
+    read: readClassFile,
+    versionSuffix: VERSION_SUFFIX,
+  },
   publishingSteps: ({ out }) => [`Run npx raftlab upload ${out === "." ? "on this folder" : out}`],
 };
 
-/** The platforms show a deadline without seconds, so it includes its whole minute, as one that is typed does. */
-function deadlineAt(time: string | undefined): number | undefined {
-  return time === undefined ? undefined : new Date(time).setUTCSeconds(59, 0);
-}
-
-function readClassFile(text: string, file: string): Manifest {
-  const contents = parseClassFile(text, file);
-  const authors = groupBy(contents.students, ({ folder }) => folder);
+function readClassFile(text: string, file: string, last?: Assignment): Manifest {
+  const contents = withTeamsKept(parseClassFile(text, file), originSchema.safeParse(last).data);
+  const { students, title } = contents;
+  const authors = groupBy(students, ({ folder }) => folder);
   const submissions = new Map(
-    contents.submissions.map(({ folder, submitted, missing }): [string, ListedSubmission] => [
-      folder,
-      {
-        owner: folder,
-        submitters: (authors.get(folder) ?? []).map(({ name, id, login }) => ({ name, id, login })),
-        submittedAtMs: Date.parse(submitted),
-        problem: whyIncomplete(join(dirname(file), folder), missing),
-      },
-    ]),
+    contents.submissions.flatMap((each) => listAttempts(each, authors.get(each.folder) ?? [], dirname(file))),
   );
   // An extension never makes a deadline earlier, so the class's deadline is the earliest of the students'.
-  const deadlines = contents.students.flatMap(({ due }) => deadlineAt(due) ?? []);
+  const deadlines = students.flatMap(({ due }) => (due === undefined ? [] : deadlineAt(due)));
   const dueMs = deadlines.length === 0 ? undefined : Math.min(...deadlines);
-  const people = contents.students.map(({ user, name, id, login, section, team, due, folder = "" }) => {
+  const teamOf = teamNamer(students);
+  const people = students.map((student) => {
+    const { user, name, id, login, section, due, folder = "" } = student;
     // A student without a deadline is on time.
-    const ownMs = deadlineAt(due) ?? submissions.get(folder)?.submittedAtMs ?? 0;
-    return { user, name, id, login, section, team, dueMs: dueMs !== undefined && ownMs > dueMs ? ownMs : undefined };
+    const ownMs = due === undefined ? (submissions.get(folder)?.submittedAtMs ?? 0) : deadlineAt(due);
+    const extension = dueMs !== undefined && ownMs > dueMs ? ownMs : undefined;
+    return { user, name, id, login, section, team: teamOf(student), dueMs: extension };
   });
-  return {
-    submissions,
-    people,
-    assignment: { ...originSchema.parse(contents), title: contents.title, dueMs, maximum: contents.maximum },
+  return { submissions, people, assignment: { ...originSchema.parse(contents), title, dueMs } };
+}
+
+/** Students with one team's name share a grade, so only those who share a folder may have it. */
+function teamNamer(students: readonly Student[]): (student: Student) => string {
+  const byName = groupBy(
+    students.filter(({ folder }) => folder !== undefined),
+    ({ team }) => teamKey(team),
+  );
+  return ({ team, folder }) => {
+    if (team === "" || folder === undefined) return "";
+    return byName.get(teamKey(team))!.every((each) => each.folder === folder) ? team : `${team} (${folder})`;
   };
 }
 
+/** Returns a submission's attempts by their folders, without the earlier ones that the instructor has removed. */
+function listAttempts(
+  submission: StoredSubmission,
+  authors: readonly Student[],
+  root: string,
+): [string, ListedSubmission][] {
+  const { folder: owner, earlier } = submission;
+  const submitters = authors.map(({ name, id, login }) => ({ name, id, login }));
+  const attempts: StoredAttempt[] = [...earlier, submission];
+  const problem = attempts.flatMap((each) => whyIncomplete(root, each) ?? []).at(-1) ?? whyEmpty(join(root, owner));
+  const typedMs = typedTimeOf(authors);
+  return attempts.flatMap(({ folder, submitted, changed = {} }, i): [string, ListedSubmission][] => {
+    if (folder !== owner && !isFolder(join(root, folder))) return [];
+    const ownMs = submitted === undefined ? undefined : Date.parse(submitted);
+    const changedAtMs = new Map(Object.entries(changed).map(([path, time]) => [path, Date.parse(time)]));
+    const times = typedMs === undefined ? { submittedAtMs: ownMs, changedAtMs } : { submittedAtMs: typedMs };
+    // The attempts without a time are the oldest.
+    const listed = { owner, alias: `${owner}@${i + 1}`, submitters, order: ownMs ?? i - attempts.length, ...times };
+    return [[folder, folder === owner ? { ...listed, problem } : listed]];
+  });
+}
+
+/** Returns a time in the middle of the late day that a grader has typed, so that no grace or clock change moves it. */
+function typedTimeOf(authors: readonly Student[]): number | undefined {
+  const times = authors.flatMap(({ due, daysLate }) =>
+    due === undefined || daysLate === undefined ? [] : deadlineAt(due) + Math.max(0, daysLate - 0.5) * DAY_MS,
+  );
+  return times.length === 0 ? undefined : Math.min(...times);
+}
+
 /** A missing report or video changes no grade. */
-function whyIncomplete(folder: string, missing: readonly string[]): string | undefined {
-  const path = missing.find((each) => !isDocument(each) && !existsSync(join(folder, each)));
-  if (path !== undefined)
-    return `The download lacks its file "${path}". Run raftlab download again, or put that file there yourself.`;
-  const isEmpty = isFolder(folder) && listFolder(folder).length === 0;
-  return isEmpty
+function whyIncomplete(root: string, { folder, missing }: StoredAttempt): string | undefined {
+  const path = missing.find((each) => !isDocument(each) && !existsSync(join(root, folder, each)));
+  return (
+    path &&
+    `The download lacks its file "${path}". Run raftlab download again, or put that file into ${folder} yourself.`
+  );
+}
+
+function whyEmpty(folder: string): string | undefined {
+  if (!isFolder(folder)) return "Its folder is gone. Run raftlab download again.";
+  return listFolder(folder).length === 0
     ? "It has no file, so it may be typed text or a link. Look on the platform, and put its code into its folder."
     : undefined;
 }

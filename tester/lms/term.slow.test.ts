@@ -1,0 +1,269 @@
+/**
+ * Downloads, grades and uploads in one process. Nothing runs: a submission earns the share of 3 points that its comment
+ * names, and the platform's maximum is 20.
+ */
+import { cpSync, readFileSync, renameSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import type { GradeOptions } from "../grade/class/resolve-options";
+import { CLASS_FILE } from "../grade/platforms/downloaded/class-file";
+import { ADJUSTMENTS, courseWith, RAFT } from "../grade/students/course.fixture";
+import { LATE, ON_TIME, pagesOf } from "./canvas/class.fixture";
+import { CanvasStandIn, type Student } from "./canvas/stand-in.fixture";
+import { MoodleStandIn } from "./moodle/stand-in.fixture";
+import { outcomeLines, planLines } from "./plan-text";
+import { readGradedClass } from "./results";
+import { classIn, download, inWords, TOKEN, upload } from "./session.fixture";
+
+const EARLY = "2026-12-06T12:00:00Z";
+/** A download needs no gradebook. */
+const PENALTY = { gradebook: undefined as never, latePenalty: 10, seeds: 5 };
+const earning = (share: number, more = ""): Record<string, string> => ({
+  "raft.ts": `${more}${RAFT} // earns ${share}`,
+});
+
+let canvas: CanvasStandIn;
+let ann: Student;
+let bob: Student;
+let course: ReturnType<typeof courseWith>;
+
+beforeEach(async () => {
+  canvas = await new CanvasStandIn(TOKEN).start();
+  [ann, bob] = [canvas.enroll("Ann A", "ann"), canvas.enroll("Bob B", "bob")];
+  canvas.submit(bob, earning(0.8), ON_TIME);
+  course = courseWith({});
+});
+afterEach(() => canvas.stop());
+
+function send(url = canvas.url, out = course.at("out")): ReturnType<typeof upload> {
+  return upload(url, { out, results: readGradedClass(out).results });
+}
+
+async function threeCommands(options: Partial<GradeOptions> = {}, url = canvas.url): ReturnType<typeof upload> {
+  await download(url, course.at("class"));
+  await course.grade({ ...PENALTY, ...options });
+  return send(url);
+}
+
+/** Each route is told of every attempt, and returns Ann's points in the end. */
+const ROUTES: Record<string, () => Promise<number | undefined>> = {
+  async files() {
+    for (const { id, name, history, ...student } of canvas.students)
+      for (const { files, submittedAt } of [...history, student]) {
+        const start = `${name.replace(" ", "").toLowerCase()}_${submittedAt === LATE ? "LATE_" : ""}${id}`;
+        course.write(
+          Object.fromEntries(files.map((each) => [`class/${start}_${each.id}_${each.name}`, String(each.bytes)])),
+        );
+      }
+    const rows = canvas.students.map(({ id, name, login }) => `${name},${id},${login},\n`);
+    course.write({ "book.csv": `Student,ID,SIS Login ID,Lab 2A (34)\nPoints Possible,,,20\n${rows.join("")}` });
+    await course.grade({ seeds: 5, latePenalty: 10, due: canvas.assignment.due_at! });
+    const [, points] = /,ann,([\d.]+)/.exec(course.imported()) ?? [];
+    return points === undefined ? undefined : Number(points);
+  },
+  async "web service"() {
+    await threeCommands();
+    return canvas.scoreOf(ann);
+  },
+};
+
+const EVENTS: Record<string, [attempts: [Record<string, string>, string][], points: number | undefined]> = {
+  "nine resubmissions, whose files Canvas renames": [
+    [...Array(10).keys()].map((i) => [
+      { ...earning(i < 9 ? 0.2 : 1, 'import "./log";\n'), "log.ts": `export const n = ${i};` },
+      `2026-12-07T0${i}:00:00Z`,
+    ]),
+    20,
+  ],
+  "a report in place of the code": [
+    [
+      [earning(1), ON_TIME],
+      [{ "essay.pdf": "%PDF" }, LATE],
+    ],
+    20,
+  ],
+  "only a report": [[[{ "essay.pdf": "%PDF" }, ON_TIME]], undefined],
+  "a newer attempt that is worse": [
+    [
+      [earning(1), EARLY],
+      [earning(0.2), ON_TIME],
+    ],
+    4,
+  ],
+  "a second version under another name": [[[{ ...earning(1), "raft-1.ts": `${RAFT};` }, ON_TIME]], undefined],
+};
+
+describe.each(Object.entries(ROUTES))("by %s", (_route, pointsOfAnn) => {
+  test.each(Object.entries(EVENTS))("%s", async (_, [attempts, points]) => {
+    for (const [files, time] of attempts) canvas.submit(ann, files, time);
+    expect(await pointsOfAnn()).toBe(points);
+  });
+
+  test("a classmate of the same name", async () => {
+    bob.name = ann.name;
+    canvas.submit(ann, earning(1), ON_TIME);
+    expect(await pointsOfAnn()).toBe(20);
+  });
+});
+
+describe("a submission's time is when its graded files last changed", () => {
+  test("on Canvas, where each attempt has all files", async () => {
+    canvas.submit(ann, earning(1), ON_TIME);
+    canvas.submit(ann, { ...earning(1), "notes.txt": "" }, LATE);
+    canvas.submit(bob, earning(1), LATE);
+    await threeCommands();
+    expect([ann.entered, bob.entered]).toEqual([20, 18]);
+    await threeCommands({ match: ["bob@2="] });
+    expect(bob.entered).toBe(16);
+  });
+
+  test("on Moodle, where a submission is edited", async () => {
+    const moodle = await new MoodleStandIn().start();
+    const [mira, otto] = [moodle.enroll("mira"), moodle.enroll("otto")];
+    for (const each of [mira, otto]) moodle.submit(each, { ...earning(1, 'import "./log";'), "log.ts": "" }, -1);
+    moodle.submit(mira, { "notes.txt": "", "scratch.js": "" }, 1);
+    moodle.submit(otto, { "log.ts": "export {};" }, 1);
+    await threeCommands({}, moodle.url).finally(() => moodle.server.close());
+    expect([mira.grade, otto.grade]).toEqual([20, 18]);
+  });
+
+  test("in a folder that doesn't list its earlier attempts", async () => {
+    canvas.submit(ann, earning(1), ON_TIME);
+    await threeCommands();
+    const index = classIn(course.at("class"));
+    const submissions = index.submissions.map((each) => ({ ...each, submitted: LATE, earlier: undefined }));
+    course.write({ [`class/${CLASS_FILE}`]: JSON.stringify({ ...index, submissions }), "class/.earlier/x": "" });
+    renameSync(course.at("class/ann"), course.at("class/.earlier/ann"));
+    course.write({ "class/ann/essay.pdf": "%PDF", "class/bob/notes.txt": "" });
+    const points = async (): Promise<unknown[]> => {
+      await course.grade(PENALTY);
+      return [...readGradedClass(course.at("out")).results.values()].map(({ mark }) => mark?.points);
+    };
+    expect(await points()).toEqual([20, 16]);
+    rmSync(course.at("out"), { recursive: true });
+    expect(await points()).toEqual([undefined, 14.4]);
+  });
+});
+
+test("an attempt with only the changed file waits for the instructor", async () => {
+  canvas.submit(ann, { ...earning(1, 'import "./log";'), "log.ts": "" }, EARLY);
+  canvas.submit(ann, earning(0.2, 'import "./log";'), ON_TIME);
+  expect(inWords((await threeCommands()).plan).ann).toBe("has no grade yet");
+});
+
+test("two groups whose names differ in case are two teams", async () => {
+  canvas.assignment.group_category_id = 3;
+  for (const [i, each] of [ann, bob].entries())
+    canvas.submit(Object.assign(each, { group: i + 1 }), earning(i), ON_TIME);
+  canvas.site.interfere = async (_, handle) => {
+    const { json, ...answer } = await handle();
+    const text = JSON.stringify(json ?? null).replaceAll("Group 2", "group 1");
+    return json === undefined ? answer : { ...answer, body: text };
+  };
+  await threeCommands();
+  expect([ann.entered, bob.entered]).toEqual([0, 20]);
+});
+
+test("a graded folder keeps a team whose members the class file has swapped", async () => {
+  canvas.submit(ann, earning(1), ON_TIME);
+  await download(canvas.url, course.at("class"));
+  const index = classIn(course.at("class"));
+  const submissions = index.submissions.map((each) => ({ ...each, hasKnownAuthors: undefined }));
+  for (const folders of ["ann bob", "bob ann", "bob ann"]) {
+    const students = folders.split(" ").map((folder, i) => ({ ...index.students[i], folder, team: `Team ${folder}` }));
+    course.write({ [`class/${CLASS_FILE}`]: JSON.stringify({ ...index, students, submissions }) });
+    await course.grade(PENALTY);
+  }
+  await send();
+  expect([ann.entered, bob.entered]).toEqual([20, 16]);
+});
+
+test.each([
+  ["none", undefined, 20],
+  ["extended", undefined, 20],
+  ["late", 3 * 86_400, 14],
+  [undefined, undefined, 18],
+])("Canvas's late status %s counts, also after the upload has replaced it", async (lateStatus, secondsLate, points) => {
+  canvas.percentADay = 25;
+  canvas.submit(ann, earning(1), LATE);
+  Object.assign(ann, { lateStatus, secondsLate });
+  await threeCommands();
+  const { outcomes } = await threeCommands();
+  expect([canvas.scoreOf(ann), outcomes]).toEqual([points, []]);
+});
+
+describe("missing work", () => {
+  test("gets 0 after the deadline, loses it with an extension, and is replaced by later work", async () => {
+    expect(planLines((await threeCommands()).plan)).toContain("  Ann A (ann)  none → 0   nothing handed in");
+    expect([ann.entered, pagesOf(ann)]).toEqual([0, [expect.stringContaining("nothing was handed in")]]);
+    canvas.overrides.push({ students: [ann.id], dueAt: "2999-01-01T00:00:00Z" });
+    expect(outcomeLines((await send()).outcomes)).toEqual(["1 of 1 grade uploaded, and read back."]);
+    expect([ann.entered, pagesOf(ann)]).toEqual([undefined, []]);
+    canvas.overrides.length = 0;
+    await send();
+    canvas.submit(ann, earning(1), LATE);
+    await threeCommands();
+    expect(ann.entered).toBe(18);
+  });
+
+  test.each<[string, () => unknown, number?]>([
+    ["she is excused", () => (ann.isExcused = true)],
+    ["she has a grade by hand", () => Object.assign(ann, { entered: 5, grader: 7 }), 5],
+    ["Canvas's policy has graded her", () => (ann.entered = 10), 10],
+    ["her deadline is waived", () => (ann.lateStatus = "extended")],
+    ["a submission has no student", () => course.write({ "class/zed/raft.ts": RAFT })],
+    [
+      "the roster extends her deadline",
+      () => course.write({ "roster.csv": "login,extension\nann,2999-01-01 10:00\nbob,\n" }),
+    ],
+  ])("gets no 0 if %s", async (...[why, change, points]) => {
+    await download(canvas.url, course.at("class"));
+    change();
+    await threeCommands(why.includes("roster") ? { roster: course.at("roster.csv") } : {});
+    expect([ann.entered, ann.comments, bob.entered]).toEqual([points, [], 16]);
+  });
+
+  test("gets no 0 if her team has work", async () => {
+    Object.assign(canvas.assignment, { group_category_id: 3, grade_group_students_individually: true });
+    canvas.submit(Object.assign(bob, { group: 1 }), earning(1), ON_TIME);
+    ann.group = 1;
+    expect(inWords((await threeCommands()).plan).ann).toContain("isn't known as an author");
+    await threeCommands({ match: ["group-1=ann+bob"] });
+    expect(ann.entered).toBe(20);
+  });
+});
+
+test("her page tells only of changes from a grade that she was sent", async () => {
+  const adjust = (points: number): Promise<unknown> => {
+    course.write({ "out/adjustments.csv": `${ADJUSTMENTS}bob,${points},Style\n` });
+    return course.grade(PENALTY);
+  };
+  await download(canvas.url, course.at("class"));
+  await course.grade(PENALTY);
+  await adjust(-0.3);
+  expect(readFileSync(join(course.at("out"), "students/bob/index.html"), "utf8")).toContain("changed from 16 to 14");
+  await send();
+  await adjust(-0.6);
+  await adjust(-0.9);
+  await send();
+  expect(pagesOf(bob).map((page) => page.match(/changed from \d+ to \d+/g))).toEqual([null, ["changed from 14 to 10"]]);
+});
+
+test("a copy of the graded folder doesn't undo what the other has sent", async () => {
+  await threeCommands();
+  const copy = course.at("copy");
+  cpSync(course.at("out"), copy, { recursive: true });
+  for (const [adjustment, words] of [
+    ["", "has sent 20 since the download"],
+    ["bob,-0.3,Style\n", "has sent 18, with an adjustment"],
+  ]) {
+    course.write({ "out/adjustments.csv": ADJUSTMENTS + adjustment, "class/bob/raft.ts": earning(1)["raft.ts"] });
+    await course.grade(PENALTY);
+    await send();
+    expect(inWords((await send(canvas.url, copy)).plan).bob).toContain(words);
+  }
+  course.write({ "class/bob/raft.ts": earning(0.8)["raft.ts"] });
+  await download(canvas.url, course.at("class"));
+  await course.grade({ ...PENALTY, out: copy });
+  await send(canvas.url, copy);
+  expect(bob.entered).toBe(18);
+});
