@@ -221,6 +221,8 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
     "handout/contents",
     "handout/earlier",
     "handout/starter",
+    "handout/private-contents",
+    "handout/undeclared",
     "installed/delegate",
     "installed/find-course",
     "installed/new-course",

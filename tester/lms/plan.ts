@@ -136,7 +136,7 @@ export function isPenalizedTwice(cell: Cell, { points, isFinal }: Pick<Mark, "po
 function isDelivered(cell: Cell, mark: Mark): boolean {
   const [last, before] = [cell.pages.at(-1), cell.pages.at(-2)];
   const hasPage = mark.keepsFeedback || (last === mark.page?.name && (last === undefined || before !== last));
-  return cell.points === mark.points && hasPage && !isPenalizedTwice(cell, mark);
+  return cell.points === mark.points && hasPage && !isPenalizedTwice(cell, mark) && !cell.hasOldPenalty;
 }
 
 /** Decides for each student, and holds those whose grade depends on a teammate's cell. */

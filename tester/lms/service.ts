@@ -86,6 +86,8 @@ export interface Cell {
   unseen?: Unseen | undefined;
   /** Whether the platform's late penalty applies to her work. */
   isPenalized: boolean;
+  /** Set if the gradebook still deducts a penalty that no longer applies. Saving her grade again ends that. */
+  hasOldPenalty?: boolean;
   /** The same for all students whose grade the platform overwrites together with hers. */
   group?: string | undefined;
 }

@@ -119,13 +119,11 @@ test(`after ${KILLS} kills, and with a tenth of the requests failing, each stude
   expect(await withToken(upload.commands, "yes\n")).toMatchObject({ code: 0 });
   canvas.site.interfere = canvas.store.interfere = NO_INTERFERENCE;
   const { students } = canvas;
-  expect(students.map((each) => canvas.scoreOf(each))).toEqual(
-    students.map((each) => totalOf(each) && totalOf(each)! * 4),
-  );
+  expect(students.map((each) => canvas.scoreOf(each))).toEqual(students.map((each) => (totalOf(each) ?? 0) * 4));
   const namesOn = (html: string): string[] =>
     /<h1>.*<\/h1>/
       .exec(html)![0]
-      .match(/Student \d+/g)!
+      .match(/Student \d+|0 of 20 points/g)!
       .sort();
   const teamOf = (one: Student): Student[] =>
     students.filter((each) => each === one || (one.group && each.group === one.group));
@@ -137,7 +135,7 @@ test(`after ${KILLS} kills, and with a tenth of the requests failing, each stude
               .map(({ name }) => name)
               .sort(),
           ]
-        : [],
+        : [["0 of 20 points"]],
     ),
   );
 });

@@ -49,7 +49,9 @@ export const statusSchema = z.object({
       gradingstatus: z.string().optional(),
     })
     .optional(),
-  feedback: z.object({ grade: gradeSchema.optional(), plugins: pluginsSchema }).optional(),
+  feedback: z
+    .object({ grade: gradeSchema.optional(), gradefordisplay: z.string().nullish(), plugins: pluginsSchema })
+    .optional(),
   previousattempts: z
     .array(z.object({ submission: submissionSchema, grade: gradeSchema.optional(), feedbackplugins: pluginsSchema }))
     .default([]),

@@ -55,7 +55,10 @@ const gradesSchema = z.object({ assignments: z.array(z.object({ grades: z.array(
 
 type User = z.infer<typeof userSchema>;
 type SavedGrade = z.infer<typeof savedGradeSchema>;
-type CellGrade = Pick<Cell, "points" | "counted" | "pages" | "isLocked" | "closed" | "unseen" | "isPenalized">;
+type CellGrade = Pick<
+  Cell,
+  "points" | "counted" | "pages" | "isLocked" | "closed" | "unseen" | "isPenalized" | "hasOldPenalty"
+>;
 
 /** What Moodle says about one student. */
 interface Reading {
@@ -253,6 +256,8 @@ class MoodleService implements Service {
     // Moodle lists no grade for a member of a team that has never submitted.
     const hasPoints = points === undefined && !isLocked && status.lastattempt?.graded === true;
     const stamp = saved && saved.grader > 0 ? `${saved.grader} ${saved.timemodified}` : hasPoints ? "graded" : "";
+    const isPenalized =
+      this.settings.gradepenalty === 1 && !isLocked && isMade(last) && last.changedAtMs > (dueMs ?? Infinity);
     const pages = attempts.flatMap(({ feedbackFiles }) => feedbackFiles.map(({ name }) => name));
     return {
       points,
@@ -261,8 +266,8 @@ class MoodleService implements Service {
       isLocked,
       closed: hasPoints ? "Moodle doesn't show the grade that it would replace" : this.whyAttemptIsLost(last),
       unseen: isUnreleased || hasPoints ? { stamp, hasPoints } : undefined,
-      isPenalized:
-        this.settings.gradepenalty === 1 && !isLocked && isMade(last) && last.changedAtMs > (dueMs ?? Infinity),
+      isPenalized,
+      hasOldPenalty: !isPenalized && /penalty-indicator/.test(status.feedback?.gradefordisplay ?? ""),
     };
   }
 

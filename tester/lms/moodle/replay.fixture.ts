@@ -23,7 +23,9 @@ export const SAVE = "mod_assign_save_grade";
 /** @param saved the users whose grade the scene has saved so far, which this updates */
 function keyOf({ url, form }: Asked, saved: Set<unknown>): string {
   const fields = [...form].filter(([name]) => !/token|^moodlews/.test(name));
-  const words = fields.map(([name, value]) => `${name}=${typeof value === "string" ? value : value.name.replace("-of-100", "")}`);
+  const words = fields.map(
+    ([name, value]) => `${name}=${typeof value === "string" ? value : value.name.replace("-of-100", "")}`,
+  );
   const isChanged = saved.has(form.get("userid")) && form.get("wsfunction") !== "mod_assign_get_participant";
   const key = [url.pathname, ...words, ...(isChanged ? ["(saved)"] : [])].join(" ");
   if (form.get("wsfunction") === SAVE) saved.add(form.get("userid"));

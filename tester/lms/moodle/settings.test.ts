@@ -39,6 +39,15 @@ test("late work never pays both penalties", async () => {
   expect(cells()).toEqual([20, 16]);
 });
 
+test("Moodle's own penalty counts if the course has none, and goes when it is turned off", async () => {
+  await begin({ gradepenalty: 1 });
+  await send({}, false);
+  expect(cells()).toEqual([20, 12]);
+  moodle.settings.gradepenalty = 0;
+  await send();
+  expect(cells()).toEqual([20, 16]);
+});
+
 describe("with a marking workflow", () => {
   test("grades and pages go up unseen, and a released one stays released", async () => {
     await begin({ markingworkflow: 1 });

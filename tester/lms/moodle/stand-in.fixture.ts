@@ -22,6 +22,8 @@ export interface Student {
   own?: HandIn;
   grade?: number | undefined;
   override?: number;
+  /** Moodle works it out when a grade is saved. */
+  deducted?: number;
   comment: string;
   feedback: Files;
   state: string;
@@ -69,12 +71,12 @@ export class MoodleStandIn {
     for (const each of this.students) if (each.group === author.group) each.own = { timeS, files: {} };
   }
 
-  /** What the gradebook has. The penalty is 4 points. */
+  /** What the gradebook has. */
   countedOf(student: Student): number | undefined {
-    const { blindmarking, revealidentities, gradepenalty } = this.settings;
+    const { blindmarking, revealidentities } = this.settings;
     if (student.grade === undefined || this.isUnreleased(student) || blindmarking > revealidentities)
       return student.override;
-    return student.override ?? student.grade - (gradepenalty && this.workOf(student)!.timeS > DUE_S ? 4 : 0);
+    return student.override ?? student.grade - (student.deducted ?? 0);
   }
 
   private workOf(student: Student): HandIn | undefined {
@@ -134,6 +136,7 @@ export class MoodleStandIn {
     if (student.override === undefined) student.grade = grade >= 0 ? grade : undefined;
     if (draft !== null) student.feedback = this.drafts[Number(draft)];
     student.state = fields.get("workflowstate") || "notmarked";
+    student.deducted = this.settings.gradepenalty && this.workOf(student)!.timeS > DUE_S ? 4 : 0;
     student.saves++;
   }
 
@@ -146,12 +149,13 @@ export class MoodleStandIn {
       { type: "file", fileareas: [{ files }] },
       { type: "comments", editorfields: [{ text: comment, format: 1 }] },
     ];
+    const gradefordisplay = student.deducted ? '<span class="penalty-indicator-icon"></span>' : "";
     const hasFeedback = (files.length > 0 || comment !== "") && !this.isUnreleased(student);
     const submissions = { submission: own && handInJson(own), teamsubmission: team && handInJson(team) };
     return {
       lastattempt: { ...submissions, submissiongroup: group, graded: grade !== undefined, gradingstatus: state },
       ...((hasFeedback || this.countedOf(student) !== undefined) && {
-        feedback: { grade: gradeJson(student), plugins },
+        feedback: { grade: gradeJson(student), gradefordisplay, plugins },
       }),
     };
   }
