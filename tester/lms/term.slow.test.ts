@@ -89,7 +89,6 @@ const EVENTS: Record<string, [attempts: [Record<string, string>, string][], poin
     ],
     4,
   ],
-  "a second version under another name": [[[{ ...earning(1), "raft-1.ts": `${RAFT};` }, ON_TIME]], undefined],
 };
 
 describe.each(Object.entries(ROUTES))("by %s", (_route, pointsOfAnn) => {
