@@ -13,7 +13,7 @@ import { UNKNOWN_SALT } from "./memory-file";
 import type { TypedOptions } from "./saved-options";
 
 /** The grading whose seeds a command keeps. */
-export interface SeedSource extends Pick<EarlierGrading, "before" | "memory"> {
+interface SeedSource extends Pick<EarlierGrading, "before" | "memory"> {
   folder: string;
 }
 
