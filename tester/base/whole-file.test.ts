@@ -20,15 +20,22 @@ test("a file's neighbors stay as they are", () => {
   expect(contents()).toEqual({ "raft.ts": "hers", "raft.ts.new": "hers too" });
 });
 
-testIf(process.platform !== "win32", "it needs ulimit")(
-  "a write that is cut short fails, and leaves the old file",
-  () => {
-    writeFileSync(join(folder, "grades.csv"), "old");
-    const program = `require("./whole-file").writeWholeFile("grades.csv", "x".repeat(10_000))`;
-    const stdin = { contents: program, resolveDir: __dirname };
-    const input = buildSync({ stdin, bundle: true, platform: "node", write: false }).outputFiles[0].text;
-    const { stderr } = spawnSync("sh", ["-c", 'ulimit -f 1; exec "$0"', process.execPath], { cwd: folder, input });
-    expect(String(stderr)).toContain("code: 'EFBIG'");
-    expect(contents()).toEqual({ "grades.csv": "old" });
-  },
-);
+/** Runs a program in which no file may exceed one block, and returns its errors. */
+function runWithSizeLimit(program: string): string {
+  const stdin = { contents: `const { writeWholeFile } = require("./whole-file"); ${program}`, resolveDir: __dirname };
+  const input = buildSync({ stdin, bundle: true, platform: "node", write: false }).outputFiles[0].text;
+  return String(spawnSync("sh", ["-c", 'ulimit -f 1; exec "$0"', process.execPath], { cwd: folder, input }).stderr);
+}
+
+const withUlimit = testIf(process.platform !== "win32", "it needs ulimit");
+
+withUlimit("a write that is cut short fails, and leaves the old file", () => {
+  writeFileSync(join(folder, "grades.csv"), "old");
+  expect(runWithSizeLimit(`writeWholeFile("grades.csv", "x".repeat(10_000))`)).toContain("code: 'EFBIG'");
+  expect(contents()).toEqual({ "grades.csv": "old" });
+});
+
+withUlimit("a later write over the limit is still an error, and no kill", () => {
+  const program = `writeWholeFile("small", ""); require("node:fs").writeFileSync("large", "x".repeat(10_000))`;
+  expect(runWithSizeLimit(program)).toContain("code: 'EFBIG'");
+});

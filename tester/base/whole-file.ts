@@ -15,6 +15,8 @@ export function writeWholeFile(file: string, text: string | Uint8Array, mode?: n
     if (existing !== undefined && !existing.isFile()) return write(file);
     // oxlint-disable-next-line typescript/no-require-imports -- most processes write nothing, and needn't load it
     const { sync: writeAtomically } = require("write-file-atomic") as typeof import("write-file-atomic");
+    // The library hooks this signal while it writes. Without a listener of ours, a file size limit would then be fatal.
+    if (process.listenerCount("SIGXFSZ") === 0) process.on("SIGXFSZ", () => undefined);
     // We fill the draft, because the library takes a write that a full disk cut short for a whole one.
     writeAtomically(file, "", { tmpfileCreated: write, fsync: false, mode });
   });

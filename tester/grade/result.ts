@@ -350,7 +350,7 @@ export const gradesFileSchema = z.strictObject({
   students: z.array(studentRowSchema).optional(),
   /** Set if a gradebook gets these points as they are, instead of scaled to its column. A regrade ends that. */
   unscaled: z.literal(true).optional(),
-  /** Set if `students` was inferred from the grades. It then knows only this shard's submissions. A regrade ends that. */
+  /** Set if `students` was inferred from the grades, and knows only this shard's submissions. A regrade ends that. */
   hasInferredStudents: z.literal(true).optional(),
 });
 
