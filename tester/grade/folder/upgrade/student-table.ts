@@ -25,7 +25,7 @@ export const placementSchema = z.object({
   isWithdrawn: z.boolean(),
 });
 
-export type Placement = z.infer<typeof placementSchema>;
+type Placement = z.infer<typeof placementSchema>;
 
 interface LastCell {
   column: string;
