@@ -26,6 +26,16 @@ test("the README shows the real output of the demo and of its failure, despite l
   const unfinished = readGradesFile(grades).grades.find(({ submission }) => submission === "unfinished")!;
   expect(unfinished.labs[0].tests.map(({ verdict }) => verdict)).toContain("not-started");
 
+  const [, margin] = /^```text\n(…\n100 failovers[^]*?)^```/m.exec(readme)!;
+  const passing = await raftlab([
+    "test",
+    "2a/failovers",
+    "2a/failovers-on-slow-links",
+    "--impl",
+    "solutions-private/reference",
+  ]);
+  for (const row of margin.split("\n").filter((each) => each.includes("median"))) expect(passing.stdout).toContain(row);
+
   const [, failure] = /^```text\n(Lab 2A, step .*\nFAILED[^]*?)^```/m.exec(readme)!;
   const student = await raftlab(["test", "2a", "--no-shrink", "--impl", ".raftlab/demo/class/wrong"]);
   if (!matchesShownOutput(failure, student.stdout)) expect(student.stdout).toBe(failure);

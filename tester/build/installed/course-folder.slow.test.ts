@@ -115,7 +115,7 @@ interface WrittenGrades {
   provenance: Provenance;
 }
 
-const [, { commands: readmeCommands }] = parseShellBlocks(readText(kitRoot(), "README.md"));
+const [, , { commands: readmeCommands }] = parseShellBlocks(readText(kitRoot(), "README.md"));
 
 function expectFullPointsWithSalt(course: string): void {
   const { grades, provenance } = JSON.parse(readText(course, "grades", "grades.json")) as WrittenGrades;
