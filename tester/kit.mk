@@ -59,7 +59,7 @@ test-long: build #### run the tests that are too slow for CI
 	  $$(grep -rl --include='*.test.ts' '"fast-check"' tester solutions-private)
 
 check-judge: build #### run the fast tests of the code that decides a grade
-	@$(JEST) 'tester/(score|engine|laws|protocols|stories|course|submission|run|go|grade)/' \
+	@$(JEST) 'tester/(score|engine|laws|protocols|course|submission|run|extra-runs|go|grade)/' \
 	  'solutions-private/(laws|tools/judge)/' --selectProjects fast
 
 golden: build #### rewrite the trace hashes that check-judge compares

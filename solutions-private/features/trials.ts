@@ -1,4 +1,5 @@
 /** Tries each feature with the command that a user would type. */
+import { walkEventsOf } from "../../tester/course/scenario";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { inflateRawSync } from "node:zlib";
@@ -11,7 +12,7 @@ import { scenariosOf } from "../../tester/course/registry";
 import type { Feature } from "./table";
 import { randomnessOf } from "../../tester/engine/sim/random";
 import { printEdits } from "../../tester/engine/trace/edit";
-import { drawWalk, walkEventsOf } from "../../tester/run/search-loop/walks";
+import { drawWalk } from "../../tester/extra-runs/walks/walker";
 import type { Subject } from "./subjects";
 
 /** Whether a feature worked, and the output that shows why. */

@@ -1,6 +1,6 @@
 import { findScenario } from "../../tester/course/registry";
 import { runOnce } from "../../tester/run/run-once";
-import { STORIES } from "../../tester/stories/library";
+import { STORIES } from "../../tester/extra-runs/audits/stories/library";
 import { loaded } from "./built.fixture";
 import { changedReference, HAS_GO } from "./forms.fixture";
 import { SERVICE_STALL_PROOFS, STALL_PROOFS } from "./stall-proofs";

@@ -2,7 +2,7 @@ import { findScenario } from "../../tester/course/registry";
 import type { GoProgram } from "../../tester/go/wasm/program";
 import { Trace } from "../../tester/engine/trace/trace";
 import { QUICK_FOLLOW_UPS } from "../../tester/run/child/child-messages";
-import { runFollowUps } from "../../tester/run/follow-up";
+import { runFollowUps } from "../../tester/extra-runs/phases";
 import { runOnce, type Run } from "../../tester/run/run-once";
 import { asSubstitute } from "../../tester/submission/substitute-file";
 import { built, loaded } from "./built.fixture";

@@ -7,7 +7,7 @@ import type { Program } from "../../tester/engine/runtime/program";
 import { LoadedProgram } from "../../tester/engine/runtime/realm";
 import { QUICK_FOLLOW_UPS } from "../../tester/run/child/child-messages";
 import { workOf, type RunOutcome } from "../../tester/run/outcome";
-import { handleRequest } from "../../tester/run/handle-request";
+import { handleRequest } from "../../tester/extra-runs/handle-request";
 import { runOnce } from "../../tester/run/run-once";
 import { scorePart } from "../../tester/score/part-score";
 import { partRulesOf } from "../../tester/score/rules";

@@ -1,12 +1,13 @@
 /** Tests that bugs which need a cluster at rest, or unlucky random draws, lose points in their own lab parts. */
+import { walkEventsOf } from "../../tester/course/scenario";
 import { findScenario, labPart } from "../../tester/course/registry";
 import { LoadedProgram } from "../../tester/engine/runtime/realm";
-import { handleRequest } from "../../tester/run/handle-request";
+import { handleRequest } from "../../tester/extra-runs/handle-request";
 import { runOnce } from "../../tester/run/run-once";
-import { SearchBudget } from "../../tester/run/search-loop/budget";
-import { searchByWalks, walkEventsOf } from "../../tester/run/search-loop/walks";
-import { Suspicions } from "../../tester/run/suspicions";
-import { shrinkRun } from "../../tester/search/shrink/counterexample";
+import { SearchBudget } from "../../tester/extra-runs/search/budget";
+import { searchByWalks } from "../../tester/extra-runs/walks/walker";
+import { Suspicions } from "../../tester/extra-runs/suspicions";
+import { shrinkRun } from "../../tester/extra-runs/search/shrink/counterexample";
 import { buildProgram } from "./build";
 import { PROGRESS_BUGS } from "./progress-bugs";
 

@@ -97,7 +97,8 @@ test("rewording a hint changes only the explanations hash", async () => {
 
 test.each([
   ["a law", LAW, /===/, "!=="],
-  ["a story", "tester/stories/leaders/second-reign.ts", /$/, "export const more = 1;"],
+  ["a story", "tester/extra-runs/audits/stories/leaders/second-reign.ts", /$/, "export const more = 1;"],
+  ["the charge of an extra run", "tester/extra-runs/suspicions.ts", /< REPEATS_MIN/, "<= REPEATS_MIN"],
   ["a type of the interface", "tester/api.ts", /: number;/, ": string;"],
   ["a bound", "raftlab.config.ts", /\bis: /, "is: 1 + "],
   ["the setting continuations", "raftlab.config.ts", /continuations: boolean = true/, "continuations: boolean = false"],
@@ -124,7 +125,8 @@ test("child.js bundles only the folders that affect verdicts, which excludes exp
   ].map(([, room]) => room);
   expect(rooms).toContain("laws");
   expect(readBuiltFile("child.js").toString()).not.toContain("// tester/score/sheet.ts");
+  expect(readBuiltFile("child.js").toString()).not.toContain("// tester/extra-runs/search/");
   // Of score/, the child needs only what counts as a failure, and the points of a lab part.
-  const judging = ["base", "engine", "submission", "laws", "protocols", "stories", "course", "run", "score", "go"];
+  const judging = ["base", "engine", "submission", "laws", "protocols", "course", "run", "extra-runs", "score", "go"];
   expect(rooms.filter((room) => !judging.includes(room))).toEqual([]);
 });

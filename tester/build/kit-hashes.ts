@@ -28,9 +28,9 @@ import { findLabs, type LabFiles } from "./course-sources/lab-files";
 import { insideFiles } from "./inside-files";
 import { readUnixText } from "../base/read-text";
 
-/** Matches the modules that determine a verdict. */
+/** Matches the modules that determine a verdict. No grade depends on a search. */
 const VERDICT_MODULES =
-  /^tester\/((api|kit|load-course|load-languages)\.ts$|(base|score|engine|submission|laws|protocols|stories|course|run)\/)/;
+  /^tester\/((api|kit|load-course|load-languages)\.ts$|(base|score|engine|submission|laws|protocols|course|run)\/|extra-runs\/(?!search\/))/;
 
 /** Excluded from the code hash, because they only locate files. */
 const PATH_HELPERS = ["tester/base/outputs.ts", "tester/base/kit-root.ts"];

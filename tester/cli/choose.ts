@@ -17,8 +17,8 @@ import type { ListedScenario } from "../course/choose-tests";
 import type { RunName } from "../course/run-name";
 import { findTestByName } from "./own/own-files";
 import { findStepList, parseEdits, SERVERS_MAX } from "../engine/trace/edit";
-import { checkEdits } from "../stories/library";
-import { whyUnrepeatable } from "../stories/versions";
+import { checkEdits } from "../extra-runs/audits/stories/library";
+import { whyUnrepeatable } from "../extra-runs/versions";
 
 const TOKEN_BYTES_MAX = 16 * 1024 * 1024;
 

@@ -34,7 +34,7 @@ import { detectEdition } from "./course-numbers";
 import { SuiteOutput, type SuiteOutputOptions } from "./suite-output";
 import { withRunReports, type ExplainedResult } from "../explain/explain";
 import { traceOf } from "../explain/parsed-trace";
-import { isWorthShrinking } from "../search/shrink/worth-shrinking";
+import { isWorthShrinking } from "../extra-runs/search/shrink/worth-shrinking";
 import { failuresFolder } from "./saved-failure";
 import { rehearsalOffer, submitOffer } from "./rehearsal-offer";
 import { passedParts, takeReminder } from "./reminder";

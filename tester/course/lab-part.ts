@@ -22,7 +22,7 @@ import { isLaw } from "./lab-law";
 import { isScenario, type Abilities, type Scenario, type ScenarioDefinition } from "./scenario";
 import { checkScopes, type LabScope } from "./scope";
 import { isService, type Service } from "./service";
-import type { OptionalRequirement, Race } from "../stories/test-traits";
+import type { OptionalRequirement, Race } from "./traits";
 import { checkSteps, unlistedTestsOf, type LabStep } from "./lab-step";
 
 /** The actions that a search for failures may take, in addition to losing and delaying messages. */

@@ -11,10 +11,9 @@ import { findByHandScenario } from "./by-hand";
 import { currentCourse, type Course } from "./course";
 import { findExploreScenario } from "./explored";
 import { ownTest } from "./own-scenario";
-import type { Scenario } from "./scenario";
+import { OLD_WALKS, type Scenario } from "./scenario";
 import type { LabScope } from "./scope";
 import { AUDITED_QUICK_SEEDS, endsAtGoals } from "./tiers";
-import { OLD_WALKS } from "../stories/versions";
 import { LAB_POINTS, partRulesOf, type PartRules } from "../score/rules";
 
 /** The name of a lab part, such as `2a`. */

@@ -21,7 +21,7 @@ import {
   TITLE,
   type FieldRule,
 } from "./definition";
-import type { OptionalRequirement, Race, Walk } from "../stories/test-traits";
+import type { OptionalRequirement, Race, Walk } from "./traits";
 import type { ServiceInterface } from "../engine/runtime/entries";
 import type { StepList } from "../engine/trace/steps";
 
@@ -314,4 +314,12 @@ function checkGroups(title: string, { servers, groups }: ScenarioData): void {
 
 export function isScenario(value: unknown): value is ScenarioDefinition {
   return isObject(value) && typeof value.title === "string" && typeof value.body === "function";
+}
+
+/** The names under which `raftlab search` played its walks until 0.6. */
+export const OLD_WALKS = /^walk-[345]$/;
+
+/** Returns the budget of a test's walks, in events. It is 0 if the test has none. */
+export function walkEventsOf({ abilities }: Pick<Scenario, "abilities">): number {
+  return abilities?.walkEvents ?? 0;
 }

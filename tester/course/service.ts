@@ -31,7 +31,7 @@ import {
 } from "./definition";
 import type { Abilities } from "./scenario";
 import { isLaw } from "./lab-law";
-import type { Walk } from "../stories/test-traits";
+import type { Walk } from "./traits";
 
 /** A client's operations, keyed by method name. */
 type Signatures = Readonly<Record<string, Partial<OperationSignature>>>;

@@ -4,7 +4,7 @@
  */
 import { baseProtocolOf } from "../protocols/base-protocol";
 import { protocolOf } from "../protocols/protocols";
-import type { Subject, TestTraits } from "../stories/test-traits";
+import type { Subject, TestTraits } from "./traits";
 import { faultsOf, type Scenario } from "./scenario";
 
 function forgetsLog(protocol: string): boolean {

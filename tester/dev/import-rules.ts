@@ -7,7 +7,7 @@
  * Laws must be able to judge a saved trace, and the simulator must know nothing of Raft. So the modules have one order,
  * instead of a list of allowed pairs with exceptions.
  *
- * The core's modules may import any of each other's files, but protocols and stories use only the public files of the
+ * The core's modules may import any of each other's files, but protocols and scripts use only the public files of the
  * trace and the laws. Tests and the maintainers' tools may import any file. Only tests may import a script or a
  * bundle's entry point, because loading it may run it.
  *
@@ -33,15 +33,15 @@ export const MODULES: Readonly<Record<string, string>> = {
   "submission/": "selects, compiles and type-checks a submission's files",
   "laws/": "the laws, one per file, and the linearizability checker",
   "protocols/": "the checks that are specific to Raft, VR and Paxos",
-  "stories/": "the generator of walks, the stories of audits and stalls, and the player of steps",
   "course/": "the course, its lab parts and scenarios; tokens and tiers",
   "run/": "one run, a suite of runs, child processes and their sandboxes",
+  "extra-runs/": "walks, audits and lists of steps: their scripts, their order, and what they cost",
   "kit.ts": "`raftlab/kit`: the API for labs",
   "go/": "takes, builds and runs a submission in Go",
   "load-languages.ts": "registers the languages with `submission/`",
   "load-course.ts": "registers the labs and the settings with `course/`",
   "explain/": "the diagnosis: finds the first mistake in a trace, and its place in the code",
-  "search/": "searches for failing runs, and shrinks them",
+  "extra-runs/search/": "searches for failing runs, and shrinks them",
   "report/": "turns results into text, timelines and JSON",
   "history/": "`check-history`",
   "grade/": "grades a class: intake, rosters, the queue, formats and pages",
@@ -63,20 +63,30 @@ const BOUNDS = "tester/engine/cluster/bounds.ts";
 const CURRENT_COURSE = "tester/course/course.ts";
 
 /** The files that execute a run and its follow-up runs. */
-export const RUNS = ["tester/run/run-once.ts", "tester/run/follow-up.ts"];
+export const RUNS = ["tester/run/run-once.ts", "tester/extra-runs/phases.ts"];
+
+/** The only imports of extra runs from the modules that they build on. */
+const UPWARD: Readonly<Record<string, string>> = {
+  // These two look up the names in a token.
+  "tester/run/child/pool.ts": "tester/extra-runs/family.ts",
+  "tester/run/child/validate-messages.ts": "tester/extra-runs/audits/stories/library.ts",
+  // An entry point puts a whole program together.
+  "tester/run/child/child.ts": "tester/extra-runs/handle-request.ts",
+};
 
 /** The entry points of all bundles. */
 const ENTRIES = Object.values(OUTPUTS).map(({ entry }) => entry);
 
 /** Matches files that also run in a browser. They use Node only through base/platform/. */
 const IN_BROWSER =
-  /^(labs\/|tester\/(api\.ts|base\/text\/|engine\/(sim|trace|net|cluster|faults|runtime\/inside)\/|(laws|protocols|stories|explain|report\/(timeline|cluster-view))\/|(.*\/)?page\/))/;
+  /^(labs\/|tester\/(api\.ts|base\/text\/|engine\/(sim|trace|net|cluster|faults|runtime\/inside)\/|(laws|protocols|explain|report\/(timeline|cluster-view))\/|extra-runs\/(?!search\/)|(.*\/)?page\/))/;
 
 /** Matches the core: the code that decides a verdict. Its modules mostly import each other's files directly. */
-const CORE = /^tester\/((base|score|engine|submission|laws|protocols|stories|course|run)\/|kit\.ts|load-)/;
+const CORE =
+  /^tester\/((base|score|engine|submission|laws|protocols|course|run)\/|extra-runs\/(?!search\/)|kit\.ts|load-)/;
 
-/** Within the core, protocols and stories use only the public files of the trace and the laws. */
-const BUILT_ON_CORE = /^tester\/(protocols|stories)\//;
+/** Within the core, protocols and the scripts of extra runs use only the public files of the trace and the laws. */
+const BUILT_ON_CORE = /^tester\/(protocols|extra-runs\/(scripting|walks|steps|audits\/stories))\//;
 const TRACE_OR_LAWS = /^tester\/(engine\/trace|laws)\//;
 
 /** The entry points that only export names, so that importing them is harmless. */
@@ -141,14 +151,15 @@ function isTest(file: string): boolean {
  * Returns the position of a file's module in MODULES: -1 if it isn't listed, and undefined for a file outside tester/.
  */
 function rankOf(file: string): number | undefined {
-  const module = /^tester\/([^/]+\/?)/.exec(file)?.[1];
-  return module === undefined ? undefined : ORDER.indexOf(module);
+  return file.startsWith("tester/") ? ORDER.findLastIndex((module) => file.startsWith(`tester/${module}`)) : undefined;
 }
 
 const modulesInOrder: ImportRule = (file, target) => {
   const from = rankOf(file);
   const to = rankOf(target);
   if (isTest(file) || from === undefined || to === undefined || LOADER.test(target)) return undefined;
+  if (UPWARD[file] === target) return undefined;
+  if (/^tester\/run\/simulation/.test(file) && target.startsWith("tester/extra-runs/")) return undefined;
   if (from < 0) return "its module isn't listed in tester/dev/import-rules.ts";
   if (to < 0) return "import one of the module's public files, not its folder";
   return to > from ? "a module may import only from modules listed above it" : undefined;

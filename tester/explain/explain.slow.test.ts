@@ -2,7 +2,7 @@ import { programOf, raftWith } from "../engine/runtime/lone-server.fixture";
 import { LoadedProgram } from "../engine/runtime/realm";
 import { renderFailure } from "../report/failure";
 import { createPaint } from "../report/terminal/paint";
-import { handleRequest } from "../run/handle-request";
+import { handleRequest } from "../extra-runs/handle-request";
 import { FAILED } from "../run/result.fixture";
 import { explain } from "./explain";
 

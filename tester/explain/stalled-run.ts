@@ -3,7 +3,7 @@
  * tester imposes on one thread, to expose a race.
  *
  * A stall is named only if the run passes without stalls, and a slow network couldn't have had the same effect
- * (run/audit/stall-report.ts).
+ * (run/stall-report.ts).
  */
 import { EventDescriber } from "../engine/trace/event-describer";
 import { findStallSpans } from "../engine/trace/stalls";

@@ -9,7 +9,7 @@
 import { line, paragraph, shown, shownLine, type Shown } from "../base/text/shown";
 import { parseToken } from "../course/token";
 import { DEFAULT_IMPL, implOption, quoteArgument, WHERE_TO_RUN } from "../report/run-commands";
-import { familyOf } from "../run/audit/family";
+import { familyOf } from "../extra-runs/family";
 import { failedOnHiddenSeed } from "./hidden";
 import {
   hasDiagnosis,

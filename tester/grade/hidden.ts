@@ -4,7 +4,7 @@
  */
 import { redactViolation } from "../report/redaction";
 import { parseToken } from "../course/token";
-import { familyOf } from "../run/audit/family";
+import { familyOf } from "../extra-runs/family";
 import { harmlessWarning, type SeenWarning } from "../run/outcome";
 import { wordsOfLaw } from "../explain/law-words";
 import type { Family } from "../score/families";

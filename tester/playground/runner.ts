@@ -7,7 +7,7 @@
  * prototype, and the kit replaces parts of those for each server.
  */
 import { QuickJSProgram } from "../engine/runtime/quickjs";
-import { handleRequest } from "../run/handle-request";
+import { handleRequest } from "../extra-runs/handle-request";
 import type { RunRequest } from "../run/child/child-messages";
 import type { FromRunner, ToRunner } from "./messages";
 

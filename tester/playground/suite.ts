@@ -20,7 +20,7 @@ import { chooseStopCondition } from "../run/order/early-stop";
 import { runSuiteWith } from "../run/suite/suite";
 import { findScenario, labPart, protocolOfLab, scenariosOf } from "../course/registry";
 import { serviceFiles } from "../course/roles";
-import { checkEdits } from "../stories/library";
+import { checkEdits } from "../extra-runs/audits/stories/library";
 import { MemoryTree } from "../submission/memory-tree";
 import { Sources } from "../submission/sources";
 import { drive } from "./hand/driver";

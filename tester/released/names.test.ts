@@ -9,7 +9,7 @@ import { program } from "../cli";
 import { kitRoot } from "../base/kit-root";
 import { labNames, scenariosOf } from "../course/registry";
 import { parseEdits } from "../engine/trace/edit";
-import { checkEdits } from "../stories/library";
+import { checkEdits } from "../extra-runs/audits/stories/library";
 import names from "./files/names.json";
 
 /** Lists a command with its subcommands and options: `live load`, `live load --clients`, and so on. */

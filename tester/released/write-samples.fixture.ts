@@ -3,7 +3,7 @@
  * release that has run no tests yet. The commands write into it.
  */
 import { spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { Command } from "commander";
 import { buildSync } from "esbuild";
@@ -124,9 +124,10 @@ type Release = Pick<typeof import("../cli"), "program"> &
 
 /** Version 0.5 lists the names of the stories with the tokens' syntax. Later ones have a library of them. */
 function loadRelease(version: string): Release {
+  const folder = existsSync(join(kit, "tester/stories")) ? "stories" : "extra-runs/audits/stories";
   const stories = version.startsWith("0.5.")
     ? 'export { CONTINUATION_NAMES as stories } from "./engine/trace/edit";'
-    : 'import { STORIES } from "./stories/library"; export const stories = STORIES.map(({ name }) => name);';
+    : `import { STORIES } from "./${folder}/library"; export const stories = STORIES.map(({ name }) => name);`;
   const contents = `import "./load-course"; export { program } from "./cli"; export * from "./course/registry";
     export * as api from "./api"; export * as kit from "./kit"; ${stories}`;
   const outfile = join(kit, ".raftlab/names.js");

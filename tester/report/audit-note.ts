@@ -11,7 +11,7 @@ import { parseEdits, type ContinuationAudit } from "../engine/trace/edit";
 import { THREAD } from "../engine/trace/stalls";
 import { isEndedFromOutside } from "../run/child/runaway";
 import type { RunOutcome } from "../run/outcome";
-import { storyNamed } from "../stories/library";
+import { storyNamed } from "../extra-runs/audits/stories/library";
 
 const GROUP_LOSS_SUMMARY = "cut power to one group and restarted a bare majority first";
 const SINGLE_SERVER_STALLS_SUMMARY = `sent overlapping requests while it could delay ${THREAD}s`;

@@ -4,7 +4,7 @@ import { findScenario } from "../course/registry";
 import type { Inspected } from "../engine/trace/inspected";
 import { firstDifference } from "../engine/trace/trace";
 import type { Candidates } from "./order/first-failure";
-import { handleRequest } from "./handle-request";
+import { handleRequest } from "../extra-runs/handle-request";
 import type { ScenarioResult } from "./result";
 import { runOnce } from "./run-once";
 import type { Runner } from "./runner";

@@ -2,7 +2,7 @@ import { setImmediate } from "node:timers/promises";
 import { defer } from "../base/deferred";
 import type { Program } from "../engine/runtime/program";
 import { loadProgram } from "../submission/load";
-import { handleRequest } from "./handle-request";
+import { handleRequest } from "../extra-runs/handle-request";
 import type { Runner } from "./runner";
 import { runSuiteWith } from "./suite/suite";
 import type { Problem, ScenarioResult } from "./result";

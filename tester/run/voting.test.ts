@@ -7,7 +7,7 @@ import { Randomness } from "../engine/sim/random";
 import type { Voting } from "../engine/trace/majority";
 import { brokenRules } from "../explain/explainers";
 import { raft } from "../protocols/raft/raft";
-import { chooseAudits } from "./audit/choose";
+import { chooseAudits } from "../extra-runs/audits/choose";
 import { runOnce, type Run } from "./run-once";
 
 const UNANIMOUS: Voting = { needed: (allVotes) => allVotes };

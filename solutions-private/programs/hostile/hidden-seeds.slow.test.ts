@@ -7,7 +7,7 @@ import { kitRoot } from "../../../tester/base/kit-root";
 import { findScenario } from "../../../tester/course/registry";
 import { parseToken } from "../../../tester/course/token";
 import { Randomness } from "../../../tester/engine/sim/random";
-import { PUBLIC_SEEDS } from "../../../tester/search/shrink/shrinker";
+import { PUBLIC_SEEDS } from "../../../tester/extra-runs/search/shrink/shrinker";
 import { GradedClass, SANDBOX } from "./graded-class";
 import { chacha8 } from "@noble/ciphers/chacha";
 import { hexToBytes } from "@noble/hashes/utils";

@@ -2,7 +2,7 @@
 import type { Stream } from "../../../tester/engine/sim/random";
 import type { EventOf, TraceEvent } from "../../../tester/engine/trace/event";
 import { FINAL_DEMANDS, filterSteps, type Step, type StepList } from "../../../tester/engine/trace/steps";
-import { recordSteps } from "../../../tester/search/shrink/recorder";
+import { recordSteps } from "../../../tester/extra-runs/search/shrink/recorder";
 
 const STEPS_MAX = 300;
 

@@ -4,8 +4,8 @@ import { parseToken } from "../../../tester/course/token";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import type { CheckKind, Law } from "../../../tester/laws/law";
 import { QUICK_FOLLOW_UPS, type FollowUpPlan, type RunRequest } from "../../../tester/run/child/child-messages";
-import { runFollowUps } from "../../../tester/run/follow-up";
-import { handleRequest } from "../../../tester/run/handle-request";
+import { runFollowUps } from "../../../tester/extra-runs/phases";
+import { handleRequest } from "../../../tester/extra-runs/handle-request";
 import { runOnce } from "../../../tester/run/run-once";
 import type { Runner } from "../../../tester/run/runner";
 import { SavedRuns } from "../../../tester/run/suite/saved-runs";
@@ -16,7 +16,7 @@ import { explainFailure } from "../../../tester/grade/execute/failure";
 import { gradeOf, labWith, LOST_TEST } from "../../../tester/grade/grade.fixture";
 import { describeRecordedResults } from "../../../tester/cli/instructor/graded-run/verdicts";
 import type { ScenarioResult } from "../../../tester/run/result";
-import { assessHarm } from "../../../tester/run/harm";
+import { assessHarm } from "../../../tester/extra-runs/harm";
 import { type Trace } from "../../../tester/engine/trace/trace";
 
 const load = async (changes: Change[], role = "raft") =>

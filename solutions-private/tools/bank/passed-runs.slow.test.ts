@@ -3,7 +3,7 @@ import "../../../tester/load-course";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { QUICK_FOLLOW_UPS, type RunReply, type RunRequest } from "../../../tester/run/child/child-messages";
 import { PassedRuns } from "../../../tester/run/child/passed-runs";
-import { handleRequest } from "../../../tester/run/handle-request";
+import { handleRequest } from "../../../tester/extra-runs/handle-request";
 import { REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 

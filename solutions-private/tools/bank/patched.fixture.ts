@@ -1,8 +1,8 @@
 /** Test helpers that run `raftlab fixed` on three known patches: one that fixes a mutant and two that don't. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { checkEdit } from "../../../tester/search/fixed/with-programs";
-import type { FixVerdict } from "../../../tester/search/fixed/fix-check";
+import { checkEdit } from "../../../tester/extra-runs/search/fixed/with-programs";
+import type { FixVerdict } from "../../../tester/extra-runs/search/fixed/fix-check";
 import { inScratchFolder } from "../../../tester/base/platform/scratch-folder";
 import type { Program } from "../../../tester/engine/runtime/program";
 import { compile } from "../../../tester/run/gate/compile";

@@ -1,13 +1,13 @@
 /** Tests what walks demand beside progress, and their shapes and sizes. */
+import { walkEventsOf } from "../../../tester/course/scenario";
 import { findScenario, labPart, scenariosOf } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { DEMANDS } from "../../../tester/laws/demands";
-import { handleRequest } from "../../../tester/run/handle-request";
+import { handleRequest } from "../../../tester/extra-runs/handle-request";
 import { runOnce } from "../../../tester/run/run-once";
-import { SearchBudget } from "../../../tester/run/search-loop/budget";
-import { walkEventsOf } from "../../../tester/run/search-loop/walks";
-import { shrinkRun } from "../../../tester/search/shrink/counterexample";
-import { REQUIREMENTS } from "../../../tester/stories/requirements/list";
+import { SearchBudget } from "../../../tester/extra-runs/search/budget";
+import { shrinkRun } from "../../../tester/extra-runs/search/shrink/counterexample";
+import { REQUIREMENTS } from "../../../tester/extra-runs/walks/requirements/list";
 import { parseToken } from "../../../tester/course/token";
 import { allVariants, bankOf, REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";

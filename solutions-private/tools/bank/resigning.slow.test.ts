@@ -3,7 +3,7 @@ import { everyTestOf, labPart } from "../../../tester/course/registry";
 import { sampleOf } from "../../../tester/dev/sample.fixture";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { QUICK_FOLLOW_UPS } from "../../../tester/run/child/child-messages";
-import { handleRequest } from "../../../tester/run/handle-request";
+import { handleRequest } from "../../../tester/extra-runs/handle-request";
 import { buildProgram } from "../../programs/build";
 import type { Changed } from "../../programs/change";
 import { labsOfProgram } from "../../programs/references";

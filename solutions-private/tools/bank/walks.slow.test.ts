@@ -3,16 +3,16 @@ import { Pool } from "../../../tester/run/child/pool";
 import { findScenario, labPart, scenariosOf } from "../../../tester/course/registry";
 import { NEVER } from "../../../tester/run/branch-log";
 import { runOnce } from "../../../tester/run/run-once";
-import { SearchBudget } from "../../../tester/run/search-loop/budget";
-import { shrinkRun } from "../../../tester/search/shrink/counterexample";
+import { SearchBudget } from "../../../tester/extra-runs/search/budget";
+import { shrinkRun } from "../../../tester/extra-runs/search/shrink/counterexample";
 import { bankOf, REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import type { Changed } from "../../programs/change";
 import { WALK_PROOFS } from "../../programs/story-proofs";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
-import { searchByWalks, walkEventsOf } from "../../../tester/run/search-loop/walks";
-import { Suspicions } from "../../../tester/run/suspicions";
-import type { Scenario } from "../../../tester/course/scenario";
+import { searchByWalks } from "../../../tester/extra-runs/walks/walker";
+import { Suspicions } from "../../../tester/extra-runs/suspicions";
+import { walkEventsOf, type Scenario } from "../../../tester/course/scenario";
 import { sampleOf } from "../../../tester/dev/sample.fixture";
 
 async function search(
@@ -120,20 +120,17 @@ test("the token of a walk that catches a stale read replays and shrinks", async 
   }
 });
 
-test.each([1, 2, 7])(
-  "the walks catch a clerk that fails only with %i servers",
-  async (size) => {
-    const change = {
-      find: "tries = 1; ; tries++",
-      replace: `tries = 1; this.servers.length !== ${size} || (await new Promise(() => 0)); tries++`,
-    };
-    const source: Changed = { name: "one-size", changes: [{ file: "client.ts", ...change }] };
-    const program = new LoadedProgram(await buildProgram(source, "kv"));
-    const test = findScenario("3a", "random-faults")!;
-    const { failed } = await search(program, test, { walks: "quick" });
-    expect(failed?.outcome).toMatchObject({
-      edits: expect.stringMatching(`^g${size}`),
-      violation: { law: "operation" },
-    });
-  },
-);
+test.each([1, 2, 7])("the walks catch a clerk that fails only with %i servers", async (size) => {
+  const change = {
+    find: "tries = 1; ; tries++",
+    replace: `tries = 1; this.servers.length !== ${size} || (await new Promise(() => 0)); tries++`,
+  };
+  const source: Changed = { name: "one-size", changes: [{ file: "client.ts", ...change }] };
+  const program = new LoadedProgram(await buildProgram(source, "kv"));
+  const test = findScenario("3a", "random-faults")!;
+  const { failed } = await search(program, test, { walks: "quick" });
+  expect(failed?.outcome).toMatchObject({
+    edits: expect.stringMatching(`^g${size}`),
+    violation: { law: "operation" },
+  });
+});

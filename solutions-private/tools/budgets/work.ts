@@ -2,7 +2,7 @@
 import { labPart, protocolOfLab, scenariosOf } from "../../../tester/course/registry";
 import type { Bootable, Mailbox } from "../../../tester/engine/runtime/mailbox";
 import { compile } from "../../../tester/run/gate/compile";
-import { handleRequest } from "../../../tester/run/handle-request";
+import { handleRequest } from "../../../tester/extra-runs/handle-request";
 import type { Runner } from "../../../tester/run/runner";
 import { runSuiteWith } from "../../../tester/run/suite/suite";
 import { loadProgram } from "../../../tester/submission/load";

@@ -6,7 +6,7 @@ import { Trace } from "../../../tester/engine/trace/trace";
 import { buildNarrativeTexts } from "../../../tester/report/narrative/narrative";
 import type { RunReply } from "../../../tester/run/child/child-messages";
 import { Pool } from "../../../tester/run/child/pool";
-import { shrinkBudget, shrinkRun, WORK_PER_SECOND } from "../../../tester/search/shrink/counterexample";
+import { shrinkBudget, shrinkRun, WORK_PER_SECOND } from "../../../tester/extra-runs/search/shrink/counterexample";
 import { allMutants } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import type { Changed } from "../../programs/change";

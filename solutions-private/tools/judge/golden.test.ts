@@ -3,14 +3,14 @@
  * you meant to change these runs, `make golden` rewrites golden.json. To pin another run, add its token there first.
  *
  * stored-walks.json holds the hashes that a release gave to walks of its own versions. Nothing rewrites it: a walk that
- * changes needs a new version (tester/stories/versions.ts).
+ * changes needs a new version (tester/extra-runs/versions.ts).
  */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { labPart } from "../../../tester/course/registry";
 import { parseToken } from "../../../tester/course/token";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
-import { handleRequest } from "../../../tester/run/handle-request";
+import { handleRequest } from "../../../tester/extra-runs/handle-request";
 import { bankOfLab } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import { referenceOf } from "../../programs/references";

@@ -1,8 +1,8 @@
 /** Reports the errors of the walks on correct programs, and extrapolates them to a class. */
+import { walkEventsOf } from "../../../tester/course/scenario";
 import { sumBy } from "../../../tester/base/sum";
 import { counted } from "../../../tester/base/text/counted";
 import { labNames, labsAbout, scenariosOf } from "../../../tester/course/registry";
-import { walkEventsOf } from "../../../tester/run/search-loop/walks";
 import { thousands } from "../bank/markdown";
 import { upperBound } from "./bound";
 import type { Evidence, Origin, WalksEvidence } from "./evidence";

@@ -1,11 +1,11 @@
 /** Plans a campaign: series of samples for buggy programs, correct programs, fakes, the points and the walks. */
+import { walkEventsOf } from "../../../tester/course/scenario";
 import { groupBy } from "../../../tester/base/group-by";
 import { sha256 } from "../../../tester/base/platform/sha256";
 import { tokensOf } from "../../../tester/build/code-hash";
 import { findScenario } from "../../../tester/course/registry";
 import type { SpareChildren } from "../../../tester/run/child/spare-children";
 import { readBuiltFile, builtFilePath, kitIdentity, RUN_FILES } from "../../../tester/run/kit-identity";
-import { walkEventsOf } from "../../../tester/run/search-loop/walks";
 import { allProtocols, bankOf, electiveBank, electiveFakes, sourcesOf } from "../../programs/bank";
 import type { Changed, Variant } from "../../programs/change";
 import { fakes as coreFakes } from "../../programs/fakes/fakes";

@@ -13,7 +13,7 @@ import { QUICK_FOLLOW_UPS } from "../../run/child/child-messages";
 import { compile } from "../../run/gate/compile";
 import type { RunOutcome } from "../../run/outcome";
 import { handleOwnRequest } from "../../run/own-scenarios/own-test";
-import { handleRequest } from "../../run/handle-request";
+import { handleRequest } from "../../extra-runs/handle-request";
 import { runOnce } from "../../run/run-once";
 import { ownJestFiles, loadOwnScenarios, findTestByName } from "./own-files";
 import { assembleVersionedReference } from "../../dev/versioned-reference.fixture";

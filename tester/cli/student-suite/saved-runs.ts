@@ -14,7 +14,7 @@ import { everyTestOf, findScenario, isLab, protocolOfLab, scenariosOf } from "..
 import type { RunName } from "../../course/run-name";
 import { parseToken, tokenOf } from "../../course/token";
 import { findStepList } from "../../engine/trace/edit";
-import { checkEdits } from "../../stories/library";
+import { checkEdits } from "../../extra-runs/audits/stories/library";
 import { failuresFolder, folderKeyOf, SAVED_TOKENS_SUFFIX } from "../saved-failure";
 
 /** Each lab part keeps this many counterexamples, and as many other runs. */

@@ -6,7 +6,7 @@ import { line, type Shown } from "../../base/text/shown";
 import { SHRINK_WITHIN_S } from "../../run/limits";
 import type { FailureShrinker } from "../../run/suite/options";
 import type { ScenarioResult } from "../../run/result";
-import { firstFailureShrinker } from "../../search/shrink-first";
+import { firstFailureShrinker } from "../../extra-runs/search/shrink-first";
 import { failuresFolder } from "../saved-failure";
 import { printToStderr } from "../say";
 import { saveLongToken } from "../failure-files";

@@ -17,7 +17,7 @@ import { interruptSignal } from "../interrupt";
 import { writeJson } from "../output";
 import { say } from "../say";
 import { submissionFolder, type SubmissionOptions } from "../submission";
-import { exploreProgram, type ExploredRuns, type SearchSpace } from "../../search/explorer";
+import { exploreProgram, type ExploredRuns, type SearchSpace } from "../../extra-runs/search/explorer";
 import { showFound } from "./failure/show-found";
 
 /** The raw command-line options of `raftlab explore`. */

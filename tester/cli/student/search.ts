@@ -15,8 +15,8 @@ import { interruptSignal } from "../interrupt";
 import { writeJson } from "../output";
 import { say, widthOfOutput } from "../say";
 import { submissionFolder, type SubmissionOptions } from "../submission";
-import { searchGuided, type GuidedResult } from "../../search/guided";
-import type { Suspicion } from "../../search/suspicions";
+import { searchGuided, type GuidedResult } from "../../extra-runs/search/guided";
+import type { Suspicion } from "../../extra-runs/search/suspicions";
 import { showFound } from "./failure/show-found";
 
 export interface SearchOptions extends SubmissionOptions {

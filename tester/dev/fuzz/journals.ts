@@ -5,7 +5,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
 import { say } from "../../cli/say";
-import { openSearchJournal } from "../../search/journal";
+import { openSearchJournal } from "../../extra-runs/search/journal";
 import { GradeJournal, type JournalExpectations } from "../../grade/execute/journal";
 import { planLabs } from "../../grade/plan";
 import type { Unit } from "../../grade/result";

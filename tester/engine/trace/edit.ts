@@ -67,7 +67,7 @@ export interface ContinuationAudit {
   n: number;
   /** Seeds all random choices of the stories. */
   draw: number;
-  /** The stories to play (stories/library.ts). */
+  /** The stories to play (extra-runs/audits/stories/library.ts). */
   names: readonly string[];
   /**
    * Restricts the stalls (delays of single threads), which come in numbered rounds. It lists the numbers of the stalls
@@ -84,7 +84,7 @@ export type AnyAudit = Audit | ContinuationAudit;
  * schedule is unchanged (docs/internals/determinism.md#randomness).
  */
 export type Edit =
-  /** A stored token may have an edit that is no longer played (stories/versions.ts). */
+  /** A stored token may have an edit that is no longer played (extra-runs/versions.ts). */
   | { kind: "retired"; text: string }
   | { kind: "lose" | "delay" | "double"; from: NodeId; to: NodeId; number: number }
   /**

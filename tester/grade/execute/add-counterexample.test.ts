@@ -1,7 +1,7 @@
 import type { Program } from "../../engine/runtime/program";
 import type { RunRequest } from "../../run/child/child-messages";
 import { FAILED } from "../../run/result.fixture";
-import type { ShrinkPlan } from "../../search/shrink/trials";
+import type { ShrinkPlan } from "../../extra-runs/search/shrink/trials";
 import { FAILED_TEST, labWith } from "../grade.fixture";
 import type * as Adding from "./add-counterexample";
 import type { UnitConditions } from "./unit";
@@ -14,7 +14,7 @@ jest.doMock("../../run/child/with-pool", () => ({ withPool }));
 jest.doMock("../../engine/trace/trace", () => ({ Trace: { parse: () => ({ events: [] }) } }));
 jest.doMock("../../explain/explain", () => ({ explain: () => ({ failure: { origin: { n: 42 } } }) }));
 jest.doMock("../../report/narrative/narrative", () => ({ buildNarrativeTexts }));
-jest.doMock("../../search/shrink/counterexample", () => ({
+jest.doMock("../../extra-runs/search/shrink/counterexample", () => ({
   shrinkBudget: () => ({ isSpent: false }),
   shrinkRun: (name: RunRequest, plan: ShrinkPlan) => plan.run(name).then(found),
 }));

@@ -19,7 +19,7 @@ import { buildNarrativeTexts } from "../../report/narrative/narrative";
 import { withPool } from "../../run/child/with-pool";
 import { GRADED_TRACE_MAX } from "../../run/limits";
 import type { Runner } from "../../run/runner";
-import { shrinkBudget, shrinkRun, type Counterexample } from "../../search/shrink/counterexample";
+import { shrinkBudget, shrinkRun, type Counterexample } from "../../extra-runs/search/shrink/counterexample";
 import { languageOf } from "../../submission/languages";
 import type { GradedCounterexample, LabGrade } from "../result";
 import type { UnitConditions } from "./unit";

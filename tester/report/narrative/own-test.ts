@@ -14,7 +14,7 @@ const COMMENT_WIDTH = 110;
 
 /**
  * Returns the settings that make the generated test play `list` in the same way as the original `scenario` does (see
- * course/listed.ts).
+ * extra-runs/steps/plan.ts).
  */
 function deriveSettings(scenario: Scenario, list: StepList, { seed, stats }: RunOutcome): MySettings {
   const { groups, snapshotEvery, maxRaftState, asksOnce, bootWithinMs, isPunctual, hasCloseDraws } = scenario;

@@ -2,7 +2,8 @@
  * Builds a run's narrative: a few numbered steps that show what led to its failure. The terminal, the timeline page and
  * the animation all show it.
  *
- * Names in this folder call the narrative a "story". It has nothing to do with the scripted faults in tester/stories/.
+ * Names in this folder call the narrative a "story". It has nothing to do with the scripted faults in
+ * tester/extra-runs/.
  */
 import { shouldThrowHiddenErrors } from "../../base/fault";
 import { brief } from "../../engine/trace/brief";

@@ -9,7 +9,6 @@ import type { Inspected } from "../../engine/trace/inspected";
 import type { AbstractState } from "../abstract-states";
 import type { OwnScript } from "../../course/scenario";
 import type { RunName } from "../../course/run-name";
-import type { Candidate } from "../../stories/steps/playback";
 
 /** When the reply should include the run's trace as JSONL. */
 type TracePolicy = "never" | "unless passed" | "always";
@@ -152,3 +151,9 @@ export interface PositionReport {
 
 export const POSITION_FD = 4;
 export const POSITION_MAX_BYTES = 65_536;
+
+/** Marks a run as a guess of the shrinker. Its outcome is no verdict. */
+export interface Candidate {
+  /** How long the final check may take before the run counts as stuck. By default, it gets its whole time limit. */
+  stuckAfterMs?: number | undefined;
+}

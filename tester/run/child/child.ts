@@ -22,7 +22,7 @@ import { Announcer } from "./announcer";
 import { readLines, writeLine } from "./blocking-pipe";
 import { MESSAGE_FD, type Notice, type FromChild, type Mode, type ToChild } from "./child-messages";
 import { handleOwnRequest } from "../own-scenarios/own-test";
-import { handleRequest } from "../handle-request";
+import { handleRequest } from "../../extra-runs/handle-request";
 import { PassedRuns } from "./passed-runs";
 import { Watch } from "./watch";
 

@@ -5,7 +5,20 @@
 import { getHeapStatistics } from "node:v8";
 import { sumBy } from "../../base/sum";
 import type { TraceEvent } from "../../engine/trace/event";
-import type { HeldRun, RunHolder } from "../handle-request";
+import type { BranchLog } from "../branch-log";
+import type { Run } from "../run-once";
+
+/** A run that has passed, and the branches that it has reached. */
+export interface HeldRun {
+  run: Run;
+  log: BranchLog | undefined;
+}
+
+/** Holds runs of one program and scope between requests. It may forget any of them. */
+export interface RunHolder {
+  hold(key: string, held: HeldRun): void;
+  take(key: string): HeldRun | undefined;
+}
 
 /** The share of the heap's limit that held traces may take. Most of it goes to the logs that servers have saved. */
 const HELD_SHARE_MAX = 0.35;

@@ -20,7 +20,7 @@ import { outcomeSchema } from "../outcome-schema";
 import type { AbstractState } from "../abstract-states";
 import type { RunName } from "../../course/run-name";
 import { tokenOf } from "../../course/token";
-import { checkEdits } from "../../stories/library";
+import { checkEdits } from "../../extra-runs/audits/stories/library";
 
 /** Thrown for a message that an intact child process would never send. */
 export class InvalidMessage extends Error {}

@@ -2,8 +2,8 @@
  * Starts the tests with walks (extra runs with random faults) early. They take longest, so the other child processes
  * would sit idle if they started last.
  */
+import { walkEventsOf } from "../../course/scenario";
 import { findScenario } from "../../course/registry";
-import { walkEventsOf } from "../search-loop/walks";
 import type { Round } from "./run-order";
 import type { Tally } from "./tally";
 

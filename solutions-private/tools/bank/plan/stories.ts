@@ -4,7 +4,7 @@
 import { medianOf } from "../../../../tester/base/median";
 import { EXIT } from "../../../../tester/run/outcome";
 import { isStallStory } from "../../../../tester/engine/trace/edit";
-import { STORIES } from "../../../../tester/stories/library";
+import { STORIES } from "../../../../tester/extra-runs/audits/stories/library";
 import { loadProgram } from "../../../../tester/submission/load";
 import { say } from "../../commands";
 import { chooseEntries, mapEntries, programOf, type Entry, type PlanToolOptions, type RunTest } from "./graded-runs";

@@ -6,10 +6,10 @@ import { traitsOf } from "../../../../tester/course/test-traits";
 import type { Bootable } from "../../../../tester/engine/runtime/mailbox";
 import { Randomness } from "../../../../tester/engine/sim/random";
 import { printEdits } from "../../../../tester/engine/trace/edit";
-import { chooseContinuationAudit } from "../../../../tester/run/audit/place";
-import { bestHost, planStoryAudits, type PlannedAudit } from "../../../../tester/run/audit/plan";
+import { chooseContinuationAudit } from "../../../../tester/extra-runs/audits/place";
+import { bestHost, planStoryAudits, type PlannedAudit } from "../../../../tester/extra-runs/audits/chains";
 import { Simulation } from "../../../../tester/run/simulation";
-import type { Story } from "../../../../tester/stories/story";
+import type { Story } from "../../../../tester/extra-runs/audits/stories/story";
 
 export interface StoryTrial {
   /** The first audit that failed, and the law that it broke. */

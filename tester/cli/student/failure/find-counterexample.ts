@@ -8,8 +8,13 @@ import type { RunName } from "../../../course/run-name";
 import { shortToken } from "../../../report/run-commands";
 import { createProgress } from "../../../report/terminal/progress";
 import type { Runner } from "../../../run/runner";
-import { SearchBudget } from "../../../run/search-loop/budget";
-import { shrinkBudget, shrinkRun, WORK_PER_SECOND, type ShrinkResult } from "../../../search/shrink/counterexample";
+import { SearchBudget } from "../../../extra-runs/search/budget";
+import {
+  shrinkBudget,
+  shrinkRun,
+  WORK_PER_SECOND,
+  type ShrinkResult,
+} from "../../../extra-runs/search/shrink/counterexample";
 import { sayToStderr } from "../../say";
 
 /** After Ctrl-C, the smallest list so far is still confirmed and explained. That may take this long. */

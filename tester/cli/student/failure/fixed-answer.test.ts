@@ -1,5 +1,5 @@
 import { FAILED, outcomeWith, VIOLATION } from "../../../run/result.fixture";
-import type { FixFinding } from "../../../search/fixed/fix-check";
+import type { FixFinding } from "../../../extra-runs/search/fixed/fix-check";
 import { renderAnswer, whyNoAnswer } from "./fixed-answer";
 
 const FOUND = { failed: FAILED, now: outcomeWith({ seed: 7 }), runs: 541 };

@@ -10,8 +10,8 @@
 import { counted } from "../../../base/text/counted";
 import { line, paragraph, shownLine, type Shown } from "../../../base/text/shown";
 import { findStepList } from "../../../engine/trace/edit";
-import type { Doubt } from "../../../search/fixed/doubt";
-import type { FixFinding, NoAnswer } from "../../../search/fixed/fix-check";
+import type { Doubt } from "../../../extra-runs/search/fixed/doubt";
+import type { FixFinding, NoAnswer } from "../../../extra-runs/search/fixed/fix-check";
 import { REPEATS_RULE } from "../../../report/harm-note";
 import { wrapHanging } from "../../../report/terminal/wrap";
 import { labName } from "../../../report/terminal/test-lines";

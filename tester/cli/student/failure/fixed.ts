@@ -2,8 +2,8 @@
  * `raftlab fixed`: checks whether the student's change to the code really fixed a failure, or only masked it. It
  * compares the saved program that failed with the current one, and runs the lab part's tests on fresh seeds.
  */
-import { checkEdit, type FixPlan } from "../../../search/fixed/with-programs";
-import type { FixFinding, NoAnswer } from "../../../search/fixed/fix-check";
+import { checkEdit, type FixPlan } from "../../../extra-runs/search/fixed/with-programs";
+import type { FixFinding, NoAnswer } from "../../../extra-runs/search/fixed/fix-check";
 import type { Program } from "../../../engine/runtime/program";
 import { renderProblems } from "../../../report/problems";
 import { createProgress } from "../../../report/terminal/progress";

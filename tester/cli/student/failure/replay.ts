@@ -24,7 +24,7 @@ import { parseBreakpoint } from "./breakpoint-choice";
 import { submissionFolder, withSubmissionHash, type SubmissionOptions } from "../../submission";
 import { detectLanguage } from "../../../submission/sources";
 import { describeVersionMismatch } from "../../../submission/course-version";
-import { passesWithoutItsStalls } from "../../../search/fixed/missed-stalls";
+import { passesWithoutItsStalls } from "../../../extra-runs/search/fixed/missed-stalls";
 import { describeMissedStalls } from "./fixed-answer";
 import { adjustAuditForPrints } from "./moved-audits";
 import { runWithVariables, parseVariables } from "./with-variables";

@@ -1,0 +1,29 @@
+/**
+ * The list of stories, the scripted sequences of faults that audits play after a test has passed. An export is a story,
+ * or an array of them.
+ */
+export { bareMajority } from "../../scripting/checks/bare-majority";
+export { reboot } from "../../scripting/checks/reboot";
+export { silence } from "../../scripting/checks/silence";
+export { lateReplies } from "./clients/late-replies";
+export { echoedRequests, oldRequests } from "./clients/old-requests";
+export { waitersLeave } from "./clients/waiters-leave";
+export { lateRefusal, lateRival } from "./leaders/late-rival";
+export { secondCandidacy, secondReign } from "./leaders/second-reign";
+export { wellRestedLeader } from "./leaders/well-rested-leader";
+export { bareSnapshot } from "./outages/bare-snapshot";
+export { caughtUp, halfCaughtUp } from "./outages/caught-up";
+export { longOutage } from "./outages/long-outage";
+export { answersAfterRestart, requestsAfterRestart } from "./outages/restarted-witness";
+export { slowService } from "./outages/slow-service";
+export { untimelySnapshot } from "./outages/untimely-snapshot";
+export { backlog } from "./ranges/backlog";
+export { flapping } from "./ranges/flapping";
+export { largeCommands } from "./ranges/large-commands";
+export { manyClerks } from "./ranges/many-clerks";
+export { slowReads } from "./ranges/slow-reads";
+export { staggeredFollowers } from "./ranges/staggered-followers";
+export { candidateAgain, rivals, twoRequests } from "./stalls/elections";
+export { lateCommit, newLeader, oldRequest, traffic } from "./stalls/log";
+export { stallSnapshots, stallWaiters } from "./stalls/services";
+export { compaction, installation, overtakenBySnapshot } from "./stalls/snapshots";

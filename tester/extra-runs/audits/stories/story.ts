@@ -1,0 +1,82 @@
+/**
+ * Defines a story: a scripted sequence of faults that checks one property, using none of the program's fields
+ * (docs/internals/search.md#stories). Stories are played by audits, the extra runs that replay a passing run up to some
+ * event and continue from there.
+ *
+ * A story can start in any state. It aims its faults using only what every program exposes: who claims to lead, what is
+ * applied and saved, and who exchanges messages. Its choices depend on neither the event's number nor the scope, so a
+ * token names one run under every scope.
+ */
+import type { NodeId } from "../../../engine/trace/event";
+import type { Goal } from "../../../laws/goals/goal";
+import type { Family } from "../../../score/families";
+import type { Feature, TestTraits, Subject } from "../../../course/traits";
+import type { StoryContext } from "../../scripting/story-context";
+import type { DimensionName } from "../../../engine/trace/dimensions";
+
+export interface Story {
+  /** Its name in tokens. */
+  name: string;
+  /**
+   * What the tester does, completing a sentence that starts with "The tester". The trace records it, so it must be
+   * unique.
+   */
+  summary: string;
+  /**
+   * The family of faults that a failed audit counts against in the score. A story that only exposes the damage of
+   * earlier ones has none.
+   */
+  family?: Family;
+  /** The story fits only tests that have all of these features. */
+  needs?: readonly Feature[];
+  /** The smallest cluster that it fits. The default is 3, in which a majority can leave a server out. */
+  serversMin?: number;
+  /** An audit is repeated until it reaches these. Only what happens while the story plays counts. */
+  goals?: readonly Goal[];
+  /**
+   * The audits that start with this story. Each lists the stories that follow it, of which the last demands progress.
+   */
+  audits?: Partial<Record<Subject, readonly (readonly string[])[]>>;
+  /**
+   * The cluster size that each audit prefers. The default is 3, which is cheapest, and in which one server can do the
+   * most harm.
+   */
+  sizes?: readonly number[];
+  /** Its audits prefer tests with this feature. */
+  prefers?: Feature;
+  /**
+   * Whether a lab part skips its audits if a part that it depends on suits the story at least as well. By default, it
+   * then repeats the first one.
+   */
+  isBasic?: true;
+  /** A lab part skips its audits if its walks go to the end of one of these ranges. */
+  replacedBy?: readonly DimensionName[];
+  /**
+   * How many rounds it gets in an audit with random stalls (delays of single threads). An exhaustive audit plays it for
+   * as many rounds as the program needs.
+   */
+  stalls?: Partial<Record<Subject | `${Subject} with snapshots`, number>>;
+  /**
+   * Whether it starts amid the faults of the story before it. By default, those end, and the servers elect a leader
+   * first.
+   */
+  keepsFaults?: true;
+  /** Plays the story. Faults may remain in place at the end. */
+  play: (context: StoryContext, leader: NodeId) => Promise<unknown>;
+}
+
+export const SERVERS_MIN = 3;
+
+export function fits({ needs = [], serversMin = SERVERS_MIN }: Story, traits: TestTraits): boolean {
+  return traits.servers >= serversMin && needs.every((feature) => traits[feature]);
+}
+
+/** Plays a story on a cluster in any state. The messages that it has left in `context.hold` arrive at its end. */
+export async function playStory(
+  context: StoryContext,
+  { keepsFaults, play }: Pick<Story, "keepsFaults" | "play">,
+): Promise<void> {
+  if (!keepsFaults) await context.endFaults();
+  await play(context, keepsFaults ? context.servers[0] : await context.waitForLeader());
+  context.release();
+}

@@ -1,0 +1,24 @@
+import { runReportOf, type RunReport } from "../../../explain/run-report";
+import { FAILED } from "../../../run/result.fixture";
+import { compareCauses } from "./same-cause";
+
+/** Returns a failure that breaks these rules. A question mark makes a rule a guess. */
+function breaking(rules: readonly string[]): RunReport {
+  const event = { words: "", source: "", servers: [0], n: 1, atUs: 0, what: "" };
+  const broken = rules.map((rule) => ({ ...event, rule: rule[0], isHint: rule.endsWith("?") || undefined }));
+  return runReportOf(FAILED, { broken, story: [], waiting: [], hidden: [], readAgain: "" });
+}
+
+test.each([
+  [["a"], ["b", "a"], "same"],
+  [["a"], ["b"], "different"],
+  [["a"], [], "different"],
+  [["a?"], ["a?"], "unknown"],
+  [[], ["b"], "unknown"],
+])("under the same law, the rules %j and then %j give %s", (old, now, likeness) => {
+  expect(compareCauses(breaking(old), breaking(now))).toBe(likeness);
+});
+
+test("a run without a diagnosis may have the same cause", () => {
+  expect(compareCauses(breaking(["a"]), runReportOf(FAILED, undefined))).toBe("unknown");
+});

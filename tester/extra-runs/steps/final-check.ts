@@ -1,0 +1,115 @@
+/**
+ * The last step of a counterexample that shows a lack of progress. It makes a majority healthy, and gives it the whole
+ * time limit to meet a demand.
+ */
+import { LEADER_WITHIN_MS } from "../../engine/cluster/bounds";
+import { regroup } from "../../engine/faults/regroup";
+import type { NodeId } from "../../engine/trace/event";
+import type { StepOf } from "../../engine/trace/steps";
+import { demandPendingWork } from "../scripting/checks/silence";
+import type { StoryContext } from "../scripting/story-context";
+import { ROUND_TRIP_MS } from "../scripting/times";
+import { mustProgress } from "../scripting/workload";
+import type { StepRules } from "./rules";
+import { reliable, withDelay } from "../../engine/net/profile";
+import { DIMENSIONS } from "../../engine/trace/dimensions";
+import { demandCalmAfterRecovery } from "../walks/requirements/idle";
+import { killAtOnce, killInTurn } from "../walks/requirements/kill";
+import { demand } from "../walks/requirements/list";
+import { USUALLY } from "../scripting/odds";
+
+type Check = StepOf<"check">;
+
+/** Connects and resumes the members. Of the other servers, only those that are `apart` run. */
+export async function restoreMajority(
+  context: StoryContext,
+  { nodes: members, apart }: Check,
+  pausable: readonly NodeId[],
+): Promise<void> {
+  const { cluster } = context;
+  const absent = context.except(...members, ...apart);
+  if (apart.length > 0) cluster.partition(members, ...apart.map((id) => [id]));
+  // A call to a paused server takes its whole timeout, but a clerk may count on learning sooner that one is gone.
+  const disconnected = absent.filter((id) => cluster.hasService || !pausable.includes(id));
+  if (disconnected.length > 0) cluster.disconnect(...disconnected);
+  for (const id of absent) if (pausable.includes(id)) cluster.pause(id);
+  for (const id of apart) cluster.resume(id);
+  await Promise.all(
+    groupsOf(context).map((group) =>
+      resume(
+        context,
+        group.filter((id) => members.includes(id)),
+      ),
+    ),
+  );
+}
+
+function groupsOf({ cluster }: StoryContext): (readonly NodeId[])[] {
+  return cluster.groups?.map(({ servers }) => servers) ?? [cluster.servers];
+}
+
+/** A follower resumes once its leader has sent it something, because an election might free a server that is stuck. */
+async function resume(context: StoryContext, members: readonly NodeId[]): Promise<void> {
+  const { cluster } = context;
+  const leader = context.latestLeader(members);
+  if (leader === undefined) return members.forEach((id) => cluster.resume(id));
+  cluster.resume(leader);
+  await Promise.all(
+    members.filter((id) => cluster.server(id).paused).map((id) => context.resumeAfterMessageFrom(id, leader)),
+  );
+}
+
+/** Makes the check's demand. Returns false if it doesn't apply to the servers in their present state. */
+export async function makeFinalDemand(context: StoryContext, check: Check, rules: StepRules): Promise<boolean> {
+  const { cluster } = context;
+  const slowUs = Math.max(0, ...cluster.servers.map((id) => cluster.server(id).slowUntilUs - cluster.nowUs));
+  await cluster.sleep(ROUND_TRIP_MS + slowUs / 1_000);
+  if (context.voters.haveChanged) await regroup(cluster);
+  const isHealthy = (group: readonly NodeId[]): boolean =>
+    mustProgress(cluster, group)?.every((id) => check.nodes.includes(id)) ?? false;
+  return groupsOf(context).every(isHealthy) && FINAL_CHECKS[check.demand](context, rules);
+}
+
+async function demandAllWork(context: StoryContext): Promise<true> {
+  await context.workload.demandAnswers?.();
+  if (context.cluster.groups === undefined) await demandPendingWork(context);
+  return demandNewWork(context);
+}
+
+async function demandNewWork({ workload }: StoryContext): Promise<true> {
+  await workload.demandProgress();
+  return true;
+}
+
+/**
+ * The demand of each kind of check. Each returns false if the test doesn't allow it. `isWide` means that the lab part's
+ * walks (runs with random faults) have slow links and check all its requirements, so a list may too.
+ */
+const FINAL_CHECKS: Record<Check["demand"], (context: StoryContext, rules: StepRules) => Promise<boolean>> = {
+  progress: demandAllWork,
+  "new-work": demandNewWork,
+  heartbeats: async (context, { isWide }) => isWide && demand("heartbeats", context),
+  "short-log": async (context, { isWide }) => isWide && (await demandAllWork(context)) && demand("short-log", context),
+  rest: async (context, { isWide }) => isWide && demand("rest", context),
+  retries: async (context, { isWide }) => isWide && (await demand("leader", context)) && demand("retries", context),
+  burst: async (context, { isWide }) => isWide && (await demandAllWork(context)) && demand("burst", context),
+  change: async (context) => (await demand("leader", context)) && demand("change", context),
+  async "slow-links"(context, { isWide }) {
+    if (!isWide) return false;
+    context.cluster.become(withDelay(reliable, DIMENSIONS.delay.end));
+    return demandAllWork(context);
+  },
+  async calm(context) {
+    if (context.cluster.hasService) return false;
+    await demandCalmAfterRecovery(context, LEADER_WITHIN_MS);
+    return true;
+  },
+  async silence(context, { mayKill, isWide, requires }) {
+    if (!mayKill && !(isWide && requires.includes("kill"))) return false;
+    await context.workload.demandAnswers?.();
+    const followers = context.except(await context.waitForLeader());
+    // Only a leader is sure to send the killed servers something.
+    await (mayKill ? killAtOnce(context) : killInTurn(context, context.rng.chance(USUALLY) ? followers : []));
+    return true;
+  },
+};

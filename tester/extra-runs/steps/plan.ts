@@ -1,0 +1,76 @@
+/**
+ * Turns a test into one that plays an explicit list of steps, such as a counterexample, instead of its own script. The
+ * list comes from the edit `y` in the run's token. The test still supplies its settings and its laws.
+ */
+import { counted } from "../../base/text/counted";
+import { engineOf } from "../../engine/cluster/cluster";
+import { buildGroups } from "../../engine/cluster/layout";
+import { reliable } from "../../engine/net/profile";
+import type { Playback } from "./playback";
+import { Player } from "./player";
+import type { StepRules } from "./rules";
+import { faultsOf, type Scenario } from "../../course/scenario";
+import { traitsOf } from "../../course/test-traits";
+import { isWalkable, walkDimensionsOf, WITH_CLERKS } from "../walks/plan";
+import { SERVERS_MAX } from "../../engine/trace/edit";
+
+/**
+ * Returns which kinds of steps a list may take. A counterexample must not demand more than the test does, so it may do
+ * only what the test does, or one of the test's extra runs (audits and walks).
+ */
+function rulesOf(test: Scenario): StepRules {
+  // `walkable` has the lab part's values, even in a student's own test, which has no `abilities`.
+  const { abilities, service, hasWalks } = { ...test, ...test.walkable };
+  const faults = faultsOf(test);
+  return {
+    ...traitsOf({ ...test, abilities }),
+    ...(service && isWalkable(test) && WITH_CLERKS),
+    // `script` marks a student's own test. A student may move an exported test to an earlier lab part, whose servers
+    // save nothing, so that part decides about crashes.
+    ...(test.script && !service && hasWalks && { survivesCrashes: abilities!.mayCrash }),
+    // A test that replaces the service's server can't answer the service's clerk.
+    ...(test.groups && !service?.hasGroups && { walk: undefined, outlastsFaults: false }),
+    mayStart: service === undefined && (abilities?.mayStart === true || !hasWalks),
+    mayPause: hasWalks === true || abilities?.isAudited === true || faults.includes("pause"),
+    mayKill: faults.includes("kill"),
+    // Whether the test's walks may be large in some dimension, such as the delay of messages.
+    isWide: walkDimensionsOf({ ...test, abilities }).length > 0,
+  };
+}
+
+/** Whether the list may deliver a request twice. It may if the test, its walks or its audits ever do. */
+function repeatsRequests(test: Scenario, rules: StepRules): boolean {
+  if (test.asksOnce) return false;
+  const isInWalks =
+    (test.abilities?.walkEvents ?? 0) > 0 && test.groups === undefined && test.service?.neverTwice === undefined;
+  return (
+    isInWalks || rules.repeatsRequests || faultsOf(test).some((fault) => fault === "echo" || fault === "duplicate")
+  );
+}
+
+/** Returns the test with the list as its script. The network is reliable, because the list names every fault itself. */
+export function withStepList(test: Scenario, playback: Playback): Scenario {
+  const { servers, snapshotBytes } = playback.list;
+  const rules = rulesOf(test);
+  const isAllowed = test.abilities?.servers?.includes(servers) ?? servers <= SERVERS_MAX;
+  return {
+    ...test,
+    list: playback.list,
+    servers: buildGroups(test) === undefined && isAllowed ? servers : test.servers,
+    snapshotBytes,
+    asksOnce: repeatsRequests(test, rules) ? undefined : true,
+    network: reliable,
+    startsBeforeBoot: true,
+    shows: [],
+    body: ({ cluster }) => new Player(engineOf(cluster), rules, playback).play(),
+  };
+}
+
+/**
+ * Returns a sentence if {@link withStepList} has refused the list's cluster size. With another size, its steps prove
+ * nothing.
+ */
+export function whyUnplayable({ list, servers }: Scenario): string | undefined {
+  if (list === undefined || list.servers === servers) return undefined;
+  return `This counterexample has ${counted(list.servers, "server")}, which this course doesn't allow in this test.`;
+}

@@ -1,0 +1,205 @@
+/**
+ * The checks within a walk, a run with random faults. A check makes some servers healthy, and requires progress from
+ * them. Each requirement ends as soon as it is met.
+ *
+ * If the voters may change, a check needs a majority of each configuration that may be in force. In a course without
+ * continuations (audits with scripted faults), it doesn't require a server to catch up without a new command.
+ */
+import { regroup } from "../../engine/faults/regroup";
+import { ALL_PPM, percent } from "../../engine/sim/random";
+import {
+  ELECTION_MS,
+  EVENLY,
+  HEARTBEAT_MS,
+  OFTEN,
+  RARELY,
+  ROUND_TRIP_MS,
+  SOMETIMES,
+  USUALLY,
+  type NodeId,
+  type StoryContext,
+} from "../audits/stories/kit";
+import { mustProgress } from "../scripting/workload";
+import type { WalkState } from "./moves";
+import { demand, REQUIREMENTS, type RequirementName } from "./requirements/list";
+import { applyRandomShape } from "./shapes";
+import { BACK_OFF_MAX_MS } from "../../engine/cluster/bounds";
+import { writeUntilSnapshots } from "./requirements/short-log";
+
+/**
+ * The chance that a check includes each of its costly requirements, such as watching the idle servers for an election.
+ */
+const COSTLY_CHECK_PPM = percent(8);
+
+/**
+ * Checks a bare majority. It often consists of the leader and the server that lags most, because an election would free
+ * a server that is stuck. Otherwise, it lacks the leader, which shows whether the others have what is committed.
+ */
+export function checkMajority(walk: WalkState): Promise<void> {
+  const { context } = walk;
+  const { cluster, rng } = context;
+  const leader = context.latestLeader();
+  if (leader === undefined || !rng.chance(OFTEN)) return check(walk, context.majorityWith([], leader));
+  const others = rng.shuffle(context.except(leader));
+  if (rng.chance(OFTEN)) others.sort((a, b) => cluster.server(a).applied - cluster.server(b).applied);
+  return check(walk, context.majorityWith([leader, ...others]));
+}
+
+/**
+ * Makes these servers healthy, and demands progress. It usually demands it again after delivering old messages, and
+ * sometimes injects one more fault, which finds the servers at rest, and checks once more. `late` holds the walk's
+ * delayed messages, and `mix` has its random parameters.
+ */
+export async function check(walk: WalkState, members: readonly NodeId[]): Promise<void> {
+  const { context, late, mix, moves } = walk;
+  const { cluster, rng } = context;
+  maybeHasten(walk, members);
+  await restoreMajority(walk, members);
+  await (walk.isWide ? demandRandomRequirements(walk, COSTLY_CHECK_PPM) : demandProgress(walk));
+  if (rng.chance(USUALLY)) {
+    late.release("all");
+    if (rng.chance(EVENLY)) await late.repeat(rng.pick(members));
+    await cluster.sleep(ROUND_TRIP_MS);
+    await maybeDemandAtRest(walk, "rest", USUALLY);
+    if (rng.chance(USUALLY)) await demandProgress(walk);
+  }
+  await maybeDemandAtRest(walk, "retries", SOMETIMES);
+  if (rng.chance(cluster.hasService ? EVENLY : RARELY)) {
+    await rng.pick(moves)(walk, rng.pick(members));
+    return checkMajority(walk);
+  }
+  cluster.become(mix.network);
+}
+
+async function maybeDemandAtRest({ context, rests }: WalkState, name: RequirementName, ppm: number): Promise<void> {
+  if (rests && REQUIREMENTS[name].applies(context) && context.rng.chance(ppm)) await demand(name, context);
+}
+
+/**
+ * If the members need a leader, one that lags may time out first in every round. It can't win, and must not keep the
+ * others from trying. A service is spared, because its servers may draw many ids.
+ */
+function maybeHasten({ context, hastens }: WalkState, members: readonly NodeId[]): void {
+  const { cluster, rng, traits } = context;
+  if (!hastens || traits.subject !== "log" || context.latestLeader(members) !== undefined || !rng.chance(EVENLY))
+    return;
+  const [laggard] = rng.shuffle(members).sort((a, b) => cluster.server(a).applied - cluster.server(b).applied);
+  if (cluster.isUp(laggard)) cluster.hasten(laggard);
+}
+
+/** Checks these servers for every requirement. This is for a walk that was expensive to bring to this point. */
+export async function checkAll(walk: WalkState, members: readonly NodeId[]): Promise<void> {
+  await restoreMajority(walk, members);
+  // The program may have backed off, so it gets extra time.
+  const { cluster } = walk.context;
+  await cluster.waitUpTo(BACK_OFF_MAX_MS, () => cluster.claimant(members) !== undefined);
+  await demand("leader", walk.context);
+  await demandRandomRequirements(walk, ALL_PPM);
+}
+
+/** Ends all faults, and returns the leader once the servers have caught up. */
+export async function recover(walk: WalkState): Promise<NodeId> {
+  const { context, late } = walk;
+  await restoreMajority(walk, context.servers);
+  late.release("all");
+  await demandProgress(walk);
+  return context.waitForLeader();
+}
+
+/**
+ * Makes the members a healthy majority, and ends their faults. Messages usually stay at risk while the members catch
+ * up.
+ */
+async function restoreMajority(
+  { context, late, mix, isWide, healthy }: WalkState,
+  members: readonly NodeId[],
+): Promise<void> {
+  const { cluster, rng } = context;
+  const states = members.map((id) => cluster.server(id));
+  const [first] = states;
+  const hasSettled = (): boolean =>
+    states.some(({ isLeader }) => isLeader) &&
+    states.every(({ applied, term }) => applied === first.applied && term === first.term);
+  const keepsHoldingMessages = rng.chance(USUALLY);
+  cluster.callOffCrashes();
+  late.close(ALL_PPM);
+  if (keepsHoldingMessages) late.holdRandomMessages(mix.holdPpm);
+  if (isWide && members.length < context.servers.length && rng.chance(SOMETIMES))
+    await applyRandomShape(context, members);
+  else isolateOthers(context, members);
+  await resume(context, members);
+  if (keepsHoldingMessages) await cluster.untilOver(hasSettled, ELECTION_MS);
+  late.close(ALL_PPM);
+  cluster.become(healthy);
+  await cluster.restart(...members);
+  if (context.voters.haveChanged) await regroup(cluster);
+}
+
+/** The cheapest way to treat the servers outside the majority: nobody reaches them. */
+function isolateOthers(context: StoryContext, members: readonly NodeId[]): void {
+  const { cluster } = context;
+  context.keepOnly(members);
+  // Don't leave them paused under a service: a clerk may wait seconds for a request that is queued at a paused server.
+  if (cluster.hasService) for (const id of context.except(...members)) cluster.resume(id);
+}
+
+/** A paused follower resumes once the leader has sent it something, since its overdue timer would start an election. */
+async function resume(context: StoryContext, [first, ...rest]: readonly NodeId[]): Promise<void> {
+  const { cluster } = context;
+  const paused = rest.filter((id) => cluster.server(id).paused);
+  cluster.resume(first);
+  if (cluster.server(first).isLeader) await Promise.all(paused.map((id) => context.resumeAfterMessageFrom(id, first)));
+  for (const id of paused) cluster.resume(id);
+  await cluster.boot(first, ...rest);
+}
+
+/**
+ * Checks a random subset of the requirements in requirements/list.ts. `demand` skips any that doesn't apply to the
+ * test. New work comes late, because it may wake a stuck server.
+ */
+async function demandRandomRequirements(walk: WalkState, costlyPpm: number): Promise<void> {
+  const { context } = walk;
+  const { rng } = context;
+  if (rng.chance(costlyPpm)) await demand("calm", context);
+  if (rng.chance(costlyPpm)) await demand("old-work", context);
+  if (rng.chance(EVENLY)) await demand("leader", context);
+  await sendClerkToOutsider(context);
+  await demandProgress(walk);
+  for (const name of ["same-term", "short-log", "no-snapshot"] as const) await demand(name, context);
+  if (rng.chance(costlyPpm)) await demand("heartbeats", context);
+  if (walk.demandsChanges && rng.chance(EVENLY)) await demand("change", context);
+  if (!rng.chance(costlyPpm)) return;
+  await writeUntilSnapshots(context);
+  await demand("short-log", context);
+}
+
+/** Sends a clerk to a running server outside the majority, if it can reach one. It must find its way from there. */
+async function sendClerkToOutsider(context: StoryContext): Promise<void> {
+  const { cluster, rng, servers, workload } = context;
+  const outsiders = context
+    .except(...(cluster.healthy(servers) ?? servers))
+    .filter((id) => cluster.server(id).isRunning && !cluster.network.links.isDisconnected(id));
+  if (!cluster.hasService || outsiders.length === 0) return;
+  await cluster.sleep(rng.pick([0, ELECTION_MS]));
+  await (rng.chance(EVENLY) ? workload.readAt?.(rng.pick(outsiders)) : workload.offer(rng.pick(outsiders), 1));
+}
+
+async function demandProgress({ context, mix }: WalkState): Promise<void> {
+  const { cluster, rng, servers, workload } = context;
+  if (mustProgress(cluster, servers) === undefined) return;
+  // New work would also finish the old work, and hide that the cluster made no progress on it.
+  if (rng.chance(EVENLY)) await demand("old-work", context);
+  await demand("agreement", context);
+  // The rest applies only to a service, whose clerks must get answers.
+  if (!(await demand("answer", context))) return;
+  // A server may treat a request differently once it has been idle.
+  if (rng.chance(OFTEN)) {
+    await context.waitForLeader(cluster.healthy(servers));
+    await cluster.sleep(rng.int(1, 4) * HEARTBEAT_MS);
+  }
+  // First a read and then, unless the walk only reads, a write.
+  for (const readPpm of mix.readPpm === ALL_PPM ? [ALL_PPM] : [ALL_PPM, 0]) {
+    await workload.load(1, { ...mix, readPpm });
+    await demand("answer", context);
+  }
+}

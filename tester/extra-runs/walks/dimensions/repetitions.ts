@@ -1,0 +1,50 @@
+/**
+ * Makes a walk (a run with random faults) large by repetition: one fault and a little work, again and again. Whatever a
+ * program leaks in each round adds up.
+ */
+import { EVENLY, HEARTBEAT_MS, type NodeId } from "../../audits/stories/kit";
+import { interruptLink } from "../../audits/stories/ranges/flapping";
+import { checkAll } from "../check";
+import type { WalkState } from "../moves";
+
+export async function repeatLosses(walk: WalkState, leader: NodeId, rounds: number): Promise<void> {
+  const { context } = walk;
+  const follower = context.rng.pick(context.except(leader));
+  for (let round = 0; round < rounds; round++) await interruptLink(context, leader, follower);
+  // A new leader would hide a follower that this one has given up on.
+  await checkAll(walk, context.majorityWith([leader, follower]));
+}
+
+/** Two servers take turns as leader. Each may be left with work that it can't finish. */
+export async function repeatElections(walk: WalkState, first: NodeId, rounds: number): Promise<void> {
+  const { context } = walk;
+  const { rng, workload } = context;
+  let leader = first;
+  let next = rng.pick(context.except(first));
+  for (let round = 0; round < rounds; round++) {
+    const deposed = leader;
+    context.split(context.except(deposed));
+    await workload.offer(deposed, rng.int(0, 1));
+    await context.electAmong(context.majorityWith([next], deposed));
+    await context.endFaults();
+    leader = await context.waitForLeader();
+    if (rng.chance(EVENLY)) await context.commit(leader, 1);
+    await context.untilCaughtUp([deposed], leader, 2 * HEARTBEAT_MS);
+    next = deposed;
+  }
+  await checkAll(walk, context.majorityWith([leader]));
+}
+
+export async function repeatRestarts(walk: WalkState, _: NodeId, rounds: number): Promise<void> {
+  const { context } = walk;
+  const { cluster, rng, servers, workload } = context;
+  const members = context.majorityWith([]);
+  const victims = rng.sample(members, rng.int(1, members.length));
+  for (let round = 0; round < rounds; round++) {
+    for (const id of victims) cluster.crash(id);
+    await cluster.restart(...victims);
+    const leader = await context.waitForLeader();
+    await (cluster.hasService ? workload.fill(leader, rng.int(1, 4)) : context.commit(leader, rng.int(1, 4)));
+  }
+  await checkAll(walk, servers);
+}

@@ -1,0 +1,105 @@
+/**
+ * Turns a test into a walk: an extra run that keeps the test's settings, but replaces its script with random faults.
+ * The edit `g` in a run's token asks for this.
+ *
+ * A walk may be large in one dimension, such as the length of the log or of an outage, up to the end of that
+ * dimension's allowed range.
+ */
+import { counted } from "../../base/text/counted";
+import { engineOf } from "../../engine/cluster/cluster";
+import { reliable } from "../../engine/net/profile";
+import type { EditOf } from "../../engine/trace/edit";
+import { endWalk, playWalk } from "./generator";
+import { restThenDemandShortLog } from "./requirements/short-log";
+import { StoryContext } from "../scripting/story-context";
+import type { AroundWalk, Scenario } from "../../course/scenario";
+import { traitsOf } from "../../course/test-traits";
+import { dimensionsOf } from "./dimensions/list";
+import { DIMENSIONS, type DimensionName } from "../../engine/trace/dimensions";
+import type { TestTraits } from "../../course/traits";
+import { SERVERS_MIN } from "../audits/stories/story";
+import { featuresOf } from "../versions";
+import type { WalkState } from "./moves";
+
+/**
+ * The traits that every walk of a service has, whatever the test's own: servers may crash, and clerks (clients) must
+ * get their replies once the faults end. The network itself refuses to repeat a request where the test forbids it.
+ */
+export const WITH_CLERKS = { survivesCrashes: true, outlastsFaults: true } as const;
+
+/** The size of the tester's snapshots in half of the walks. Some programs send them in pieces. */
+const LARGE_SNAPSHOT_BYTES = 2_500;
+
+/** The default `aroundWalk`, for a test that needs no setup: the faults hit the whole cluster. */
+const walkAlone: AroundWalk = ({ cluster }, walk) => walk(cluster.servers);
+
+/** Whether a walk can replace this test's script. Only the lab knows how to start a service with groups. */
+export function isWalkable({ walkable, groups, aroundWalk }: Scenario): boolean {
+  return groups === undefined ? walkable?.hasWalks === true : aroundWalk !== undefined;
+}
+
+function walkTraitsOf(test: Scenario, servers: number): TestTraits {
+  return { ...traitsOf({ ...test, ...test.walkable, servers, faults: [] }), ...(test.service && WITH_CLERKS) };
+}
+
+/** Returns the dimensions in which the course lets a test's new walks be large. */
+export function walkDimensionsOf(test: Scenario): DimensionName[] {
+  return test.abilities?.hasWideWalks && isWalkable(test) ? dimensionsOf(walkTraitsOf(test, SERVERS_MIN)) : [];
+}
+
+/**
+ * Returns the dimensions in which every grade plays a walk of the maximum size. It leaves out the heavy loads under a
+ * service, where stories (scripted sequences of faults) reach them more cheaply. With snapshots, it leaves out `log`,
+ * which never gets long, and `outage`, which earlier lab parts have tested.
+ */
+export function dimensionsWalkedToEnd(test: Scenario): DimensionName[] {
+  const skipped: DimensionName[] = traitsOf(test).compacts ? ["log", "outage"] : [];
+  return walkDimensionsOf(test).filter(
+    (name) => !skipped.includes(name) && !(test.service && DIMENSIONS[name].isHeavy),
+  );
+}
+
+/** Says why a test can't play this walk, if it can't. */
+export function whyUnwalkable(test: Scenario, edit: EditOf<"walk"> | undefined): string | undefined {
+  // Only a large walk has an `extent`: its dimension and its size.
+  if (edit?.extent === undefined) return undefined;
+  const { dimension } = edit.extent;
+  const traits = walkTraitsOf(test, edit.servers);
+  const allowed = featuresOf(edit, traits).isWide ? dimensionsOf(traits) : [];
+  return allowed.includes(dimension)
+    ? undefined
+    : `This extra run can't have "${dimension}": copy the whole token again.`;
+}
+
+/** Returns the test as a walk. It is unchanged if there is no edit, or if it allows no walks. */
+export function withWalk(test: Scenario, edit: EditOf<"walk"> | undefined): Scenario {
+  if (edit === undefined || !isWalkable(test)) return test;
+  const { aroundWalk = walkAlone } = test;
+  const servers = test.groups === undefined ? edit.servers : test.servers;
+  const traits = walkTraitsOf(test, servers);
+  const body: Scenario["body"] = async (context) => {
+    const cluster = engineOf(context.cluster);
+    const past = { events: cluster.events!, requests: () => [], label: "set id" };
+    cluster.rng.restart(0, edit.draw);
+    let walkState: WalkState | undefined;
+    await aroundWalk(context, async (group) => {
+      walkState = await playWalk(new StoryContext(cluster, group, traits, past), edit);
+      if (test.restsAfterWalk) await restThenDemandShortLog(walkState.context);
+    });
+    if (walkState !== undefined) await endWalk(walkState);
+  };
+  // `asksOnce` stops the network from duplicating clients' requests. A service whose writes are never duplicated has
+  // nothing to fear from other duplicates.
+  const asksOnce = test.asksOnce ?? (test.service?.neverTwice && true);
+  const snapshotBytes = edit.draw % 2 === 0 ? LARGE_SNAPSHOT_BYTES : test.snapshotBytes;
+  return {
+    ...test,
+    asksOnce,
+    snapshotBytes,
+    title: `random faults on ${counted(servers, "server")}`,
+    servers,
+    network: reliable,
+    shows: ["election"],
+    body,
+  };
+}
