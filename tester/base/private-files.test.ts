@@ -71,3 +71,21 @@ test("private files are found by their names, and private folders by their conte
   makePrivateFolder(join(root, "jplag"));
   expect(findPrivateFiles(root)).toEqual(["a/b", "class", "jplag", "roster.xlsx"]);
 });
+
+test("a file isn't private just because it is named like a private folder", () => {
+  mockCourse = root;
+  write({ "class-notes.md": "", "grades-policy.html": "", "class-list.txt": "" });
+  expect(findPrivateFiles(root)).toEqual([]);
+  keepOutOfGit(join(root, "class-list.txt"));
+  git("init", "-q");
+  expect(takenByGit()).toEqual([".gitignore", "class-notes.md", "grades-policy.html"]);
+});
+
+test("a tracked placeholder doesn't bring the class beside it into git", () => {
+  write({ "handed-in/.gitkeep": "", "handed-in/README.md": "" });
+  git("init", "-q");
+  git("add", "-A");
+  write({ "handed-in/ada/raft.ts": "" });
+  keepOutOfGit(join(root, "handed-in"));
+  expect(takenByGit()).toEqual([]);
+});

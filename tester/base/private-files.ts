@@ -7,7 +7,7 @@
 import { spawnSync } from "node:child_process";
 import { appendFileSync, existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
-import { isFile, listFolder } from "./disk";
+import { isFile, isFolder, listFolder } from "./disk";
 import { courseFolder, projectRoot } from "./kit-root";
 import { ignoreMachineErrors } from "./machine-error";
 import { makeFolder } from "./make-folder";
@@ -36,6 +36,9 @@ export const PRIVATE_NAMES: readonly string[] = [
 ];
 
 const IGNORE_ALL = "# raftlab keeps this folder out of git, because it is private.\n*\n";
+
+/** A file that is committed only so that its folder exists in every copy of the repository. */
+const PLACEHOLDER = /^(\.gitkeep|\.keep|readme(\.\w+)?)$/i;
 
 /** The files that identify a graded folder and a download, also without a .gitignore. */
 const PRIVATE_MARKERS = ["grading.json", "grades.json", "raftlab-download.json"];
@@ -70,7 +73,8 @@ export function keepOutOfGit(path: string): void {
 
 /** Returns the private files and folders in a folder that is about to be published, as relative paths. */
 export function findPrivateFiles(folder: string): string[] {
-  return [...new Set([...listFolder(folder).filter(hasPrivateName), ...findPrivateFolders(folder, "")])].sort();
+  const named = listFolder(folder).filter((name) => hasPrivateName(folder, name));
+  return [...new Set([...named, ...findPrivateFolders(folder, "")])].sort();
 }
 
 function findPrivateFolders(root: string, path: string): string[] {
@@ -83,8 +87,10 @@ function findPrivateFolders(root: string, path: string): string[] {
     .flatMap(({ name }) => findPrivateFolders(root, path === "" ? name : `${path}/${name}`));
 }
 
-function hasPrivateName(name: string): boolean {
+/** As in git, a line that ends in a slash matches only a folder. */
+function hasPrivateName(folder: string, name: string): boolean {
   return PRIVATE_NAMES.some((line) => {
+    if (line.endsWith("/") && !isFolder(join(folder, name))) return false;
     const pattern = line.replaceAll("/", "").replaceAll(".", "\\.").replace("*", ".*");
     return new RegExp(`^${pattern}$`).test(name);
   });
@@ -102,7 +108,7 @@ function ignoreInCourse(course: string, path: string): void {
   const repository = findRepository(course);
   for (const each of [path, ...present]) {
     const [top] = relative(course, each).split(sep);
-    if (top === "" || hasPrivateName(top) || ignoresItself(each)) continue;
+    if (top === "" || hasPrivateName(course, top) || ignoresItself(each)) continue;
     if (repository === undefined || isExposed(repository, each)) addLines(file, [patternFor(course, each)]);
   }
 }
@@ -133,13 +139,14 @@ function findRepository(folder: string): string | undefined {
   return dirname(folder) === folder ? undefined : findRepository(dirname(folder));
 }
 
-/** Whether git neither ignores the path nor tracks anything in it. */
+/** Whether git neither ignores the path nor tracks anything in it, apart from a placeholder. */
 function isExposed(repository: string, path: string): boolean {
   if (ignoresItself(path)) return false;
   const inside = relative(repository, path);
   // With --verbose, the exit code is 1 only if no line matches, not even one with `!`.
   if (git(repository, "check-ignore", "--verbose", "--no-index", "--", `./${inside}`).code !== 1) return false;
-  return git(repository, "--literal-pathspecs", "ls-files", "--", inside).output === "";
+  const tracked = git(repository, "--literal-pathspecs", "ls-files", "-z", "--", inside).output.split("\0");
+  return tracked.every((file) => file === "" || PLACEHOLDER.test(relative(inside, file)));
 }
 
 function git(cwd: string, ...args: string[]): { code: number | null; output: string } {
