@@ -70,7 +70,7 @@ export async function jplagExport(submissions: string, out: string, options: { f
   const contents = new Map<string, Buffer>();
   if (languages.has(TYPESCRIPT)) addFiles(contents, BASE, collectSubmission(join(kitRoot(), "starter")).files);
   for (const { name, language, files } of all) addFiles(contents, `${ROOT}${suffixOf(language)}/${name}`, files);
-  keepOutOfGit(submissions);
+  [submissions, out].forEach(keepOutOfGit);
   writeFolder(out, contents, options);
   makePrivateFolder(out);
   say(line`${all.length} submissions for JPlag (https://github.com/jplag/JPlag):\n`);
