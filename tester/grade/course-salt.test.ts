@@ -85,6 +85,14 @@ test("a clone creates a salt too, but records nothing that git would take", () =
   expect(Object.keys(filesIn(mockRoot))).toEqual(["salt.txt"]);
 });
 
+test.each([true, false])("a copied salt.txt becomes read-only when it is used (in a course: %s)", (isCourse) => {
+  mockIsCourse = isCourse;
+  const salt = courseSalt()!;
+  rmSync(saltFile());
+  writeFileSync(saltFile(), salt);
+  expect([courseSalt(), statSync(saltFile()).mode & 0o222]).toEqual([salt, 0]);
+});
+
 test("a command for many machines uses the course's salt, but never creates one", () => {
   expect(() => requireSalt(undefined, "grade-one")).toThrow("grade-one never creates a salt");
   const fresh = { folder: "out", before: undefined, memory: undefined };

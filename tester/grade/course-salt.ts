@@ -5,7 +5,7 @@
  *
  * The files are found from the kit's location. In the current folder, a submission could bring its own salt.
  */
-import { chmodSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { chmodSync, existsSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
 import { courseFolder, projectRoot } from "../base/kit-root";
@@ -23,8 +23,9 @@ export const NO_SALT = "none";
 const SALT_FILE = "salt.txt";
 const RECORD_FILE = "salt.fingerprint";
 const SALT_FILE_BYTES_MAX = 64 * 1024;
-/** Only its owner can read the salt's file, and a shell's `>` can't overwrite it. */
+/** Only its owner can read the salt's file, and a shell's `>` can't overwrite it, unless the user is root. */
 const READ_ONLY = 0o400;
+const WRITABLE = 0o222;
 
 /** A salt, and where it came from. */
 export interface Salt {
@@ -54,7 +55,18 @@ function saltFrom(source: string, text: string): Salt {
 export function findSalt(typed?: string): Salt | undefined {
   if (typed !== undefined) return saltFrom("--salt", typed);
   if (process.env.RAFTLAB_SALT !== undefined) return saltFrom("RAFTLAB_SALT", process.env.RAFTLAB_SALT);
-  return existsSync(saltFile()) ? { text: readSalt(saltFile()), source: saltFile() } : undefined;
+  if (!existsSync(saltFile())) return undefined;
+  const text = readSalt(saltFile());
+  protectSaltFile();
+  return { text, source: saltFile() };
+}
+
+/** Makes a salt.txt read-only that somebody has copied or written by hand. Whoever could read it still can. */
+export function protectSaltFile(): void {
+  ignoreMachineErrors(() => {
+    const { mode, size } = statSync(saltFile());
+    if (size > 0 && (mode & WRITABLE) !== 0) chmodSync(saltFile(), mode & ~WRITABLE);
+  });
 }
 
 /**

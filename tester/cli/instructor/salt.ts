@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { line, shown, shownLine } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
-import { findOrCreateSalt, saltFile } from "../../grade/course-salt";
+import { findOrCreateSalt, protectSaltFile, saltFile } from "../../grade/course-salt";
 import { noListener } from "../../grade/listener";
 import { newSalt } from "../../grade/salt";
 import { EXIT } from "../../run/outcome";
@@ -10,6 +10,8 @@ import { say } from "../say";
 
 export function salt({ save }: { save?: boolean }): number {
   say(save ? line`The course's salt is in ${shownLine(saveSalt())}.` : shown(newSalt()));
+  // The shell may have sent that line into salt.txt.
+  protectSaltFile();
   return EXIT.pass;
 }
 
