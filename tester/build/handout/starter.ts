@@ -54,8 +54,7 @@ export function withDependencies(labs: readonly string[], protocol?: string): st
 }
 
 /** Returns the lab parts, released or not, whose `todo` calls a starter file lacks. It may contain their solution. */
-export function listSolvedParts(root: string, file: string): string[] {
-  const text = readText(root, file);
+export function listSolvedParts(file: string, text: string): string[] {
   const lacksTodo = (lab: string) => !new RegExp(`todo\\(\\s*["'\`]${lab}["'\`]`).test(text);
   const folder = posix.basename(posix.dirname(file));
   const isThisFile = (gap: string): boolean => gap === file || inStarterOf(folder, gap) === file;
@@ -65,7 +64,7 @@ export function listSolvedParts(root: string, file: string): string[] {
 function checkHasTodos(root: string, file: string): void {
   if (!existsSync(join(root, file)))
     throw new UsageError(`A lab part lists ${file} as a starter file, but that file doesn't exist.`);
-  const solved = listSolvedParts(root, file);
+  const solved = listSolvedParts(file, readText(root, file));
   if (solved.length > 0)
     throw new UsageError(
       `${file} has no todo() left for lab ${solved.join(", ")}. Restore the starter, so that students don't get a solution.`,
