@@ -25,11 +25,12 @@ import type { FolderContents } from "../base/written-folder";
 import { bundleInMemory } from "./bundling";
 import { parseLabList, buildRelease, type Release } from "./course-sources/release";
 import { collectReadings, listStarter } from "./handout/readings";
-import { findUndeclared } from "./handout/undeclared";
+import { describeUndeclared, findUndeclared } from "./handout/undeclared";
 import { renderHandbook, renderHandbookPages, renderEmbeddedPage, type HandbookPage } from "./handbook";
 import { LICENSES, Licenses } from "./licenses";
 import { readmesForPlayground } from "./site-readmes";
 import { siteFolder } from "./site-folder";
+import { keepReleasedHelpers } from "./site-helpers";
 import { writeSite } from "./site-output";
 import { compressFile, prepareSiteParts } from "./site-parts";
 import { withoutNode } from "./without-node";
@@ -170,19 +171,23 @@ export async function buildSite(
   const plugins = [release.plugin, licenses.plugin, ...options.plugins];
   const [worker] = await bundleInMemory(root, [WORKER], { ...options, alias: parts.forWorker, plugins });
   const folder = join(projectRoot(), siteFolder(examplesFolder));
+  const undeclared = findUndeclared(release);
+  const { starters, helpers } = keepReleasedHelpers(kit, folder, undeclared);
   const files = new Map<string, string | Buffer>([
     ...readFiles(parts.files, readdirSync(parts.files)),
     ...renderHandbook(readings),
     ["index.html", readFileSync(join(root, "tester/playground/page/index.html"))],
     ["LICENSE", readFileSync(join(root, "LICENSE"))],
     [LICENSES, licenses.text(parts.licenses)],
-    compressFile("kit.json", JSON.stringify(kit)),
+    compressFile("kit.json", JSON.stringify({ ...kit, starters })),
     compressFile("declarations.json", JSON.stringify(collectDeclarations(root))),
     compressFile(WORKER, worker.contents),
     compressFile("quickjs.wasm", readFileSync(require.resolve("quickjs-wasi/quickjs.wasm"))),
   ]);
   const contents = new Map([...files].map(([path, data]) => [path, Buffer.from(data)]));
-  return { folder, notes: writeSite(folder, contents, findUndeclared(release)) };
+  const others = undeclared.filter((path) => !helpers.includes(path));
+  const notes = [...writeSite(folder, contents, others), ...describeUndeclared(helpers, helpers, "starter/")];
+  return { folder, notes };
 }
 
 if (require.main === module)
