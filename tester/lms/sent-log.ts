@@ -5,6 +5,7 @@
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
+import { FolderLock } from "../base/folder-lock";
 import { getOrInsert } from "../base/get-or-insert";
 import { withFile } from "../base/machine-error";
 import { tryParseJson } from "../base/text/json";
@@ -33,6 +34,11 @@ export class SentLog {
       const { data } = entrySchema.safeParse(tryParseJson(line));
       if (data !== undefined) this.entriesOf(data.user).push(data);
     }
+  }
+
+  /** @throws UsageError if another upload is sending from this folder */
+  lock(): FolderLock {
+    return FolderLock.take(`${this.file}.lock`);
   }
 
   add(entry: Entry): void {

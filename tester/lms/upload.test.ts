@@ -250,3 +250,8 @@ test.each([
   Object.assign(canvas.assignment, setting);
   expect((await readSettings(canvas.url))[kind]).toEqual([expect.stringContaining(words)]);
 });
+
+test("two uploads at once give each student her page once", async () => {
+  await Promise.allSettled([send(), send()]);
+  expect([4, 5, 8].map((n) => student(n).comments.length)).toEqual([1, 1, 1]);
+});

@@ -14,8 +14,24 @@ import type { Cell, Mark, OnProgress } from "./service";
  * Sends the planned grades, and returns a new `Step` for each of those students. Its kind is `same` only if a fresh
  * reading shows that the platform has her mark (her points and report page). A failure gives the kind `held`, with its
  * reason.
+ *
+ * @throws UsageError if another upload is sending, because each student would get her page twice
  */
 export async function uploadMarks(
+  session: Session,
+  plan: readonly Step[],
+  upload: Upload,
+  onProgress: OnProgress,
+): Promise<Step[]> {
+  const lock = upload.log.lock();
+  try {
+    return await sendAll(session, plan, upload, onProgress);
+  } finally {
+    lock.release();
+  }
+}
+
+async function sendAll(
   session: Session,
   plan: readonly Step[],
   upload: Upload,
