@@ -231,6 +231,7 @@ describePlayground(() => {
       "util/spare.ts": "// spare",
       "notes.md": "é\r\n",
       "raft.test.ts": "// test",
+      "photo.png": "\0é",
     };
     const zip = zipSync(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, strToU8(text)])));
     const asked = page.waitForEvent("dialog");

@@ -1,5 +1,6 @@
 import { zipSync } from "fflate";
 import { go } from "../go/index";
+import { zipContents } from "./attachments";
 import { readChosenFiles } from "./chosen-files";
 
 function open(files: Record<string, string>): ReturnType<typeof readChosenFiles> {
@@ -7,14 +8,21 @@ function open(files: Record<string, string>): ReturnType<typeof readChosenFiles>
   return readChosenFiles([{ name: "ada.zip", bytes }]);
 }
 
-test("a zip gives every text file, also if the grader would refuse it, and names the others", () => {
+test("a zip gives every text file, also if the grader would refuse it", () => {
   const many = Object.fromEntries(Array.from({ length: 60 }, (_, n) => [`h${n}.ts`, ""]));
   const files = { ...many, "raft.ts": "a", "Raft.ts": "b", "util/spare.ts": "c", "notes.md": "d", "raft.test.ts": "e" };
-  expect(open({ ...files, "photo.png": "\0" })).toEqual({
-    files,
-    notes: ["These stay only in the zip, so keep it: photo.png (not a text file)."],
+  expect(open(files)).toEqual({ files, notes: [] });
+});
+
+test("the download has the files that get no tab, in their places, and those that it lacks are named", () => {
+  const kept = { "starter/raft.ts": "a", "starter/photo.png": "\0é", "my-tests/a.ts": "b", log: "c".repeat(300_000) };
+  const { files, notes } = open({ ...kept, "old/raft.ts": "d", video: "e".repeat(2 ** 20) });
+  const downloaded = Object.entries(zipContents({ ...files, "raft.ts": "edited" }));
+  expect(Object.fromEntries(downloaded.map(([name, bytes]) => [name, Buffer.from(bytes).toString()]))).toEqual({
+    ...kept,
+    "starter/raft.ts": "edited",
   });
-  expect(open({ "starter/raft.ts": "a", "my-tests/2a/a.ts": "" }).notes.at(-1)).toMatch(/: my-tests\.$/);
+  expect(notes.at(-1)).toBe("These stay only in the zip, so keep it: old/raft.ts, video.");
 });
 
 test("another protocol's zip replaces nothing", () => {

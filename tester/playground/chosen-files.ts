@@ -1,6 +1,6 @@
 /**
  * Reads the source files or zips that a user opens in the playground, the kit's in-browser editor and tester. A zip
- * gives all its text files, also those that the grader would ignore, because it may be the user's only backup.
+ * gives all its files, also those that the grader would ignore, because it may be the user's only backup.
  */
 import { few } from "../base/text/few";
 import { foldName, isPortable, isSystemFile, isTestFile, isZip, showName } from "../submission/file-name";
@@ -9,6 +9,7 @@ import { listSorted, Refusal, Unreadable, type Path, type Tree } from "../submis
 import { decodeSource, FILE_BYTES_MAX } from "../submission/source-text";
 import { isEntryFile, isMainFile, takeFiles, whyInvalidName } from "../submission/take";
 import type { SubmittedFile } from "../submission/file-selection";
+import { attach, recordSourceFolder, shownNames } from "./attachments";
 import { openZip } from "./browser-zip";
 
 interface ChosenFile {
@@ -39,6 +40,8 @@ const GENERATED: readonly string[] = ["node_modules", ".git", ".raftlab"];
 /** Each file gets a tab, and may unpack to a thousand times its size. */
 const OPENED_MAX = 300;
 const NAMED_MAX = 10;
+/** A browser stores about 5 MB for a site, and her code needs room too. */
+const ATTACHED_BYTES_MAX = 2 ** 20;
 
 function listFiles(tree: Tree, folder: Path = []): Path[] {
   const items = listSorted(tree, folder).filter(({ name }) => !GENERATED.includes(name) && !isSystemFile(name));
@@ -47,26 +50,59 @@ function listFiles(tree: Tree, folder: Path = []): Path[] {
   );
 }
 
-/** Reads all text files in a folder of a zip, and names the zip's other files. */
-function readFolder(tree: Tree, folder: Path): OpenedFiles {
+/** Returns a file's text, or undefined if the editor can't show it. */
+function readEditable(tree: Tree, path: Path, name: string): string | undefined {
+  try {
+    return isPortable(name) ? decodeSource(tree.read(path, FILE_BYTES_MAX)) : undefined;
+  } catch (error) {
+    if (error instanceof Unreadable) return undefined;
+    throw error;
+  }
+}
+
+function noteOn(names: readonly string[], sentence: string): string[] {
+  return names.length === 0 ? [] : [`${sentence}: ${few(names, NAMED_MAX).join(", ")}.`];
+}
+
+/** Attaches these files as far as there is room, and names the others. */
+function readAttachments(tree: Tree, paths: readonly Path[], entries: readonly string[]): OpenedFiles {
   const files: SubmittedFile[] = [];
   const left = [...tree.strays];
-  const outside = new Set<string>();
-  for (const path of listFiles(tree)) {
-    const name = path.slice(folder.length).join("/");
-    const fork = folder.findIndex((each, i) => path[i] !== each);
+  let roomBytes = ATTACHED_BYTES_MAX;
+  for (const path of paths) {
+    const isEntry = isEntryFile(path.at(-1)!) || entries.includes(foldName(path.slice(-2).join("/")));
     try {
-      if (fork >= 0) outside.add(showName(path.slice(0, fork + 1).join("/")));
-      else if (!isPortable(name)) throw new Unreadable("a name that some operating systems don't allow");
-      else if (files.length === OPENED_MAX) throw new Unreadable(`beyond the first ${OPENED_MAX} files`);
-      else files.push({ name, text: decodeSource(tree.read(path, FILE_BYTES_MAX)) });
+      // In the downloaded zip, the grader might take such a file in place of the editor's.
+      if (isEntry || files.length === OPENED_MAX) throw new Unreadable("not attached");
+      const bytes = tree.read(path, roomBytes);
+      roomBytes -= bytes.length;
+      files.push(attach(path, bytes));
     } catch (error) {
       if (!(error instanceof Unreadable)) throw error;
-      left.push(`${showName(name)} (${error.message})`);
+      left.push(showName(path.join("/")));
     }
   }
-  const names = few([...left, ...outside], NAMED_MAX).join(", ");
-  return { files, notes: names === "" ? [] : [`These stay only in the zip, so keep it: ${names}.`] };
+  const attached = shownNames(files.map(({ name }) => name)).map(showName);
+  const notes = [
+    ...noteOn(attached, "These get no tab, but Download zip gives them back"),
+    ...noteOn(left, "These stay only in the zip, so keep it"),
+  ];
+  return { files, notes };
+}
+
+/** Reads the text files in a folder of a zip for the editor, and the zip's other files as attachments. */
+function readFolder(tree: Tree, folder: Path, entries: readonly string[]): OpenedFiles {
+  const files: SubmittedFile[] = [];
+  const others: Path[] = [];
+  for (const path of listFiles(tree)) {
+    const name = path.slice(folder.length).join("/");
+    const isInside = folder.every((each, i) => path[i] === each);
+    const text = isInside && files.length < OPENED_MAX ? readEditable(tree, path, name) : undefined;
+    if (text === undefined) others.push(path);
+    else files.push({ name, text });
+  }
+  const { files: attached, notes } = readAttachments(tree, others, entries);
+  return { files: attached.length === 0 ? files : [...files, ...attached, recordSourceFolder(folder)], notes };
 }
 
 function fromZip({ name, bytes }: ChosenFile, { protocol, main, entries }: ExpectedFiles): OpenedFiles {
@@ -74,7 +110,7 @@ function fromZip({ name, bytes }: ChosenFile, { protocol, main, entries }: Expec
   try {
     const tree = openZip(bytes);
     const place = findSourceFolder(tree, protocol, entries);
-    const { files, notes } = readFolder(tree, place.folder);
+    const { files, notes } = readFolder(tree, place.folder, entries);
     const loaded = files
       .map((file) => foldName(file.name))
       .filter((each) => isEntryFile(each) || [main, ...entries].includes(each));
@@ -105,7 +141,7 @@ function fromSingleFile({ name, bytes }: ChosenFile): OpenedFiles {
   }
 }
 
-/** Returns the contents of the chosen files by name. */
+/** Returns the contents of the chosen files by name, with the attachments. */
 export function readChosenFiles(
   chosen: readonly ChosenFile[],
   expected = RAFT,

@@ -4,6 +4,7 @@
  */
 import { few } from "../../base/text/few";
 import { find, onClick } from "../../report/element";
+import { isAttachment, shownNames } from "../attachments";
 import { readChosenFiles } from "../chosen-files";
 import { isCode, nameAmong, spellLike, whyNotNew } from "../file-names";
 import { gapsIn } from "../gaps";
@@ -19,6 +20,10 @@ const DIRECTIONS: readonly Direction[] = ["undo", "redo"];
 
 /** The most files that the bar above the editor names. A question names them all. */
 const NAMED_MAX = 4;
+
+function withoutAttachments(files: EditorFiles): EditorFiles {
+  return Object.fromEntries(Object.entries(files).filter(([name]) => !isAttachment(name)));
+}
 
 export class Workspace {
   lab!: ListedLab;
@@ -105,7 +110,7 @@ export class Workspace {
       "change",
       () => void this.openUploads([...upload.files!]).finally(() => (upload.value = "")),
     );
-    onClick("download", () => download(this.files));
+    onClick("download", () => download(this.set.load()));
     onClick("restart", () => this.startOver());
     onClick("add", () => this.add());
     onClick("remove", () => {
@@ -124,10 +129,10 @@ export class Workspace {
   }
 
   private load(): void {
-    this.files = this.set.load();
+    this.files = withoutAttachments(this.set.load());
     this.open(this.editor.name in this.files ? this.editor.name : Object.keys(this.files)[0]);
     for (const direction of DIRECTIONS) {
-      const names = few(this.set.namesFor(direction), NAMED_MAX);
+      const names = few(shownNames(this.set.namesFor(direction)), NAMED_MAX);
       find(`${direction}-files`).hidden = names.length === 0;
       find(`${direction}-names`).textContent = names.join(", ");
     }
@@ -157,9 +162,9 @@ export class Workspace {
 
   /** Returns the names of the files that would lose something that the user has written. */
   private listReplacedBy(files: EditorFiles): string {
-    const isLost = (name: string): boolean =>
-      ![undefined, files[name], this.set.first[name]].includes(this.files[name]);
-    return Object.keys(files).filter(isLost).join(", ");
+    const stored = this.set.load();
+    const isLost = (name: string): boolean => ![undefined, files[name], this.set.first[name]].includes(stored[name]);
+    return shownNames(Object.keys(files).filter(isLost)).join(", ");
   }
 
   private startOver(): void {
@@ -180,9 +185,14 @@ export class Workspace {
   private async openUploads(chosen: readonly File[]): Promise<void> {
     const read = chosen.map(async (file) => ({ name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) }));
     const opened = readChosenFiles(await Promise.all(read), this.lab);
-    const names = Object.keys(opened.files);
+    const editable = withoutAttachments(opened.files);
+    const names = Object.keys(editable);
     if (names.length === 0) return alert(opened.notes.join("\n"));
-    const { files, notes } = nameAmong(Object.keys(this.files), opened.files);
+    const { files: named, notes } = nameAmong(Object.keys(this.files), editable);
+    const files = {
+      ...named,
+      ...Object.fromEntries(Object.entries(opened.files).filter(([name]) => isAttachment(name))),
+    };
     const replaced = this.listReplacedBy(files);
     const loss = replaced === "" ? [] : [`This replaces your ${replaced}. You can undo that.`];
     if (confirm([...loss, ...opened.notes, ...notes, `Open ${names.join(", ")}?`].join("\n"))) this.replace(files);

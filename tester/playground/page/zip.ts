@@ -1,5 +1,6 @@
 /** Compares and downloads a submission's files. */
-import { strToU8, zipSync } from "fflate";
+import { zipSync } from "fflate";
+import { zipContents } from "../attachments";
 
 export type EditorFiles = Readonly<Record<string, string>>;
 
@@ -9,7 +10,7 @@ export function isSameCode(a: EditorFiles, b: EditorFiles): boolean {
 
 /** Downloads the files as a zip that `raftlab submit-check` accepts. */
 export function download(files: EditorFiles): void {
-  const bytes = zipSync(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, strToU8(text)])));
+  const bytes = zipSync(zipContents(files));
   saveAs("submission.zip", new Blob([bytes as BlobPart], { type: "application/zip" }));
 }
 
