@@ -1,4 +1,5 @@
 /** Formats the numbers and the timers on the pages of performance. */
+import { formatTimeouts } from "../../engine/trace/failover-sample";
 import type { Curve } from "./curve";
 
 /** Groups the digits, and keeps one decimal of a small number. `toLocaleString` would take 20 ms to load its tables. */
@@ -19,9 +20,7 @@ export function formatFailover(ms: number, limitMs: number): string {
 }
 
 export function describeTimeouts(timers: Curve["timers"]): string {
-  if (timers === undefined) return "timeout not seen";
-  const [shortest, longest] = [timers.shortestMs, timers.longestMs].map(formatNumber);
-  return `timeout ${shortest === longest ? shortest : `${shortest} to ${longest}`}\u00a0ms`;
+  return `timeout ${timers === undefined ? "not seen" : formatTimeouts(timers)}`;
 }
 
 export function describeHeartbeats(timers: Curve["timers"]): string {

@@ -31,7 +31,7 @@ function describeCurve(curve: Curve): string[] {
   const worst = formatFailover(quantilesMs.at(-1)!, limitMs);
   return [
     formatFailover(curve.medianMs, limitMs),
-    misses === 0 ? worst : `${worst} in ${formatShare(misses / failovers)}`,
+    misses === 0 ? worst : `${worst} in ${misses} of ${failovers}`,
     formatShare(splitVotes / failovers),
   ];
 }
@@ -99,7 +99,7 @@ function limitsTable(limits: readonly LimitRow[]): string {
 
 function limitsPart({ limits, budgets, runs }: PartFigures): string {
   return `<div><h3>Limits</h3>
-<p>Your value that came nearest to each limit, in ${counted(runs, "run")}. A wait begins when a test demands progress. Extra runs aren't counted.</p>
+<p>Your value that came nearest to each limit, in ${counted(runs, "run")}. A wait begins when a test demands progress. Extra runs and the tests of many failovers aren't counted.</p>
 ${limits.length === 0 ? "" : limitsTable(limits)}
 <details><summary>Limits that stop a runaway program</summary>${limitsTable(budgets)}</details></div>`;
 }

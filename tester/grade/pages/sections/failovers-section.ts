@@ -30,11 +30,13 @@ function curvesOfGrade({ labs }: Grade): Curve[] {
 }
 
 function describeGroup(curves: readonly Curve[]): string[] {
-  const failovers = sumBy(curves, (curve) => curve.failovers);
+  // Each program counts the same, although the tests play more failovers for some.
+  const meanShare = (field: "splitVotes" | "misses"): number =>
+    sumBy(curves, (curve) => curve[field] / curve.failovers) / curves.length;
   return [
     formatFailover(medianOf(curves.map(({ medianMs }) => medianMs))!, curves[0].limitMs),
-    formatShare(sumBy(curves, ({ splitVotes }) => splitVotes) / failovers),
-    formatShare(sumBy(curves, ({ misses }) => misses) / failovers),
+    formatShare(meanShare("splitVotes")),
+    formatShare(meanShare("misses")),
   ];
 }
 
