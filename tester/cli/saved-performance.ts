@@ -102,6 +102,7 @@ export function savePerformance(suite: MeasuredSuite, project = projectRoot()): 
     const code = hashSources(impl);
     for (const { lab, curves, figures } of measured) {
       const saved = files.read(lab);
+      // oxlint-disable-next-line raftlab/deterministic -- only the legend of the page shows it
       const latest = { program: compiled?.get(lab) ?? code, testedAtMs: Date.now(), curves };
       const versions = curves.length === 0 ? saved.versions : addVersion(saved.versions, latest);
       files.write(lab, { ...saved, versions, ...(figures && { figures: { ...figures, code } }) });

@@ -103,7 +103,8 @@ export function headlineOf(grades: readonly Grade[], absent = 0): { title: strin
       : `The median is ${roundPoints(median)} of ${sheetOf(grades[0]).points} points`;
   const full = graded.filter(hasAllPoints);
   const sentences = [`${counted(grades.length, "submission")}.`, `${counted(full.length, "has", "have")} full points.`];
-  const [ungraded, unowned] = [ofStudents.length - graded.length, grades.length - ofStudents.length];
+  const ungraded = ofStudents.length - graded.length;
+  const unowned = grades.length - ofStudents.length;
   const leftOut = [
     ...(ungraded > 0 ? [`${counted(ungraded, "submission")} without a grade`] : []),
     ...(unowned > 0 ? [`${counted(unowned, "submission that counts", "submissions that count")} for nobody`] : []),

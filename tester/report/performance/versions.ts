@@ -19,9 +19,8 @@ export type Version = z.infer<typeof versionSchema>;
 const TIMER_TOLERANCE = 0.03;
 
 function hasSameTimers(a: Version, b: Version): boolean {
-  const [first, second] = [timersOf(a.curves), timersOf(b.curves)];
   return (["shortestMs", "longestMs", "heartbeatMs"] as const).every((name) => {
-    const [x = 0, y = 0] = [first?.[name], second?.[name]];
+    const [x, y] = [a, b].map(({ curves }) => timersOf(curves)?.[name] ?? 0);
     return Math.abs(x - y) <= TIMER_TOLERANCE * Math.max(x, y);
   });
 }
