@@ -47,8 +47,10 @@ function* commandCosts(events: readonly TraceEvent[], servers: number): Generato
       alone = alone === undefined && Math.min(...applied) >= lastIndex ? event : undefined;
       firstApplyUs = undefined;
     }
-    if (event.kind === "started" && event.isLeader) lastIndex = Math.max(lastIndex, event.index);
-    if (event.kind === "started" && !event.isLeader) alone = undefined;
+    if (event.kind === "started") {
+      if (event.isLeader) lastIndex = Math.max(lastIndex, event.index);
+      else alone = undefined;
+    }
     if (event.kind !== "apply" && event.kind !== "applySnapshot") continue;
     applied[event.server] = event.index;
     if (alone === undefined || event.index < lastIndex) continue;

@@ -74,6 +74,11 @@ const lanes: ServerLane[] = [];
 let previousStatus: ClusterStatus | undefined;
 let view: LiveView | undefined;
 
+function showProgress(progress: ClusterStatus["progress"]): void {
+  Object.assign(find("progress"), { hidden: progress === undefined, textContent: progress?.text ?? "" });
+  find("progress").classList.toggle("broken", progress?.isOverdue === true);
+}
+
 function show(status: ClusterStatus): void {
   const { atUs, requests, servers, laws, progress, moments, cut, notices } = status;
   if (view === undefined) fillClientForm(find("client"), status.role);
@@ -96,8 +101,7 @@ function show(status: ClusterStatus): void {
   find("cut").textContent = cut.length === 0 ? "All links are open." : `Cut: ${cut.join(", ")}`;
   find("laws").textContent = shownLines(laws.text);
   find("laws").classList.toggle("broken", laws.isBroken);
-  Object.assign(find("progress"), { hidden: progress === undefined, textContent: progress?.text ?? "" });
-  find("progress").classList.toggle("broken", progress?.isOverdue === true);
+  showProgress(progress);
   for (const text of notices) addMessage(text);
   previousStatus = status;
 }

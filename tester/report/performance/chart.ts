@@ -6,7 +6,7 @@ import { escape, table } from "../markup";
 import { LINKS, type Curve } from "./curve";
 
 /** A line of a chart. chart.css has the styles `series-0` to `series-4`. */
-export interface ChartLine {
+interface ChartLine {
   curve: Curve;
   series: number;
   /** The text that appears under the pointer. */
@@ -14,7 +14,7 @@ export interface ChartLine {
 }
 
 /** A row of the table below a chart, which is also its legend. */
-export interface LegendRow {
+interface LegendRow {
   series: number;
   label: string;
   /** A second line for the label. */

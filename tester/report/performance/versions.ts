@@ -3,7 +3,7 @@ import * as z from "zod";
 import { curveSchema, timersOf, type Curve } from "./curve";
 
 /** chart.css has a style for each. */
-export const VERSIONS_MAX = 5;
+const VERSIONS_MAX = 5;
 
 export const versionSchema = z.object({
   /** A hash of the program. */
