@@ -165,23 +165,24 @@ export class Connection {
     if (!this.isSecure(url)) throw new Refusal(`${this.site.host} points to ${url.host} without HTTPS`);
     const bearer = isOwnSite && tokenAs === "bearer" && { authorization: `Bearer ${this.#token}` };
     const secret = isOwnSite && typeof tokenAs === "object" ? [[tokenAs.field, this.#token] as const] : [];
+    const headers = { "user-agent": "raftlab", ...request.headers, ...bearer };
+    const body = request.fields ? formOf([...secret, ...request.fields]) : null;
+    return this.fetchInTime(url, { method, headers, body }, fileBytes);
+  }
+
+  private async fetchInTime(url: URL, init: RequestInit, fileBytes = 0): Promise<Reply> {
     const { silenceMs = SILENCE_MS } = this.options;
     const { isSlow } = this;
     const waitMs = silenceMs * (isSlow ? PATIENCE : 1);
-    const fileMs = Math.ceil((fileBytes ?? 0) / BYTES_PER_MS);
-    const isUpload = request.fields?.some(([, value]) => typeof value !== "string");
+    const fileMs = Math.ceil(fileBytes / BYTES_PER_MS);
+    const isUpload = init.body instanceof FormData;
     const silence = new AbortController();
     const timer = setTimeout(() => silence.abort(), waitMs + (isUpload ? fileMs : 0));
     const timeout = AbortSignal.timeout(TIMEOUT_MS + fileMs);
     try {
-      const response = await fetch(url, {
-        method,
-        headers: { "user-agent": "raftlab", ...request.headers, ...bearer },
-        body: request.fields ? formOf([...secret, ...request.fields]) : null,
-        redirect: "manual",
-        signal: AbortSignal.any([silence.signal, timeout]),
-      });
-      const body = await readBody(response, Math.max(REPLY_BYTES_MAX, fileBytes ?? 0), () => timer.refresh());
+      const signal = AbortSignal.any([silence.signal, timeout]);
+      const response = await fetch(url, { ...init, redirect: "manual", signal });
+      const body = await readBody(response, Math.max(REPLY_BYTES_MAX, fileBytes), () => timer.refresh());
       return { status: response.status, headers: response.headers, body };
     } catch (error) {
       if (error instanceof Refusal) throw error;

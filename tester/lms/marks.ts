@@ -5,6 +5,7 @@ import { standalonePage } from "../grade/pages/standalone-page";
 import type { Grade } from "../grade/result";
 import { scalePoints, sheetLines, sheetOf } from "../grade/sheet";
 import { pageNameOf } from "../grade/students/own-grade";
+import { todayIn } from "../grade/time/zone";
 import { renderDocument } from "../report/markup";
 import { pageName } from "./page-name";
 import type { Mark } from "./service";
@@ -42,7 +43,7 @@ export function markFor(grade: Grade, isPenalized: boolean, { out, maximum, isFi
     if (seenPoints === points) return page;
     // The causes of the last change are hers only if it began at the points that she saw.
     const last = changes.find(({ submission }) => submission === pageNameOf(grade));
-    const { before = NaN, on = new Date().toISOString().slice(0, 10) } = last ?? {};
+    const { before = NaN, on = todayIn(undefined) } = last ?? {};
     const isLast = scalePoints({ ...sheet, earned: before, share: before / sheet.points }, maximum) === seenPoints;
     const change = { who: "", before: seenPoints, after: points, inputs: isLast ? last!.inputs : [], notes: [], on };
     return withNotice(page, `${changeNotice(change)}\n`);

@@ -65,20 +65,27 @@ function recordOf(cell: Cell, { results }: Upload): Facts {
   return facts && "team" in facts ? facts : factsOf(cell);
 }
 
-function decideWithoutGrade(cell: Cell, upload: Upload): Step {
+/** Returns her 0 if her work is overdue, and the end of an earlier 0 if her deadline has moved. */
+function markIfMissing(cell: Cell, upload: Upload): Mark | undefined {
   const { ifMissing } = upload.results.get(cell.user) ?? {};
   const { points, dueMs } = cell;
-  const isUploaded = hasUploadedPoints(cell, upload);
-  const hasNothing = cell.version === "" && !cell.isOutsider;
   // Points without a grader come from the platform's own policy for missing work.
-  if (hasNothing && ifMissing !== undefined && (points !== undefined || cell.counted === undefined)) {
-    const isOverdue = dueMs !== undefined && Date.now() > Math.max(deadlineAt(dueMs), ifMissing.afterMs);
-    if (isOverdue) return decideOnMark(cell, ifMissing.mark, upload);
-    // Her deadline has moved since she got the 0.
-    const hasZero = points === undefined ? parsePageName(cell.pages.at(-1))?.points === 0 : points === 0 && isUploaded;
-    if (hasZero) return decideOnMark(cell, NO_GRADE, upload);
-  }
-  if (isUploaded && points !== 0)
+  if (ifMissing === undefined || (points === undefined && cell.counted !== undefined)) return undefined;
+  // oxlint-disable-next-line raftlab/deterministic -- a deadline passes in real time
+  if (dueMs !== undefined && Date.now() > Math.max(deadlineAt(dueMs), ifMissing.afterMs)) return ifMissing.mark;
+  const hasZero =
+    points === undefined
+      ? parsePageName(cell.pages.at(-1))?.points === 0
+      : points === 0 && hasUploadedPoints(cell, upload);
+  return hasZero ? NO_GRADE : undefined;
+}
+
+function decideWithoutGrade(cell: Cell, upload: Upload): Step {
+  const { points } = cell;
+  const hasNothing = cell.version === "" && !cell.isOutsider;
+  const mark = hasNothing ? markIfMissing(cell, upload) : undefined;
+  if (mark !== undefined) return decideOnMark(cell, mark, upload);
+  if (points !== 0 && hasUploadedPoints(cell, upload))
     return { cell, kind: "held", why: `has lost the grade: remove the ${points} by hand` };
   if (hasNothing) return { cell, kind: "no submission" };
   return { cell, kind: "left", why: `isn't known as an author of the team's work${keeping(cell)}: see --match` };
@@ -134,8 +141,9 @@ export function isPenalizedTwice(cell: Cell, { points, isFinal }: Pick<Mark, "po
 
 /** Whether the platform has the mark's points with no second penalty, and its page as the newest and only once. */
 function isDelivered(cell: Cell, mark: Mark): boolean {
-  const [last, before] = [cell.pages.at(-1), cell.pages.at(-2)];
-  const hasPage = mark.keepsFeedback || (last === mark.page?.name && (last === undefined || before !== last));
+  const last = cell.pages.at(-1);
+  const hasPage =
+    mark.keepsFeedback || (last === mark.page?.name && (last === undefined || cell.pages.at(-2) !== last));
   return cell.points === mark.points && hasPage && !isPenalizedTwice(cell, mark) && !cell.hasOldPenalty;
 }
 

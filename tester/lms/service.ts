@@ -109,7 +109,7 @@ export interface Page {
   read: (seenPoints?: number) => string;
 }
 
-/** What a student should get: her points, her report page and a comment. Without points, an earlier upload is undone. */
+/** What a student should get: her points, her report page and a comment. Without points, it undoes an upload. */
 export interface Mark {
   points: number | undefined;
   /** Whether the points already follow the course's late rule, so that the platform must deduct nothing. */

@@ -117,7 +117,8 @@ describe("a submission's time is when its graded files last changed", () => {
 
   test("on Moodle, where a submission is edited", async () => {
     const moodle = await new MoodleStandIn().start();
-    const [mira, otto] = [moodle.enroll("mira"), moodle.enroll("otto")];
+    const mira = moodle.enroll("mira");
+    const otto = moodle.enroll("otto");
     for (const each of [mira, otto]) moodle.submit(each, { ...earning(1, 'import "./log";'), "log.ts": "" }, -1);
     moodle.submit(mira, { "notes.txt": "", "scratch.js": "" }, 1);
     moodle.submit(otto, { "log.ts": "export {};" }, 1);

@@ -61,7 +61,8 @@ interface IntakeOptions {
   labs?: readonly string[] | undefined;
   /** Whether a --match assigns the submission or the attempt of this name to nobody. */
   isForNobody?: (name: string) => boolean;
-  lastGrades?: readonly Grade[] | undefined;
+  /** The folder's last grading. */
+  last?: { graded: { grades: readonly Grade[] } | undefined } | undefined;
 }
 
 const DISCARDED = { state: "replaced", reason: "A --match gives it to nobody, so an earlier attempt counts." } as const;
@@ -72,7 +73,7 @@ const DISCARDED = { state: "replaced", reason: "A --match gives it to nobody, so
  */
 export function buildInventory(
   download: Download,
-  { roster, labs = [], isForNobody = () => false, lastGrades = [] }: IntakeOptions = {},
+  { roster, labs = [], isForNobody = () => false, last }: IntakeOptions = {},
 ): Inventory {
   const entries = listEntries(download, roster);
   const rows = entries.flatMap(({ name, dismissal }): LedgerRow[] =>
@@ -84,7 +85,7 @@ export function buildInventory(
   );
   const namePrefix = sharedPrefix([...entriesByOwner.values()].map(([{ owner }]) => owner));
   const submissions: HandedIn[] = [];
-  const lastByName = indexBy(lastGrades, "submission");
+  const lastByName = indexBy(last?.graded?.grades ?? [], "submission");
   for (const ownEntries of entriesByOwner.values()) {
     const discarded = findDiscarded(ownEntries, isForNobody);
     const choice = chooseAttempt(
@@ -158,17 +159,15 @@ function buildSubmission(
   const name = attempt !== undefined && isWhole ? withoutArchiveEnding(entry) : (attempt ?? owner);
   const isLate = first.entries.some((each) => each.isLate && !isLooseDocument(each));
   const submittedAtMs = timeOfFiles(first, lastGrades.get(name));
-  const uploadOrder = changedAtMs ? submittedAtMs : platform && order > 0 && Number.isFinite(order) ? order : undefined;
-  const isUndated = changedAtMs !== undefined && submittedAtMs === undefined;
+  const place = changedAtMs ? submittedAtMs : order;
+  const isUndated = open === undefined && place === undefined;
   return {
     name,
     path,
     spareNote,
-    uploadOrder,
-    open:
-      open ??
-      (isUndated ? `Its newest files aren't code, and the time of ${entry} is unknown. ${UNDATED_REMEDY}` : undefined),
-    openKind: openKind ?? (isUndated ? "attempts" : undefined),
+    uploadOrder: platform && Number.isFinite(place) && place! > 0 ? place : undefined,
+    open: isUndated ? `Its newest files aren't code, and the time of ${entry} is unknown. ${UNDATED_REMEDY}` : open,
+    openKind: isUndated ? "attempts" : openKind,
     isLate,
     submittedAtMs,
     commit: typeof path === "string" ? readHeadCommit(path) : undefined,

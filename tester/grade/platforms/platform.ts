@@ -97,6 +97,8 @@ export interface ListedPerson extends Submitter {
   user?: string;
   section?: string | undefined;
   team?: string | undefined;
+  /** The folder of her submission, which tells two teams of one name apart. */
+  folder?: string;
   /** The student's own deadline. */
   dueMs?: number | undefined;
 }

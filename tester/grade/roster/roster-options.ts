@@ -8,6 +8,8 @@ import { readSpreadsheet } from "./spreadsheet";
 import { RowError, TableError } from "./table/sheet";
 import type { TableSource } from "./table/table";
 import { keepOutOfGit } from "../../base/private-files";
+import { teamKey } from "./table/person";
+import { groupBy } from "../../base/group-by";
 import { counted } from "../../base/text/counted";
 import { UsageError } from "../../base/usage-error";
 import { type Listener, type Notice, noteSummary, warnOfAll } from "../listener";
@@ -73,12 +75,13 @@ export function rosterFromDownload(
   options: RosterOptions,
 ): Roster | undefined {
   if (people === undefined) return undefined;
-  const rows = people.map(({ name, id, login, section = "", team = "", dueMs }) => [
+  const teams = groupBy(people, ({ team = "" }) => teamKey(team));
+  const rows = people.map(({ name, id, login, section = "", team = "", folder, dueMs }) => [
     name,
     id,
     login,
     section,
-    team,
+    team === "" || teams.get(teamKey(team))!.every((each) => each.folder === folder) ? team : `${team} (${folder})`,
     dueMs === undefined ? "" : new Date(dueMs).toISOString().replace(".000", ""),
   ]);
   const csv = stringify([["name", "id", "login", "section", "team", "due date"], ...rows], { quoted: true });

@@ -111,17 +111,15 @@ function joinClass(
   ledgerOptions: LedgerOptions,
   listener: Listener,
 ): { held: ReturnType<typeof buildInventory>; table: ClassTable | undefined } {
-  const { roster, book, options, labs, newMatches = [], students: stored = [] } = ledgerOptions;
+  const { roster, book, options, labs, last, newMatches = [], students: stored = [] } = ledgerOptions;
   const sources = { roster: roster?.students, entries: book?.entries, stored };
   const firstJoin = joinStudents(sources);
   const provisionalTable =
     listing === NO_LISTING ? undefined : buildClassTable(withoutDeparted(firstJoin.rows), listing);
   const matches = new ConfirmedMatches(options.match);
   const isForNobody = (name: string): boolean => matches.of(name) === "";
-  const lastGrades = ledgerOptions.last?.graded?.grades;
-  const found = buildInventory(download, { roster: provisionalTable?.directory, labs, isForNobody, lastGrades });
-  const inventory =
-    provisionalTable && ledgerOptions.last ? withReopened(found, provisionalTable, ledgerOptions.last) : found;
+  const found = buildInventory(download, { roster: provisionalTable?.directory, labs, isForNobody, last });
+  const inventory = provisionalTable && last ? withReopened(found, provisionalTable, last) : found;
   reportLeftOut(inventory, listener);
   const names = inventory.submissions.map(({ name }) => name);
   const newlyTypedMatches = new ConfirmedMatches(newMatches);

@@ -206,7 +206,6 @@ class CanvasService implements Service {
     const sections = this.sections.filter(({ id }) => enrollments.some((each) => each.course_section_id === id));
     const group = this.groups.get(user);
     const { work, team = group?.name ?? "" } = works.get(user) ?? {};
-    const isClosed = this.settings.closedPeriods[user]?.in_closed_grading_period;
     const cell = {
       user,
       name,
@@ -217,20 +216,23 @@ class CanvasService implements Service {
       ...this.deadlineOf(submission),
       version: versionOf(submission),
       work,
-      isOutsider:
-        !work &&
-        (group?.members ?? []).some((each) => this.submissions.get(each)?.group?.id === group!.id && works.has(each)),
+      isOutsider: !work && this.hasSubmitted(group),
       points: enteredPoints(submission),
       counted: submission.score ?? undefined,
       pages: this.pagesOf(user).map((each) => each.name),
       isExcused: submission.excused === true,
-      closed: isClosed ? "the grading period is closed" : await this.whyInactiveMemberObjects(submission),
+      closed: await this.whyClosed(submission),
       hiddenUntil: this.settings.post_manually && !submission.posted_at ? "you post the grades" : undefined,
       isPenalized: this.settings.deductsForLateness && submission.late === true,
       group: this.gradedGroupOf(user)?.id,
     };
     this.cells.set(user, cell);
     return cell;
+  }
+
+  private hasSubmitted(group: Group | undefined): boolean {
+    const submissions = group?.members.flatMap((each) => this.submissions.get(each) ?? []) ?? [];
+    return submissions.some((each) => each.submitted_at && each.group?.id === group!.id);
   }
 
   /** A grader can waive her deadline with the status "None" or "Extended", or type her late days. */
@@ -249,8 +251,9 @@ class CanvasService implements Service {
     return { dueMs: ours && dueMs, daysLate: ours?.waiver?.daysLate };
   }
 
-  /** A group's grade also goes to its inactive members, whom Canvas doesn't list. They may have grades of their own. */
-  private async whyInactiveMemberObjects(own: Submission): Promise<string | undefined> {
+  private async whyClosed(own: Submission): Promise<string | undefined> {
+    if (this.settings.closedPeriods[own.user_id]?.in_closed_grading_period) return "the grading period is closed";
+    // A group's grade also goes to its inactive members, whom Canvas doesn't list. They may have grades of their own.
     const inactive = this.gradedGroupOf(own.user_id)?.members.filter((each) => !this.users.has(each)) ?? [];
     for (const member of inactive) {
       const other = await this.api.get(this.pathOf(member), submissionSchema).catch((error: unknown) => {

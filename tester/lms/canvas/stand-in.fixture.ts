@@ -255,12 +255,17 @@ export class CanvasStandIn {
       if (lateStatus !== undefined) Object.assign(each, { lateStatus, secondsLate: undefined, isExcused: false });
       if (!this.assignment.post_manually) each.postedAt ??= new Date().toISOString();
     }
+    this.addComment(asked, student);
+    const all_submissions = team.map((each) => this.submissionJson(each));
+    return { json: { ...this.submissionJson(student), all_submissions } };
+  }
+
+  private addComment(asked: Asked, student: Student): void {
+    const text = (name: string): string | undefined => (asked.form.get(name) as string | null) ?? undefined;
     const files = asked.form.getAll("comment[file_ids][]").flatMap((id) => this.files.get(Number(id)) ?? []);
     const comment = text("comment[text_comment]") ?? (files.length > 0 ? "Please see attached files." : undefined);
     const attempt = Number(text("comment[attempt]")) || undefined;
     if (comment) student.comments.push({ id: ++this.lastId, author: TEACHER, text: comment, attempt, files });
-    const all_submissions = team.map((each) => this.submissionJson(each));
-    return { json: { ...this.submissionJson(student), all_submissions } };
   }
 
   private async answerAsStore({ method, url, form }: Asked): Promise<Answer> {

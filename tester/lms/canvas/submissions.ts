@@ -1,4 +1,4 @@
-/** Parses Canvas's submissions: their attempts, who handed them in together, and the pages that `upload` has attached. */
+/** Parses Canvas's submissions: their attempts, who handed them in together, and the attached pages. */
 import * as z from "zod";
 import { groupBy } from "../../base/group-by";
 import { idSchema } from "../connection";

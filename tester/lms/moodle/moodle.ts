@@ -9,13 +9,11 @@ import { mapInParallel } from "../in-parallel";
 import { parsePageName } from "../page-name";
 import type { Assignment, Cell, Mark, OnProgress, RemoteFile, Service, WebPlatform } from "../service";
 import { MoodleApi, MoodleError } from "./api";
-import { isMade, parseAttempts, pointsSchema, statusSchema, workOf, type MoodleAttempt, type Status } from "./attempts";
-import { describeAssignment, GRANT_MANUALLY, isBlind, plainName, readSettings, reopensAttempts } from "./settings";
-import type { Settings } from "./settings";
+import { parseAttempts, statusSchema, workOf, type Status } from "./attempts";
+import { gradebookSchema, gradeOf, gradesSchema, isUnreleased, RELEASED } from "./grades";
+import type { GradeReading, SavedGrade } from "./grades";
+import { describeAssignment, isBlind, plainName, readSettings, type Settings } from "./settings";
 import { Teams } from "./teams";
-
-const RELEASED = "released";
-const NAMES_REVEALED = 'you choose "Reveal student identities"';
 
 const userSchema = z.object({
   id: idSchema,
@@ -30,44 +28,12 @@ const userSchema = z.object({
   groupname: z.string().optional(),
 });
 
-const itemSchema = z.object({
-  itemmodule: z.string().nullish(),
-  iteminstance: z.number().nullish(),
-  graderaw: z.number().nullish(),
-  gradeishidden: z.boolean().nullish(),
-  gradeislocked: z.boolean().nullish(),
-  gradeisoverridden: z.boolean().nullish(),
-});
-
-const gradebookSchema = z.object({ usergrades: z.array(z.object({ gradeitems: z.array(itemSchema) })) });
-
 const deadlineSchema = z.object({ duedate: z.number() });
 
-/** Its grader is -1 until someone saves it. */
-const savedGradeSchema = z.object({
-  userid: idSchema,
-  grade: pointsSchema,
-  grader: z.number(),
-  timemodified: z.number(),
-});
-
-const gradesSchema = z.object({ assignments: z.array(z.object({ grades: z.array(savedGradeSchema) })) });
-
 type User = z.infer<typeof userSchema>;
-type SavedGrade = z.infer<typeof savedGradeSchema>;
-type CellGrade = Pick<
-  Cell,
-  "points" | "counted" | "pages" | "isLocked" | "closed" | "unseen" | "isPenalized" | "hasOldPenalty"
->;
 
 /** What Moodle says about one student. */
-interface Reading {
-  user: User;
-  status: Status;
-  dueMs: number | undefined;
-  /** Her entry in the gradebook. */
-  item: z.infer<typeof itemSchema> | undefined;
-}
+type Reading = GradeReading & { user: User };
 
 export const moodle: WebPlatform = {
   name: "Moodle",
@@ -134,7 +100,7 @@ class MoodleService implements Service {
     for (const file of feedbackFiles)
       if (!parsePageName(file.name)) files.push({ ...file, content: await this.api.download(file) });
     const area = await this.api.upload(files);
-    if (this.isUnreleased(status))
+    if (isUnreleased(this.settings, status))
       return this.submitForm(user, number, points, { [`files_${user}_filemanager`]: String(area) });
     await this.api.write("mod_assign_save_grade", {
       assignmentid: this.settings.id,
@@ -200,10 +166,6 @@ class MoodleService implements Service {
     return assignments.flatMap(({ grades }) => grades);
   }
 
-  private isUnreleased({ lastattempt }: Status): boolean {
-    return this.settings.markingworkflow === 1 && lastattempt?.gradingstatus !== RELEASED;
-  }
-
   private async cellOf(reading: Reading, grades: readonly SavedGrade[]): Promise<Cell> {
     const { user, dueMs } = reading;
     const { work, team, isOutsider } = await this.workOf(reading);
@@ -219,12 +181,7 @@ class MoodleService implements Service {
       version: work?.attempts.at(-1)!.version ?? "",
       work,
       isOutsider,
-      ...this.gradeOf(
-        reading,
-        grades.find(({ userid }) => userid === user.id),
-      ),
-      hiddenUntil: this.whenVisible(reading),
-      pageWaitsUntil: isBlind(this.settings) ? NAMES_REVEALED : undefined,
+      ...gradeOf(this.settings, { ...reading, saved: grades.find(({ userid }) => userid === user.id) }),
     };
   }
 
@@ -240,49 +197,5 @@ class MoodleService implements Service {
       team: group === 0 ? "" : plainName(members.at(0)?.groupname ?? `Group ${group}`),
       isOutsider: found === undefined,
     };
-  }
-
-  /** @param saved her newest attempt's grade, if the gradebook may lack it */
-  private gradeOf({ status, item, dueMs }: Reading, saved: SavedGrade | undefined): CellGrade {
-    const attempts = parseAttempts(status, this.isTeam);
-    const last = attempts.at(-1)!;
-    const isLocked = Boolean(item?.gradeislocked || item?.gradeisoverridden);
-    const counted = item?.graderaw ?? undefined;
-    const isUnreleased = this.isUnreleased(status);
-    // An earlier attempt's grade counts as long as the gradebook has it, or would have it.
-    const isCounted = counted !== undefined || isBlind(this.settings);
-    const earlier = isCounted ? attempts.findLast(({ points }) => points !== undefined)?.points : undefined;
-    const points = isLocked ? counted : (last.points ?? saved?.grade ?? earlier);
-    // Moodle lists no grade for a member of a team that has never submitted.
-    const hasPoints = points === undefined && !isLocked && status.lastattempt?.graded === true;
-    const stamp = saved && saved.grader > 0 ? `${saved.grader} ${saved.timemodified}` : hasPoints ? "graded" : "";
-    const isPenalized =
-      this.settings.gradepenalty === 1 && !isLocked && isMade(last) && last.changedAtMs > (dueMs ?? Infinity);
-    const pages = attempts.flatMap(({ feedbackFiles }) => feedbackFiles.map(({ name }) => name));
-    return {
-      points,
-      counted,
-      pages: pages.filter((name) => parsePageName(name)).slice(-1),
-      isLocked,
-      closed: hasPoints ? "Moodle doesn't show the grade that it would replace" : this.whyAttemptIsLost(last),
-      unseen: isUnreleased || hasPoints ? { stamp, hasPoints } : undefined,
-      isPenalized,
-      hasOldPenalty: !isPenalized && /penalty-indicator/.test(status.feedback?.gradefordisplay ?? ""),
-    };
-  }
-
-  private whenVisible({ status, item }: Reading): string | undefined {
-    if (this.isUnreleased(status)) return "you release the grades";
-    if (isBlind(this.settings) && !this.settings.markinganonymous) return NAMES_REVEALED;
-    return item?.gradeishidden || this.settings.visible === 0 ? "you show the assignment and its grades" : undefined;
-  }
-
-  /**
-   * Returns why a grade must not be saved for this attempt, or undefined if it may be. Only a grade for the newest
-   * attempt reaches the gradebook. If that attempt is still unused, grading it would use it up and open another one.
-   */
-  private whyAttemptIsLost(last: MoodleAttempt): string | undefined {
-    const isLost = reopensAttempts(this.settings) && !isMade(last) && last.number + 1 < this.settings.maxattempts;
-    return isLost ? `a new grade would cost an unused attempt, so ${GRANT_MANUALLY}` : undefined;
   }
 }

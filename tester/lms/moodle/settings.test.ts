@@ -121,7 +121,8 @@ describe("after new teams", () => {
     await begin({ teamsubmission: 1, submissiondrafts: 1 });
     [mira.group, otto.group] = [2, 3];
     moodle.enroll("yara", 2);
-    for (const _ of [1, 2]) await download(moodle.url, out);
+    await download(moodle.url, out);
+    await download(moodle.url, out);
     expect(folders()).toEqual(["group-1", "group-2", undefined]);
     await send({ "group-1": 20, "group-2": 16 });
     expect(cells()).toEqual([20, 16, undefined]);

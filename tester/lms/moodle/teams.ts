@@ -53,9 +53,13 @@ export class Teams {
       return { group: former[0].groupid, attempts };
     }
     if (!present.attempts.some(isMade)) return hasSubmitted ? undefined : present;
-    const team = status.lastattempt!.teamsubmission;
-    const hasAuthors = team?.status === "submitted" && [...this.statuses.values()].some((each) => tookPart(each, team));
-    return hasAuthors ? undefined : present;
+    return this.hasAuthors(status) ? undefined : present;
+  }
+
+  /** Whether anybody's time fits the work that Moodle shows her. If not, the times say nothing about it. */
+  private hasAuthors({ lastattempt }: Status): boolean {
+    const team = lastattempt?.teamsubmission;
+    return team?.status === "submitted" && [...this.statuses.values()].some((each) => tookPart(each, team));
   }
 
   /** Lists the newest attempt of every group, even of a deleted one. */

@@ -114,7 +114,8 @@ export type Origin = z.infer<typeof originSchema>;
  */
 export function withTeamsKept(now: ClassFile, before: Origin | undefined): ClassFile {
   if (before === undefined) return now;
-  const [students, submissions] = [indexBy(before.students, "user"), indexBy(before.submissions, "folder")];
+  const students = indexBy(before.students, "user");
+  const submissions = indexBy(before.submissions, "folder");
   const unchanged = new Set<string | undefined>(
     now.submissions
       .filter(

@@ -7,7 +7,6 @@ import { dirname, join } from "node:path";
 import { isFolder, listFolder } from "../../../base/disk";
 import { groupBy } from "../../../base/group-by";
 import { isDocument } from "../../../submission/file-name";
-import { teamKey } from "../../roster/table/person";
 import { VERSION_SUFFIX } from "../canvas/names";
 import type { Assignment, ListedSubmission, Manifest, Platform } from "../platform";
 import {
@@ -45,27 +44,13 @@ function readClassFile(text: string, file: string, last?: Assignment): Manifest 
   // An extension never makes a deadline earlier, so the class's deadline is the earliest of the students'.
   const deadlines = students.flatMap(({ due }) => (due === undefined ? [] : deadlineAt(due)));
   const dueMs = deadlines.length === 0 ? undefined : Math.min(...deadlines);
-  const teamOf = teamNamer(students);
-  const people = students.map((student) => {
-    const { user, name, id, login, section, due, folder = "" } = student;
+  const people = students.map(({ user, name, id, login, section, team, due, folder = "" }) => {
     // A student without a deadline is on time.
     const ownMs = due === undefined ? (submissions.get(folder)?.submittedAtMs ?? 0) : deadlineAt(due);
     const extension = dueMs !== undefined && ownMs > dueMs ? ownMs : undefined;
-    return { user, name, id, login, section, team: teamOf(student), dueMs: extension };
+    return { user, name, id, login, section, team: folder && team, folder, dueMs: extension };
   });
   return { submissions, people, assignment: { ...originSchema.parse(contents), title, dueMs } };
-}
-
-/** Students with one team's name share a grade, so only those who share a folder may have it. */
-function teamNamer(students: readonly Student[]): (student: Student) => string {
-  const byName = groupBy(
-    students.filter(({ folder }) => folder !== undefined),
-    ({ team }) => teamKey(team),
-  );
-  return ({ team, folder }) => {
-    if (team === "" || folder === undefined) return "";
-    return byName.get(teamKey(team))!.every((each) => each.folder === folder) ? team : `${team} (${folder})`;
-  };
 }
 
 /** Returns a submission's attempts by their folders, without the earlier ones that the instructor has removed. */
