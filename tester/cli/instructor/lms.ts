@@ -82,7 +82,7 @@ function describeDownload(
     ...formatList("No submission", absent),
     ...formatList("Drafts that were never submitted, and are graded as they are", drafts),
     ...formatList(
-      "Not in their team when it submitted, so no grade without --match FOLDER=LOGIN+LOGIN",
+      "In another team than at the time of submission, so no grade until you restore the team or add --match",
       outsiders.map(({ name }) => name),
     ),
     ...formatList(`Older files were moved to ${join(out, EARLIER_FOLDER)}`, replaced),

@@ -108,13 +108,14 @@ test("a cell that is overridden with her points gets her page, even above the ma
 describe("after new teams", () => {
   const folders = (): unknown[] => classIn(out).students.map(({ folder }) => folder);
 
-  test("a first download finds who submitted together, even in a group that is gone", async () => {
+  test("a first download finds who submitted together, and gives nobody the work of a new group", async () => {
     await begin({ teamsubmission: 1 });
     out = newFolder();
     [mira.group, otto.group] = [2, 3];
     moodle.enroll("yara", 2);
     const { cells: read } = await download(moodle.url, out);
-    expect([folders(), read[2].isOutsider]).toEqual([["group-1", "group-2", undefined], true]);
+    expect(folders()).toEqual([undefined, "group-2", undefined]);
+    expect(read.map(({ isOutsider }) => isOutsider)).toEqual([true, false, true]);
   });
 
   test("a later download keeps the teams where Moodle's times prove nothing", async () => {

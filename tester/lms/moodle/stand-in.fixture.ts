@@ -114,7 +114,8 @@ export class MoodleStandIn {
       mod_assign_get_participant: () => ({ duedate: DUE_S }),
       mod_assign_get_submission_status: () => this.statusOf(student),
       mod_assign_get_submissions: () => {
-        const submissions = [...this.teamWork].map(([groupid, each]) => ({ ...handInJson(each), userid: 0, groupid }));
+        const shown = [...this.teamWork].filter(([id]) => this.students.some(({ group }) => group === id));
+        const submissions = shown.map(([groupid, each]) => ({ ...handInJson(each), userid: 0, groupid }));
         return { assignments: [{ submissions }] };
       },
       mod_assign_get_grades: () => {

@@ -62,7 +62,7 @@ export class Teams {
     return team?.status === "submitted" && [...this.statuses.values()].some((each) => tookPart(each, team));
   }
 
-  /** Lists the newest attempt of every group, even of a deleted one. */
+  /** Lists the newest attempt of every group. Moodle leaves out a group that has no members now. */
   private listSubmissions(): Promise<TeamSubmission[]> {
     this.submissions ??= this.api
       .read("mod_assign_get_submissions", { "assignmentids[0]": this.settings.id }, submissionsSchema)
