@@ -99,7 +99,7 @@ export interface Unseen {
   hasPoints: boolean;
 }
 
-export interface Page {
+interface Page {
   name: string;
   /**
    * A page can have megabytes, so it is read when it is sent.

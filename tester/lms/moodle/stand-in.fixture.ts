@@ -4,7 +4,7 @@
  */
 import { serve, type Answer, type Asked, type Server } from "../server.fixture";
 
-export const DUE_S = Date.parse("2026-12-08T04:59:00Z") / 1_000;
+const DUE_S = Date.parse("2026-12-08T04:59:00Z") / 1_000;
 const TEACHER = 3;
 
 type Files = Record<string, string>;
