@@ -41,6 +41,10 @@ test("clusters, protocols, explanations and timelines reach Node only through pl
 
 test.each([
   ["tester/run/deep/x.ts", "../../explain/explain", "only from modules listed above it"],
+  ["tester/run/simulation.ts", "../extra-runs/kinds", "only from modules listed above it"],
+  ["tester/run/run-once.ts", "../extra-runs/walks/plan", "only from modules listed above it"],
+  ["tester/course/x.ts", "../extra-runs/versions", "only from modules listed above it"],
+  ["tester/extra-runs/walks/x.ts", "../search/guide", "only from modules listed above it"],
   ["tester/report/x.ts", "../explain/raft/parsing/saves", "private to its module"],
   ["tester/cli.ts", "./build", "not its folder"],
   ["tester/go/x.ts", "../engine/cluster/verbs", "private to its module"],

@@ -67,6 +67,9 @@ export const RUNS = ["tester/run/run-once.ts", "tester/extra-runs/phases.ts"];
 
 /** The only imports of extra runs from the modules that they build on. */
 const UPWARD: Readonly<Record<string, string>> = {
+  // The seam: it plans and plays a run of any kind.
+  "tester/run/run-once.ts": "tester/extra-runs/kinds.ts",
+  "tester/run/build-outcome.ts": "tester/extra-runs/kinds.ts",
   // These two look up the names in a token.
   "tester/run/child/pool.ts": "tester/extra-runs/family.ts",
   "tester/run/child/validate-messages.ts": "tester/extra-runs/audits/stories/library.ts",
@@ -159,7 +162,6 @@ const modulesInOrder: ImportRule = (file, target) => {
   const to = rankOf(target);
   if (isTest(file) || from === undefined || to === undefined || LOADER.test(target)) return undefined;
   if (UPWARD[file] === target) return undefined;
-  if (/^tester\/run\/simulation/.test(file) && target.startsWith("tester/extra-runs/")) return undefined;
   if (from < 0) return "its module isn't listed in tester/dev/import-rules.ts";
   if (to < 0) return "import one of the module's public files, not its folder";
   return to > from ? "a module may import only from modules listed above it" : undefined;

@@ -18,7 +18,7 @@ import { tokenOf } from "../course/token";
 import { runFollowUps } from "./phases";
 import { assessHarm } from "./harm";
 import { isExtraRun } from "../run/outcome";
-import type { RunOptions } from "../run/simulation";
+import type { RunOptions } from "../run/run-options";
 import { runOnce, type Run } from "../run/run-once";
 import { passesCheckedLaws } from "../score/run";
 import { collectAbstractStates } from "../run/abstract-states";

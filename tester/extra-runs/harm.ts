@@ -16,7 +16,8 @@ import { classifyCheck } from "../laws/check-kinds";
 import type { Law } from "../laws/law";
 import type { Violation } from "../laws/violation";
 import { lawsOf, protocolOf } from "../protocols/protocols";
-import type { Simulation, RunOptions } from "../run/simulation";
+import type { RunOptions } from "../run/run-options";
+import type { Played } from "./kinds";
 import type { Harm } from "../run/outcome";
 import { simulateRun, type Run } from "../run/run-once";
 import { withoutTimers } from "../engine/trace/timers";
@@ -53,7 +54,7 @@ export async function assessHarm(loaded: Bootable, scenario: Scenario, run: Run,
  * @param first the violation that the run continued past
  */
 function classifyHarm(
-  { failure, isCutShort, trace }: Pick<Simulation, "failure" | "isCutShort" | "trace">,
+  { failure, isCutShort, trace }: Pick<Played, "failure" | "isCutShort" | "trace">,
   first: Violation,
   laws: readonly Law[],
 ): Harm {

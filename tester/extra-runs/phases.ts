@@ -22,7 +22,7 @@ import { familyOf } from "./family";
 import { withFailedAudit, withUnfinishedAudit, withWarning } from "../run/warnings";
 import type { FollowUpPlan } from "../run/child/child-messages";
 import type { RunOutcome } from "../run/outcome";
-import type { RunOptions } from "../run/simulation";
+import type { RunOptions } from "../run/run-options";
 import { runOnce, type Run } from "../run/run-once";
 import { searchByWalks } from "./walks/walker";
 import { Suspicions } from "./suspicions";

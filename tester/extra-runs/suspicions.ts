@@ -19,7 +19,8 @@ import type { Bootable } from "../engine/runtime/mailbox";
 import { filterEdits, parseEdits, printEdits } from "../engine/trace/edit";
 import { budgets } from "../laws/budgets";
 import { withLastStallPlace } from "../run/warnings";
-import type { Simulation, RunOptions } from "../run/simulation";
+import type { RunOptions } from "../run/run-options";
+import type { Played } from "./kinds";
 import { assessHarm } from "./harm";
 import { harmlessWarning, isHarmless, REPEATS_MIN, type OutcomeWarning } from "../run/outcome";
 import { confirmFailure, type Run } from "../run/run-once";
@@ -75,7 +76,7 @@ export class Suspicions {
    *
    * @param played the simulation that failed, whose trace this may discard
    */
-  async suspect(edits: string, played: Simulation): Promise<Run | undefined> {
+  async suspect(edits: string, played: Played): Promise<Run | undefined> {
     if (played.failure!.law !== budgets.name || !this.defersFloods) return this.charge(edits, played);
     this.count++;
     if (this.floodOrigins.add(originOf(edits)).size >= REPEATS_MIN)
@@ -88,7 +89,7 @@ export class Suspicions {
    * Replays a failed audit or walk from its edits, and checks it for harm. Returns the run if it costs points, or
    * undefined if it is only worth a warning.
    */
-  async charge(edits: string, played?: Simulation): Promise<Run | undefined> {
+  async charge(edits: string, played?: Played): Promise<Run | undefined> {
     const run = await assessHarm(this.loaded, this.scenario, await this.confirm(edits, played), this.options);
     if (!isHarmless(run.outcome)) return run;
     const { violation, token } = run.outcome;
@@ -99,7 +100,7 @@ export class Suspicions {
     return origins.size < REPEATS_MIN ? undefined : markAsRepeated(run);
   }
 
-  private confirm(edits: string, played?: Simulation): Promise<Run> {
+  private confirm(edits: string, played?: Played): Promise<Run> {
     return confirmFailure([this.loaded, this.scenario, this.seed, edits, this.options], played);
   }
 }

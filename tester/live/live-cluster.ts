@@ -19,7 +19,7 @@ import type { NetworkProfile } from "../engine/net/profile";
 import type { Program } from "../engine/runtime/program";
 import type { Started } from "../engine/cluster/host";
 import { withFile } from "../base/machine-error";
-import { unreachableMaxMs } from "../run/simulation";
+import { unreachableMaxMs } from "../run/limits";
 import { Majority } from "../engine/trace/majority";
 import { nameOf, type EventData, type Fault, type JsonText, type NodeId } from "../engine/trace/event";
 import { buildFaultEvent } from "../engine/trace/fault-text";

@@ -6,7 +6,7 @@ import type { Program } from "../engine/runtime/program";
 import { protocolOf } from "../protocols/protocols";
 import { describeMachineError } from "../base/machine-error";
 import { driveScenario } from "../run/drive-scenario";
-import { unreachableMaxMs } from "../run/simulation";
+import { unreachableMaxMs } from "../run/limits";
 import type { Scenario } from "../course/scenario";
 import { Edits } from "../engine/trace/edits";
 import type { EventData } from "../engine/trace/event";

@@ -4,7 +4,6 @@ import { formatToken, type Scenario } from "../course/scenario";
 import type { ClusterEngine } from "../engine/cluster/cluster";
 import { reliable } from "../engine/net/profile";
 import { sampleOf } from "../engine/cluster/failovers";
-import type { Bootable } from "../engine/runtime/mailbox";
 import { serverOf } from "../engine/trace/event";
 import { withoutTimers } from "../engine/trace/timers";
 import type { Trace } from "../engine/trace/trace";
@@ -17,23 +16,21 @@ import { lawsOf, protocolOf } from "../protocols/protocols";
 import { UNCHECKED } from "../score/families";
 import type { Language } from "../submission/language";
 import { languageOf } from "../submission/languages";
-import type { Simulation, RunOptions } from "./simulation";
+import type { Played } from "../extra-runs/kinds";
+import type { RunArguments } from "./run-options";
 import { measureCosts } from "./costs";
 import { describeLastEvents, formatLastPrints, withoutKitWarnings } from "./last-events";
 import { findStuckClerk } from "./order/stuck-clerk";
 import type { RunOutcome, RunStats } from "./outcome";
 import { verdictOfLawResult } from "./verdict";
 
-/** The arguments that define a run. */
-export type RunArguments = [loaded: Bootable, scenario: Scenario, seed: number, edits: string, options?: RunOptions];
-
 /**
  * The simulations of a run. A power cut (a crash of all servers) ends the first one, and the last one continues from
  * the servers' disks. In any other run, both are the same object.
  */
 export interface Simulations {
-  first: Simulation;
-  last: Simulation;
+  first: Played;
+  last: Played;
 }
 
 /**
@@ -75,8 +72,8 @@ export function buildOutcome(
     marks: cluster.marks.all,
     // A storm is a server that stayed busy although it had no commands, which may explain the failure.
     storm: verdictOfLawResult(last.violation) === "fail" ? cluster.storm : undefined,
-    auditedAtUs: first.auditedAtUs ?? last.auditedAtUs,
-    ...(last.playback && { skippedSteps: last.playback.skippedCount(violation !== undefined) }),
+    auditedAtUs: first.takenOverAtUs ?? last.takenOverAtUs,
+    ...(last.plan.playback && { skippedSteps: last.plan.playback.skippedCount(violation !== undefined) }),
     ...summarizePrints(last.trace),
     ...warningsOf(last),
     traceHash: options.skipsHash && violation === undefined ? "" : trace.hash(),
@@ -88,14 +85,14 @@ export function buildOutcome(
  * Reports which of the test's optional goals (situations that it tries to create) a passing, unedited run has reached.
  * A goal given as a string is required, and the run would have failed without it.
  */
-function reportGoals({ goals = [] }: Scenario, played: Simulation): Pick<RunOutcome, "goals"> {
+function reportGoals({ goals = [] }: Scenario, played: Played): Pick<RunOutcome, "goals"> {
   const optionalGoals = goals.filter((each) => typeof each !== "string");
-  if (optionalGoals.length === 0 || played.violation !== undefined || played.edited.all.length > 0) return {};
+  if (optionalGoals.length === 0 || played.violation !== undefined || played.plan.edited.all.length > 0) return {};
   return { goals: evaluateGoals(optionalGoals, new IndexedRun(played.trace.events, played.cluster.marks.all)) };
 }
 
-function measurePerformance({ network }: Scenario, played: Simulation): Pick<RunOutcome, "performance"> {
-  if (played.failure !== undefined || played.edited.all.length > 0) return {};
+function measurePerformance({ network }: Scenario, played: Played): Pick<RunOutcome, "performance"> {
+  if (played.failure !== undefined || played.plan.edited.all.length > 0) return {};
   const { cluster, trace } = played;
   const limits = [...cluster.limitUses.all, ...measureSilence(trace.events)];
   const isHealthy = network.maxUs === reliable.maxUs && network.name === reliable.name && network.links === undefined;
@@ -106,7 +103,7 @@ function languageOfFailure(violation: LawResult | undefined, language?: Language
   return violation && language ? { language: language.id } : {};
 }
 
-function warningsOf({ warnings }: Simulation): Pick<RunOutcome, "warnings"> {
+function warningsOf({ warnings }: Played): Pick<RunOutcome, "warnings"> {
   return warnings.length === 0 ? {} : { warnings };
 }
 

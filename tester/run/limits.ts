@@ -4,6 +4,7 @@
  *
  * They are far above a run's needs (a few ms of CPU, about 100 MB), so that a slow machine doesn't change a verdict.
  */
+import type { Role } from "../engine/trace/event";
 
 /** The CPU limit per run. Each audit and each walk counts as a separate run. */
 export const RUN_CPU_LIMIT_MS = 5_000;
@@ -73,3 +74,8 @@ export function hasSpareMemory({ memoryMb }: Limits): boolean {
 
 /** The default budget of a search for a counterexample, in CPU seconds of a typical machine. */
 export const SHRINK_BUDGET_S = 20;
+
+/** Returns the maximum time before an RPC to a crashed or disconnected server fails (docs/students/interface.md). */
+export function unreachableMaxMs(role: Role): number {
+  return role === "raft" ? 6_999 : 99;
+}

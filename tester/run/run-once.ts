@@ -18,8 +18,9 @@ import type { Trace } from "../engine/trace/trace";
 import { submissionErrors } from "../laws/submission-errors";
 import { describeStalls, findSuspectStalls } from "./stall-report";
 import { withUnfinishedAudit } from "./warnings";
-import { buildOutcome, type Simulations, type RunArguments } from "./build-outcome";
-import { Simulation, type RunOptions } from "./simulation";
+import { buildOutcome, type Simulations } from "./build-outcome";
+import { simulate, type Played } from "../extra-runs/kinds";
+import type { RunArguments, RunOptions } from "./run-options";
 import { LONG_EVENTS } from "./limits";
 import type { RunOutcome } from "./outcome";
 
@@ -42,19 +43,18 @@ export interface Run {
  * Simulates a run. If its edits include a power cut (a crash of all servers), that takes two simulations: `first` plays
  * up to the cut, and `last` boots new servers from the saved state. Otherwise both are the same object.
  */
-export async function simulateRun(...run: ConstructorParameters<typeof Simulation>): Promise<Simulations> {
-  const [, , , , { states }] = run;
-  const first = new Simulation(...run);
-  await first.runFromStart();
-  const powerCut = first.edited.last("powerCut");
+export async function simulateRun(
+  ...[loaded, scenario, seed, edits, options = {}]: RunArguments
+): Promise<Simulations> {
+  const first = await simulate(loaded, scenario, seed, edits, options);
+  const { events } = first.trace;
+  const powerCut = first.plan.edited.last("powerCut");
   // There is no power cut, or the run failed before it got there.
-  if (powerCut === undefined || (first.violation !== undefined && first.trace.events.length - 1 <= powerCut.n))
+  if (powerCut === undefined || (first.violation !== undefined && events.length - 1 <= powerCut.n))
     return { first, last: first };
   // Drop the server states that were recorded after the power cut.
-  while ((states?.at(-1)?.n ?? 0) > powerCut.n) states!.pop();
-  const last = new Simulation(...run);
-  await last.runAfterPowerCut(first.trace.events);
-  return { first, last };
+  while ((options.states?.at(-1)?.n ?? 0) > powerCut.n) options.states!.pop();
+  return { first, last: await simulate(loaded, scenario, seed, edits, { ...options, beforePowerCut: events }) };
 }
 
 const confirmedLaws = new WeakMap<Bootable["program"], Set<string>>();
@@ -69,7 +69,7 @@ function confirmedLawsOf({ program }: Bootable): Set<string> {
  * confirmation for each law is enough. But an uncaught error is always repeated, because it may come from a frozen
  * built-in.
  */
-function needsFreshRealms(loaded: Bootable, { violation }: Simulation): boolean {
+function needsFreshRealms(loaded: Bootable, { violation }: Played): boolean {
   if (violation === undefined) return false;
   return violation.law === submissionErrors.name || !confirmedLawsOf(loaded).has(violation.law);
 }
@@ -111,20 +111,17 @@ export async function runOnce(
  *
  * @param startCpuMs the CPU time at which the run began
  */
-async function finishRun(
-  { first, last }: Simulations,
-  startCpuMs: number,
-  [loaded, scenario, seed, edits, options = {}]: RunArguments,
-): Promise<Run> {
+async function finishRun({ first, last }: Simulations, startCpuMs: number, args: RunArguments): Promise<Run> {
+  const [loaded, scenario, seed, , options = {}] = args;
   if (options.isShared && needsFreshRealms(loaded, last)) {
-    const run = await repeatInFreshRealms({ first, last }, [loaded, scenario, seed, edits, options]);
+    const run = await repeatInFreshRealms({ first, last }, args);
     return { ...run, outcome: { ...run.outcome, cpuMs: cpuMs() - startCpuMs } };
   }
   const { trace, whole } = cutAtFailure(last, options);
-  const outcome = buildOutcome({ first, last }, trace, startCpuMs, [loaded, scenario, seed, edits, options]);
+  const outcome = buildOutcome({ first, last }, trace, startCpuMs, args);
   // The run exceeded a budget in a way that may be the tester's doing, so it passes with a warning.
   if (last.isCutShort && last.failure === undefined)
-    return { outcome: withUnfinishedAudit(outcome, outcome.token), trace, edited: first.edited };
+    return { outcome: withUnfinishedAudit(outcome, outcome.token), trace, edited: first.plan.edited };
   if (outcome.verdict === "fail" && trace.events.some(({ kind }) => kind === "stall")) {
     const controlOptions = {
       ...options,
@@ -136,11 +133,11 @@ async function finishRun(
     Object.assign(outcome, stallsToBlame(trace, control));
     outcome.cpuMs += control.outcome.cpuMs;
   }
-  return { outcome, trace, whole, edited: first.edited };
+  return { outcome, trace, whole, edited: first.plan.edited };
 }
 
 /** Returns the edits of the same run without its stalls. */
-function withoutStalls({ playback, cluster, edited }: Simulation): string {
+function withoutStalls({ cluster, plan: { playback, edited } }: Played): string {
   if (playback !== undefined)
     return printStepListEdit({
       ...playback.list,
@@ -153,7 +150,7 @@ function withoutStalls({ playback, cluster, edited }: Simulation): string {
 
 /** Reports expect a failed run's trace and states to end at the violation, even if the run went on. */
 function cutAtFailure(
-  { violation, unchecked, trace }: Simulation,
+  { violation, unchecked, trace }: Played,
   { states = [] }: RunOptions,
 ): Pick<Run, "trace" | "whole"> {
   if (violation !== undefined || unchecked === undefined) return { trace };
@@ -180,7 +177,7 @@ const NOT_REPEATED = "An extra run didn't pass at first, but passed when it was 
  */
 export async function confirmFailure(
   [loaded, scenario, seed, edits, options]: RunArguments,
-  played?: Simulation,
+  played?: Played,
 ): Promise<Run> {
   const args: RunArguments = [loaded, scenario, seed, edits, { ...options, skipsHash: false }];
   if (played !== undefined && canStandForReplay(played, edits, options))
@@ -197,7 +194,7 @@ export async function confirmFailure(
  * Whether a failed simulation can stand for its replay, which would take seconds. An error is always repeated, because
  * a stack overflow depends on the process. An audit with a power cut starts from another run's events.
  */
-function canStandForReplay({ edited, trace, failure }: Simulation, edits: string, options?: RunOptions): boolean {
+function canStandForReplay({ plan: { edited }, trace, failure }: Played, edits: string, options?: RunOptions): boolean {
   if (options?.isShared || trace.events.length <= LONG_EVENTS || failure?.law === submissionErrors.name) return false;
   return edited.last("powerCut") === undefined && printEdits(edited.all) === edits;
 }

@@ -7,7 +7,7 @@ import { findScenario } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { QUICK_FOLLOW_UPS } from "../../../tester/run/child/child-messages";
 import { withPool } from "../../../tester/run/child/with-pool";
-import { Simulation } from "../../../tester/run/simulation";
+import { simulate } from "../../../tester/extra-runs/kinds";
 import { runOnce } from "../../../tester/run/run-once";
 import { compile } from "../../../tester/run/gate/compile";
 import { buildProgram, writeProgram } from "../build";
@@ -122,8 +122,7 @@ const STASHES = {
 /** Plays a test in shared realms only, even if it fails there. */
 async function playShared(program: LoadedProgram, test: string) {
   const [lab, name] = test.split("/");
-  const played = new Simulation(program, findScenario(lab, name)!, 1, "", { isShared: true });
-  await played.runFromStart();
+  const played = await simulate(program, findScenario(lab, name)!, 1, "", { isShared: true });
   return played;
 }
 

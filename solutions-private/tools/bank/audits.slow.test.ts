@@ -8,7 +8,7 @@ import { diagnose } from "../../../tester/explain/explainers";
 import { describeAudit } from "../../../tester/report/audit-note";
 import { QUICK_FOLLOW_UPS } from "../../../tester/run/child/child-messages";
 import { handleRequest } from "../../../tester/extra-runs/handle-request";
-import { Simulation } from "../../../tester/run/simulation";
+import { simulate } from "../../../tester/extra-runs/kinds";
 import { runOnce } from "../../../tester/run/run-once";
 import { SearchBudget } from "../../../tester/extra-runs/search/budget";
 import { shrinkRun } from "../../../tester/extra-runs/search/shrink/counterexample";
@@ -74,8 +74,7 @@ test.each([
   const scenario = findScenario(lab, name)!;
   const { events } = (await runOnce(program, scenario, 1, "")).trace;
   const { n } = lastApply(events);
-  const quick = new Simulation(program, scenario, 1, `a${n}.2-0`, {});
-  await quick.runAfterPowerCut(events);
+  const quick = await simulate(program, scenario, 1, `a${n}.2-0`, { beforePowerCut: events });
   const { outcome, trace } = await runOnce(program, scenario, 1, `a${n}.2-0`);
   expect(outcome).toMatchObject({ verdict: "pass", traceHash: quick.trace.hash() });
   expect(trace.events.slice(1, n + 1)).toEqual(events.slice(1, n + 1));

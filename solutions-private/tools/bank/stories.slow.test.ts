@@ -29,7 +29,7 @@ import { STORIES, storyNamed } from "../../../tester/extra-runs/audits/stories/l
 import { PROOFS } from "../../programs/story-proofs";
 import { tryStory } from "./plan/story-trial";
 import { selectChains } from "../../../tester/extra-runs/audits/chains";
-import { Simulation } from "../../../tester/run/simulation";
+import { simulate } from "../../../tester/extra-runs/kinds";
 import { shareOf } from "../../../tester/dev/sample.fixture";
 
 // Walks replace some of the stories, so this course has none.
@@ -319,8 +319,7 @@ test("a backlog stops growing for a program that sends its whole log", async () 
   });
   const { program } = await passing(wasteful, "2b/basic-agreement");
   const test = findScenario("2b", "basic-agreement")!;
-  const played = new Simulation(program, test, 1, "q150.7.backlog.silence", {});
-  await played.runFromStart();
+  const played = await simulate(program, test, 1, "q150.7.backlog.silence", {});
   expect([played.violation, played.isCutShort]).toEqual([undefined, false]);
   expect(played.cluster.accepted).toBeLessThan(1_000);
 });
@@ -343,7 +342,7 @@ test("a run earns CPU time by the size of its requests", async () => {
   const earnedBy = async (source: Changed) => {
     const onProgress = jest.fn();
     const program = new LoadedProgram(await buildProgram(source, "raft"));
-    await new Simulation(program, findScenario("2b", "basic-agreement")!, 1, "", { onProgress }).runFromStart();
+    await simulate(program, findScenario("2b", "basic-agreement")!, 1, "", { onProgress });
     return onProgress.mock.calls.length > 0;
   };
   expect([await earnedBy(REFERENCE), await earnedBy(padded)]).toEqual([false, true]);

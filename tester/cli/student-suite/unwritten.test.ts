@@ -2,7 +2,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Trace } from "../../engine/trace/trace";
 import type { RunOutcome } from "../../run/outcome";
-import { buildFirstEvent } from "../../run/simulation";
+import { buildFirstEvent } from "../../run/first-event";
 import { ToyFolders } from "../../run/toy.fixture";
 import { findFirstGap, findGapBehind, isUnwritten } from "./unwritten";
 

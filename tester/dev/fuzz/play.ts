@@ -12,7 +12,7 @@ import { createPaint } from "../../report/terminal/paint";
 import { compile } from "../../run/gate/compile";
 import { parseChildMessage } from "../../run/child/validate-messages";
 import { runOnce } from "../../run/run-once";
-import type { MailboxWrapper } from "../../run/simulation";
+import type { MailboxWrapper } from "../../run/run-options";
 import type { SuiteResult } from "../../run/result";
 import { findScenario, labPart } from "../../course/registry";
 import { tokenOf } from "../../course/token";

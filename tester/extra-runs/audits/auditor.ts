@@ -31,7 +31,8 @@ import { withStartedStories } from "./takeover";
 import { evaluateAuditGoals } from "./goals";
 import { chooseContinuationAudit } from "./place";
 import { selectChains, selectStallChains, type Chain } from "./chains";
-import { Simulation, type RunOptions } from "../../run/simulation";
+import type { RunOptions } from "../../run/run-options";
+import { simulate, type Played } from "../kinds";
 import type { Run } from "../../run/run-once";
 import type { Suspicions } from "../suspicions";
 import { chooseAudits, lengthWithoutPrints, type AuditOptions } from "./choose";
@@ -143,7 +144,7 @@ export class Auditor {
       this.goals.push(...results);
       const missed = missedGoals(this.goals);
       // An audit with a heavy load isn't repeated: it would miss its goal again, at the same high cost.
-      if (played.isHeavy || !results.some(({ name }) => missed.includes(name))) break;
+      if (played.plan.isHeavy || !results.some(({ name }) => missed.includes(name))) break;
     }
     return undefined;
   }
@@ -227,18 +228,18 @@ export class Auditor {
     return this.judge(await this.play(audit, base), audit, base);
   }
 
-  private async play(audit: AnyAudit, { events, edits: baseEdits }: BaseRun): Promise<Simulation> {
+  private async play(audit: AnyAudit, { events, edits: baseEdits }: BaseRun): Promise<Played> {
     const { loaded, scenario, seed, options } = this;
     const edits = printEdits([...baseEdits, audit]);
-    const played = new Simulation(loaded, scenario, seed, edits, options);
+    const beforePowerCut = audit.kind === "powerCut" ? events : undefined;
+    const played = await simulate(loaded, scenario, seed, edits, { ...options, beforePowerCut });
     this.count++;
-    await (audit.kind === "powerCut" ? played.runAfterPowerCut(events) : played.runFromStart());
     this.recordIfCutShort(played, edits);
     return played;
   }
 
   /** If a run exceeded a budget and was stopped without a verdict, remembers its token for a warning. */
-  recordIfCutShort({ isCutShort }: Simulation, edits: string): void {
+  recordIfCutShort({ isCutShort }: Played, edits: string): void {
     const { loaded, scenario, seed } = this;
     if (isCutShort) this.unfinished = formatToken(scenario, { protocol: loaded.program.protocol, seed, edits });
   }
@@ -247,7 +248,7 @@ export class Auditor {
    * Returns the audit's run if it has failed in a way that costs points. If the audit has passed, this may play one
    * power cut within it, and returns that run if it fails.
    */
-  private async judge(played: Simulation, audit: AnyAudit, base: BaseRun): Promise<Run | undefined> {
+  private async judge(played: Played, audit: AnyAudit, base: BaseRun): Promise<Run | undefined> {
     // Returns the edits that replay this audit up to event `n`. They name only the stories that had started by then.
     const editsUpTo = (n: number): Edit[] => [
       ...base.edits,

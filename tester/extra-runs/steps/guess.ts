@@ -6,16 +6,16 @@ import { cpuMs } from "../../base/platform/cpu-clock";
 import { formatToken } from "../../course/scenario";
 import { formatStepList } from "../../engine/trace/step-text";
 import type { RunReply } from "../../run/child/child-messages";
-import { Simulation } from "../../run/simulation";
+import type { RunArguments } from "../../run/run-options";
+import { simulate } from "../kinds";
 import { statsOf } from "../../run/build-outcome";
 import { verdictOfLawResult } from "../../run/verdict";
 
-export async function playCandidate(...run: ConstructorParameters<typeof Simulation>): Promise<RunReply> {
+export async function playCandidate(...run: RunArguments): Promise<RunReply> {
   const [{ program }, scenario, seed, edits] = run;
   const before = cpuMs();
-  const simulation = new Simulation(...run);
-  await simulation.runFromStart();
-  const { failure, cluster, trace, playback } = simulation;
+  const { failure, cluster, trace, plan } = await simulate(...run);
+  const { playback } = plan;
   const verdict = verdictOfLawResult(failure);
   return {
     outcome: {

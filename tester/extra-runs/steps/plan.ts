@@ -6,7 +6,9 @@ import { counted } from "../../base/text/counted";
 import { engineOf } from "../../engine/cluster/cluster";
 import { buildGroups } from "../../engine/cluster/layout";
 import { reliable } from "../../engine/net/profile";
-import type { Playback } from "./playback";
+import { RUN_BUDGETS } from "../../engine/cluster/budget";
+import { withBursts, withExcuse, withLongOutages, type Kind } from "../kind";
+import { Playback } from "./playback";
 import { Player } from "./player";
 import type { StepRules } from "./rules";
 import { faultsOf, type Scenario } from "../../course/scenario";
@@ -49,7 +51,7 @@ function repeatsRequests(test: Scenario, rules: StepRules): boolean {
 }
 
 /** Returns the test with the list as its script. The network is reliable, because the list names every fault itself. */
-export function withStepList(test: Scenario, playback: Playback): Scenario {
+function withStepList(test: Scenario, playback: Playback): Scenario {
   const { servers, snapshotBytes } = playback.list;
   const rules = rulesOf(test);
   const isAllowed = test.abilities?.servers?.includes(servers) ?? servers <= SERVERS_MAX;
@@ -66,11 +68,19 @@ export function withStepList(test: Scenario, playback: Playback): Scenario {
   };
 }
 
-/**
- * Returns a sentence if {@link withStepList} has refused the list's cluster size. With another size, its steps prove
- * nothing.
- */
-export function whyUnplayable({ list, servers }: Scenario): string | undefined {
-  if (list === undefined || list.servers === servers) return undefined;
-  return `This counterexample has ${counted(list.servers, "server")}, which this course doesn't allow in this test.`;
-}
+export const planSteps: Kind = (plan, { candidate }) => {
+  const list = plan.edited.last("list")?.list ?? plan.scenario.list;
+  if (list === undefined) return plan;
+  const playback = new Playback(list, candidate);
+  const scenario = withStepList(plan.scenario, playback);
+  const steps = withLongOutages(withBursts({ ...plan, scenario, playback, onEarlyEnd: () => playback.cutShort() }));
+  // With another cluster size, the steps prove nothing.
+  if (list.servers !== scenario.servers)
+    steps.refusal ??= `This counterexample has ${counted(list.servers, "server")}, which this course doesn't allow in this test.`;
+  // A list may be longer than any test, so the budgets of a whole run prove nothing. It also holds messages back, and
+  // can then deliver the terms or the large commands of many seconds at once.
+  return withExcuse(steps, (runaway, { cluster }) => {
+    const budgets = cluster.network.keeper === undefined ? RUN_BUDGETS : [...RUN_BUDGETS, "terms", "bytes"];
+    return runaway.kind === "overrun" && budgets.includes(runaway.budget);
+  });
+};

@@ -19,6 +19,7 @@ import { DIMENSIONS, type DimensionName } from "../../engine/trace/dimensions";
 import type { TestTraits } from "../../course/traits";
 import { SERVERS_MIN } from "../audits/stories/story";
 import { featuresOf } from "../versions";
+import { withBursts, withHeavyLoad, withLongOutages, type Kind } from "../kind";
 import type { WalkState } from "./moves";
 
 /**
@@ -59,17 +60,20 @@ export function dimensionsWalkedToEnd(test: Scenario): DimensionName[] {
   );
 }
 
-/** Says why a test can't play this walk, if it can't. */
-export function whyUnwalkable(test: Scenario, edit: EditOf<"walk"> | undefined): string | undefined {
+export const planWalk: Kind = (plan, options) => {
+  const edit = plan.edited.last("walk");
+  if (edit === undefined) return plan;
+  // A list of steps has already replaced the test's script.
+  const scenario = plan.playback ? plan.scenario : withWalk(plan.scenario, edit);
+  const walk = withLongOutages(withBursts({ ...plan, scenario }));
   // Only a large walk has an `extent`: its dimension and its size.
-  if (edit?.extent === undefined) return undefined;
+  if (edit.extent === undefined) return walk;
   const { dimension } = edit.extent;
-  const traits = walkTraitsOf(test, edit.servers);
-  const allowed = featuresOf(edit, traits).isWide ? dimensionsOf(traits) : [];
-  return allowed.includes(dimension)
-    ? undefined
-    : `This extra run can't have "${dimension}": copy the whole token again.`;
-}
+  const traits = walkTraitsOf(scenario, edit.servers);
+  if (!featuresOf(edit, traits).isWide || !dimensionsOf(traits).includes(dimension))
+    walk.refusal ??= `This extra run can't have "${dimension}": copy the whole token again.`;
+  return DIMENSIONS[dimension].isHeavy ? withHeavyLoad(walk, options) : walk;
+};
 
 /** Returns the test as a walk. It is unchanged if there is no edit, or if it allows no walks. */
 export function withWalk(test: Scenario, edit: EditOf<"walk"> | undefined): Scenario {

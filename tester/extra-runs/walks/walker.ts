@@ -16,7 +16,7 @@ import { withoutTimers } from "../../engine/trace/timers";
 import { walkVersionOf } from "../versions";
 import { languageOf } from "../../submission/languages";
 import { Auditor, type AuditorOptions } from "../audits/auditor";
-import { Simulation } from "../../run/simulation";
+import { simulate, type Played } from "../kinds";
 import type { FollowUpPlan } from "../../run/child/child-messages";
 import type { Run } from "../../run/run-once";
 import { walkDimensionsOf, dimensionsWalkedToEnd } from "./plan";
@@ -113,7 +113,7 @@ function allowedIn({ abilities }: Scenario, sizes: readonly number[]): number[] 
 }
 
 /** Returns what a walk costs of the budget, without its audits. */
-function costOf({ trace, cluster }: Simulation): number {
+function costOf({ trace, cluster }: Played): number {
   return withoutTimers(trace.events).reduce(
     (sum, { kind }) => sum + (COSTS[kind] ?? 1),
     cluster.volume / BYTES_PER_COST_UNIT,
@@ -142,8 +142,7 @@ export async function searchByWalks(
     // Bypass `runOnce`, since a passing walk needs no outcome or trace hash.
     const edits = printEdits([edit]);
     if (costs.has(edits)) return costs.get(edits)!;
-    const walk = new Simulation(loaded, test, seed, edits, options);
-    await walk.runFromStart();
+    const walk = await simulate(loaded, test, seed, edits, options);
     const cost = costOf(walk) * weight;
     const auditsBefore = auditor.count;
     auditor.recordIfCutShort(walk, edits);

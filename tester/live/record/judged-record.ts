@@ -7,7 +7,7 @@ import { protocolOf } from "../../protocols/protocols";
 import { showsItsPoint } from "../../laws/shows-its-point";
 import type { LawResult } from "../../laws/violation";
 import { reliable } from "../../engine/net/profile";
-import { buildFirstEvent } from "../../run/simulation";
+import { buildFirstEvent } from "../../run/first-event";
 import { formatLastPrints, describeLastEvents } from "../../run/last-events";
 import { verdictOfLawResult } from "../../run/verdict";
 import type { DeliveredEvent } from "../../run/debugger/deliveries";

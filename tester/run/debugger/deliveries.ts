@@ -7,7 +7,7 @@ import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import { perMethod } from "../../engine/trace/method-calls";
 import type { Trace } from "../../engine/trace/trace";
 import { isTrigger, type Trigger } from "../../engine/trace/turns";
-import type { MailboxWrapper } from "../simulation";
+import type { MailboxWrapper } from "../run-options";
 
 /** An event as delivered to a node: its code receives an input and runs, and its actions are recorded. */
 export interface DeliveredEvent {

@@ -10,7 +10,7 @@ import type { Inspected } from "../../engine/trace/inspected";
 import type { Trace } from "../../engine/trace/trace";
 import { compile } from "../gate/compile";
 import type { RunOutcome } from "../outcome";
-import type { MailboxWrapper } from "../simulation";
+import type { MailboxWrapper } from "../run-options";
 import { runOnce } from "../run-once";
 import { judgeRuns } from "../verdict";
 import { NextLineBreakpoint } from "./breakpoint";

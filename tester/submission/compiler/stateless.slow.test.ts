@@ -1,6 +1,6 @@
 import { findScenario } from "../../course/registry";
 import { LoadedProgram } from "../../engine/runtime/realm";
-import { Simulation } from "../../run/simulation";
+import { simulate } from "../../extra-runs/kinds";
 import { compile } from "../../run/gate/compile";
 import { toyRaft } from "../../run/toy.fixture";
 import { MemoryTree } from "../memory-tree";
@@ -11,8 +11,7 @@ async function printsOf(top: string, printed: string, isShared = true): Promise<
   const compiled = await compile(new MemoryTree({ "raft.ts": raft }), "raft");
   if (!compiled.ok) throw new Error(JSON.stringify(compiled.problems));
   const test = findScenario("2a", "initial-election")!;
-  const played = new Simulation(new LoadedProgram(compiled.program), test, 1, "", { isShared });
-  await played.runFromStart();
+  const played = await simulate(new LoadedProgram(compiled.program), test, 1, "", { isShared });
   return played.trace.events.flatMap((event) => (event.kind === "log" ? [event.text] : []));
 }
 

@@ -8,7 +8,7 @@ import { Randomness } from "../../../../tester/engine/sim/random";
 import { printEdits } from "../../../../tester/engine/trace/edit";
 import { chooseContinuationAudit } from "../../../../tester/extra-runs/audits/place";
 import { bestHost, planStoryAudits, type PlannedAudit } from "../../../../tester/extra-runs/audits/chains";
-import { Simulation } from "../../../../tester/run/simulation";
+import { simulate } from "../../../../tester/extra-runs/kinds";
 import type { Story } from "../../../../tester/extra-runs/audits/stories/story";
 
 export interface StoryTrial {
@@ -33,13 +33,11 @@ export async function tryStory(program: Bootable, lab: string, story: Story, dra
   const timesMs: number[] = [];
   for (const audit of auditsOf(story, lab)) {
     const test = bestHost(scenariosOf(lab), audit);
-    const plain = test && new Simulation(program, test, 1, "", {});
-    await plain?.runFromStart();
+    const plain = test && (await simulate(program, test, 1, "", {}));
     for (let draw = 0; test && plain && !plain.violation && draw < draws; draw++) {
       const edits = printEdits([chooseContinuationAudit(plain.trace.events, test, rng, audit.chain)!]);
       const before = cpuMs();
-      const played = new Simulation(program, test, 1, edits, {});
-      await played.runFromStart();
+      const played = await simulate(program, test, 1, edits, {});
       const law = played.violation?.law;
       if (law !== undefined) return { failure: { token: formatToken(test, { seed: 1, edits }), law }, timesMs };
       timesMs.push(cpuMs() - before);
