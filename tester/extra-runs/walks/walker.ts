@@ -16,6 +16,7 @@ import { withoutTimers } from "../../engine/trace/timers";
 import { walkVersionOf } from "../versions";
 import { languageOf } from "../../submission/languages";
 import { Auditor, type AuditorOptions } from "../audits/auditor";
+import { zeroOrOne, type Phase } from "../phase";
 import { simulate, type Played } from "../kinds";
 import type { FollowUpPlan } from "../../run/child/child-messages";
 import type { Run } from "../../run/run-once";
@@ -120,6 +121,16 @@ function costOf({ trace, cluster }: Played): number {
   );
 }
 
+export const walks: Phase = {
+  // Walks follow only the test's own run, not one with edits.
+  applies: ({ scenario, passed }) => passed.edited.all.length === 0 && walkEventsOf(scenario) > 0,
+  followsFailures: true,
+  async play({ loaded, scenario, passed, options }) {
+    const walked = await searchByWalks(loaded, scenario, passed.outcome.seed, options);
+    return { ...walked, failed: zeroOrOne(walked.failed) };
+  },
+};
+
 /**
  * Plays walks until one fails or the budget is spent. A passing walk is audited: replayed up to each suspicious event,
  * with new faults from there. Returns the first run that costs points, if any, the number of runs, and the token of a
@@ -131,7 +142,7 @@ export async function searchByWalks(
   seed: number,
   options: WalkOptions,
 ): Promise<{ failed: Run | undefined; runs: number; unfinished: string | undefined }> {
-  const { suspicions, walks, checksWarnings } = options;
+  const { suspicions, checksWarnings } = options;
   // The 0 means that only suspicious events are audited, and no random ones.
   const auditor = new Auditor(loaded, test, seed, options, 0);
   const weight = languageOf(loaded.program)?.eventWeight ?? 1;
@@ -160,7 +171,7 @@ export async function searchByWalks(
       if (failed === undefined) await playWalk(drawSmallWalk(test, rng.restart(size), [size]));
     for (const edit of largestWalks(test, rng.restart(0, 1), tier)) if (failed === undefined) await playWalk(edit);
   };
-  await search(walks);
+  await search(options.walks);
   // A walk or an audit broke a law without harm. Play the grade's larger budget, to see whether that would cost points.
   if (failed === undefined && checksWarnings && suspicions.count > 0) await search("grade");
   return { failed, runs: costs.size + auditor.count, unfinished: auditor.unfinished };
