@@ -62,7 +62,7 @@ async function readBack(
 }
 
 /** One planned operation of a client. */
-interface Step {
+interface PlannedOperation {
   thinkMs: number;
   op: "get" | "put" | "append";
   key: string;
@@ -74,7 +74,7 @@ interface Step {
  */
 class ClientWork {
   readonly keys: readonly string[];
-  private readonly steps: readonly Step[];
+  private readonly steps: readonly PlannedOperation[];
   private done = 0;
   private written = 0;
 
@@ -108,7 +108,7 @@ class ClientWork {
     }
   }
 
-  private draw(): Step {
+  private draw(): PlannedOperation {
     const { rng } = this.context.cluster;
     const { thinkMs = THINK_MS, getPpm = GET_PPM, putPpm = PUT_PPM } = this.work;
     const draw = rng.int(0, 999_999);
@@ -116,7 +116,7 @@ class ClientWork {
     return { thinkMs: rng.int(0, thinkMs), op, key: rng.pick(this.keys) };
   }
 
-  private async operate({ op, key }: Step): Promise<void> {
+  private async operate({ op, key }: PlannedOperation): Promise<void> {
     if (op === "get") await this.clerk.get(key);
     else await this.clerk[op](key, `(${this.number}.${++this.written})`);
   }

@@ -29,10 +29,7 @@ interface HashedModule {
 /** Matches an import in esbuild's minified output. */
 const IMPORT = /\b(from|import|import\(|require\()"([^"]+)"/g;
 
-/**
- * Matches the `often` text of a law (an invariant that the tester checks). That text is a hint about the usual cause of
- * a violation.
- */
+/** Matches the `often` text of a law. That text is a hint about the usual cause of a violation. */
 const HINT = /(?<=\boften[:=])(?:"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`(?:[^`\\$]|\\.)*`)/g;
 
 const LOADERS: Readonly<Record<string, Loader>> = { ".css": "css", ".json": "json" };

@@ -199,9 +199,9 @@ function checkChangingVoters(owner: string, definition: LabDefinition): void {
 }
 
 /**
- * Checks that a part with audits or walks (extra runs with injected faults) says which operations they may issue,
- * through `search` or its service's `walk`. A service with groups needs neither for its audits, which only read, or for
- * the walks of a test with an `aroundWalk`.
+ * Checks that a part with audits or walks says which operations they may issue, through `search` or its service's
+ * `walk`. A service with groups needs neither for its audits, which only read, or for the walks of a test with an
+ * `aroundWalk`.
  */
 function checkFollowUps(owner: string, { service, search, isAudited, walks, scenarios }: LabDefinition): void {
   if ((service === undefined ? search : service.walk) !== undefined) return;

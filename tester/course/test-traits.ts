@@ -1,6 +1,6 @@
 /**
- * Derives a test's traits from its settings. They tell a story (a scripted sequence of faults that follows the test in
- * an extra run) what it may do there, such as crash servers or repeat requests.
+ * Derives a test's traits from its settings. They tell a story what it may do there, such as crash servers or repeat
+ * requests.
  */
 import { baseProtocolOf } from "../protocols/base-protocol";
 import { protocolOf } from "../protocols/protocols";

@@ -1,4 +1,4 @@
-/** What a test's settings allow a story (a scripted sequence of faults) to do in an extra run of that test. */
+/** What a test's settings allow a story to do in an extra run of that test. */
 import type { ServiceInterface } from "../engine/runtime/entries";
 import type { Json } from "../engine/trace/json-value";
 

@@ -8,7 +8,7 @@
 import { bySimplicity, isOwnError } from "../run/order/simplicity";
 import { isStuck } from "../run/order/early-stop";
 import { LONG_EVENTS } from "../run/limits";
-import type { Candidates } from "../run/order/first-failure";
+import type { FailuresToChooseFrom } from "../run/order/first-failure";
 import type { ScenarioResult } from "../run/result";
 import { isFailedFollowUp, isFailure } from "../score/run";
 import { sumBy } from "../base/sum";
@@ -93,7 +93,7 @@ export async function chooseFirstToFix({
   failure,
   isRepeated,
   others,
-}: Candidates): Promise<ExplainedResult | undefined> {
+}: FailuresToChooseFrom): Promise<ExplainedResult | undefined> {
   const results = [explainIfShort(failure)];
   // A test without points is optional. It waits for the results of the others.
   if (failure.points === 0) return isRepeated ? results[0] : undefined;

@@ -1,6 +1,6 @@
 /**
- * Looks up the text that describes a law (an invariant checked against the trace) or a demand (progress that a scenario
- * requires in time) by its name: the title, the source, and what often causes a violation.
+ * Looks up the text that describes a law or a demand (progress that a scenario requires in time) by its name: the
+ * title, the source, and what often causes a violation.
  */
 import { fieldsFromPart } from "../course/lab-part";
 import { labNames, labPart } from "../course/registry";

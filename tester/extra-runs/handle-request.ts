@@ -24,7 +24,7 @@ import { passesCheckedLaws } from "../score/run";
 import { collectAbstractStates } from "../run/abstract-states";
 import { REPLAY_TRACE_MAX, TRACE_MAX } from "../run/limits";
 import { truncateStuckTrace } from "../run/order/beginning";
-import { playCandidate } from "./steps/guess";
+import { playGuess } from "./steps/guess";
 import type { Scenario } from "../course/scenario";
 
 const BUSY_EVERY_MS = 500;
@@ -63,14 +63,14 @@ export async function handleRequest(
   holder?: RunHolder,
 ): Promise<RunReply> {
   const request = resolveRequest(rawRequest, program);
-  const { lab, scenario: name, seed, edits, candidate, followUpPlan } = request;
+  const { lab, scenario: name, seed, edits, guess, followUpPlan } = request;
   const scenario = requestedTest(lab, name);
   watch?.begin();
   const states: Inspected[] | undefined = request.inspects && [];
   const begins = (next: string): void => notify?.({ kind: "follow-up", edits: next });
   const baseOptions = optionsOf(request, watch, notify);
-  // A candidate is a list of steps that the shrinker tries. It needs only a brief outcome.
-  if (candidate) return playCandidate(program, scenario, seed, edits, { ...baseOptions, candidate });
+  // A guess is a list of steps that the shrinker tries. It needs only a brief outcome.
+  if (guess) return playGuess(program, scenario, seed, edits, { ...baseOptions, guess });
   const { run: played, log } = await playOrTakeCached(program, scenario, request, { ...baseOptions, states }, holder);
   const run = needsHarmCheck(request, played) ? await assessHarm(program, scenario, played, baseOptions) : played;
   // A test's own run has no edits. It gets follow-ups even if it broke a law that the course's original tests don't

@@ -1,12 +1,12 @@
 /**
- * Finds out whether a violation in an extra run (an audit or a walk, which inject faults beyond the test's own) does
- * harm, since only harm costs points. The run is played again and continues past the violation, to see if it gives a
- * wrong result or gets stuck (docs/internals/search.md#only-harm-costs-points).
+ * Finds out whether a violation in an extra run does harm, since only harm costs points. The run is played again and
+ * continues past the violation, to see if it gives a wrong result or gets stuck
+ * (docs/internals/search.md#only-harm-costs-points).
  *
- * Each law (invariant) has a kind: `wrong result`, `deadline` or `other`. The second run checks no law of the kind
- * `other`, and each deadline that expires at the violation or later is four times as long. It ends at the budgets that
- * bound its cost, or before a flood of messages can fill the memory. The outcome's `harm` says what happened, but the
- * run's token still replays the first violation. None of this slows a passing run.
+ * Each law has a kind: `wrong result`, `deadline` or `other`. The second run checks no law of the kind `other`, and
+ * each deadline that expires at the violation or later is four times as long. It ends at the budgets that bound its
+ * cost, or before a flood of messages can fill the memory. The outcome's `harm` says what happened, but the run's token
+ * still replays the first violation. None of this slows a passing run.
  */
 import { cpuMs } from "../base/platform/cpu-clock";
 import type { Scenario } from "../course/scenario";

@@ -1,8 +1,8 @@
 /**
  * Decides which failed extra runs of one seed cost points, and turns the others into warnings. An extra run is an
  * audit, which injects faults into a replay of a passing run, or a walk, which injects random faults from the start. A
- * violation of a law (an invariant) costs points if it does harm when the run continues past it (harm.ts), or if the
- * same law fails in several independent runs. Until then it is only a suspicion.
+ * violation of a law costs points if it does harm when the run continues past it (harm.ts), or if the same law fails in
+ * several independent runs. Until then it is only a suspicion.
  *
  * A flood is a run that exceeded a budget, and it is expensive to continue. A student's command needs only one failure,
  * so it checks floods for harm last, and only if nothing else has failed and floods haven't recurred. A grade needs

@@ -1,7 +1,6 @@
 /**
- * The versions of walks (runs with random faults), and the stories that were retired. These generated runs may change
- * from one version of the kit to the next (docs/reference/stability.md), so this file tells which version can replay a
- * token that this one can't.
+ * The versions of walks, and the stories that were retired. These generated runs may change from one version of the kit
+ * to the next (docs/reference/stability.md), so this file tells which version can replay a token that this one can't.
  */
 import { OLD_WALKS } from "../course/scenario";
 import { filterEdits, type Edit, type EditOf } from "../engine/trace/edit";

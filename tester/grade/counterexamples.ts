@@ -3,8 +3,8 @@
  * replay), and formats it for the student.
  *
  * A lab part gets one if it fails only in runs that the student's usual command may never play: runs with hidden seeds,
- * walks (random faults from the start), and audits (new faults injected into a passing run) of a seed other than 1.
- * GitHub shows it in the summary, but not in the annotations. The instructor's pages always show it.
+ * walks, and audits (new faults injected into a passing run) of a seed other than 1. GitHub shows it in the summary,
+ * but not in the annotations. The instructor's pages always show it.
  */
 import { line, paragraph, shown, shownLine, type Shown } from "../base/text/shown";
 import { parseToken } from "../course/token";

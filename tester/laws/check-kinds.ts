@@ -1,6 +1,6 @@
 /**
- * Classifies a failed check, which is a law (an invariant) or a demand (progress in time): what kind of evidence it is,
- * and whether it concerns safety. Scoring depends on both.
+ * Classifies a failed check, which is a law or a demand (progress in time): what kind of evidence it is, and whether it
+ * concerns safety. Scoring depends on both.
  */
 import type { DemandName } from "../engine/trace/event";
 import { DEMANDS } from "./demands";

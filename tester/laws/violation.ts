@@ -1,6 +1,6 @@
 /**
- * The schema of a violation: a broken law (an invariant), or an unmet demand (progress in time). Laws, reports, files
- * and child processes all use it.
+ * The schema of a violation: a broken law, or an unmet demand (progress in time). Laws, reports, files and child
+ * processes all use it.
  *
  * No code may depend on the wording of a message. Whatever code needs is a field, such as `traffic`, `error` or
  * `isInDoubt`. If such a field comes from an event, the stored trace omits it, so that trace hashes stay the same.

@@ -1,6 +1,6 @@
 /**
- * Stress-tests a live cluster: runs clients and random faults together for a given time, while the laws (the invariants
- * of the trace) are checked. The cluster must never violate one.
+ * Stress-tests a live cluster: runs clients and random faults together for a given time, while the laws are checked.
+ * The cluster must never violate one.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { Randomness, type Stream } from "../engine/sim/random";

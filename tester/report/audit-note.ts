@@ -20,9 +20,8 @@ const SINGLE_SERVER_STALLS_SUMMARY = `sent overlapping requests while it could d
  * Returns a sentence such as "This is an extra run: from 1.200 s, the tester let only S0 and S1 continue."
  *
  * The audit is read from the run's edits, the changes to a run that its token lists. An "isolation" edit lets only some
- * servers continue, a "powerCut" crashes servers and restarts some of them first, and a "continuation" plays stories
- * (scripted sequences of faults). Returns undefined for a run that isn't an audit, or that failed before its audit
- * began.
+ * servers continue, a "powerCut" crashes servers and restarts some of them first, and a "continuation" plays stories.
+ * Returns undefined for a run that isn't an audit, or that failed before its audit began.
  */
 export function describeAudit(outcome: RunOutcome): Shown | undefined {
   const { lab, scenario, edits, auditedAtUs, stats } = outcome;

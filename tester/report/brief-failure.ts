@@ -1,6 +1,6 @@
 /**
- * Fits the report of a failed run into a given number of terminal rows: the violated law (an invariant), the cause and
- * one code excerpt, called the frame. If no cause is known, it shows the last steps of the run's narrative.
+ * Fits the report of a failed run into a given number of terminal rows: the violated law, the cause and one code
+ * excerpt, called the frame. If no cause is known, it shows the last steps of the run's narrative.
  *
  * The report is made of named parts. Each is a function that returns as much of its text as fits in a number of rows.
  * `buildParts` lists them in the order in which they are printed, and `listClaims` in the order in which they get rows.
@@ -104,7 +104,7 @@ function hasCause(run: RunReport["run"], { origin }: Failure, { site }: CodeCont
  */
 function lastStepsPart({ violation }: Failure, { codeContext, width = WIDTH }: BriefOptions): ReportPart {
   return (rows) => {
-    if (rows < STEPS_ROWS_MIN || codeContext?.story !== undefined) return [];
+    if (rows < STEPS_ROWS_MIN || codeContext?.narrative !== undefined) return [];
     const allSteps = codeContext?.tell?.().steps ?? [];
     // Drop a step that only repeats the violation's message, as the step at the end of a wait does.
     const steps = allSteps.filter(({ text }) => text !== violation.what);
@@ -148,7 +148,7 @@ function lawParts(run: RunReport["run"], failure: Failure, options: FailureOptio
 /**
  * Returns the parts that say why it failed.
  *
- * `story`: the whole narrative of a counterexample. `rule`: the name of the first broken rule of the protocol.
+ * `narrative`: the whole narrative of a counterexample. `rule`: the name of the first broken rule of the protocol.
  * `origin`: the event that broke it. `earlierLab`: the lab that teaches it. `facts`: observations from the trace.
  * `storm`: a server that flooded the run with timers or requests. `often`: common causes. The rest are warnings.
  */
@@ -159,7 +159,7 @@ function causeParts(failure: Failure, best: BestSentences, options: BriefOptions
   facts.delete(failure.violation.what);
   const warningPart = (texts: readonly Shown[]) => (rows: number) => leadingPart(texts, width)(rows).map(paint.doubt);
   return {
-    story: wholePart(codeContext?.story === undefined ? [] : renderNarrativeLines(codeContext.story, width), width),
+    narrative: wholePart(codeContext?.narrative === undefined ? [] : renderNarrativeLines(codeContext.narrative, width), width),
     rule: wholePart(indentLines([ruleLine(failure, options)]), width),
     origin: sentencesPart(originLines(failure), width),
     earlierLab: wholePart(indentLines([failure.earlierLab ?? line``]), width),
@@ -226,7 +226,7 @@ function listClaims(
     ...measured,
     ["origin"],
     ["stack", 2],
-    ["story", 6],
+    ["narrative", 6],
     ["rule", 3],
     ["earlierLab"],
     ["facts", 3],
@@ -238,7 +238,7 @@ function listClaims(
     ["often"],
     ["compared"],
     ["evidence", 7],
-    ["story"],
+    ["narrative"],
     // The narrative's steps get rows this early only if there is no code excerpt.
     ["steps", frame(Infinity).length === 0 ? undefined : 0],
     ["warnings"],

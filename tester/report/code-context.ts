@@ -10,7 +10,7 @@ import { buildNarrative, type Narrative } from "./narrative/narrative";
 
 export interface CodeContext extends FoundCode {
   /** The whole run in sentences. It is set only for a counterexample, even one that wasn't inspected. */
-  story?: Narrative;
+  narrative?: Narrative;
   /**
    * Returns the numbered steps that led to the failure. It is lazy, because selecting them takes a while and a brief
    * report often doesn't show them.
@@ -22,7 +22,7 @@ export function buildCodeContext(result: InspectedResult): CodeContext {
   const { runReport, trace } = result;
   if (runReport?.failure === undefined || !trace) return {};
   const { events } = traceOf(runReport.run, trace);
-  const whole = isStepListRun(runReport.run) ? { story: buildNarrative(events, runReport.failure.origin?.n) } : {};
+  const whole = isStepListRun(runReport.run) ? { narrative: buildNarrative(events, runReport.failure.origin?.n) } : {};
   const context = { ...whole, ...findCode(result) };
   let narrative: RunNarrative | undefined;
   return { ...context, tell: () => (narrative ??= buildRunNarrative(runReport, events, context)) };

@@ -1,7 +1,7 @@
 /**
- * Formats the full report of a failed run for the terminal: the violated law (an invariant), the first broken rule of
- * the protocol, the events that led to it, an excerpt of the student's code, and the command that replays the run.
- * brief-failure.ts reuses its sections for the short form.
+ * Formats the full report of a failed run for the terminal: the violated law, the first broken rule of the protocol,
+ * the events that led to it, an excerpt of the student's code, and the command that replays the run. brief-failure.ts
+ * reuses its sections for the short form.
  *
  * The texts come ready-made in a `Failure`, whose `origin` is that first broken rule. A `CodeContext` adds what a
  * replay with instrumentation found. `Shown` is text that has been escaped for a terminal.
@@ -189,8 +189,8 @@ function listKeyEvents({ story, before }: Failure): [Shown, readonly Shown[]] {
  * it lists the diagnosis's key events instead. If the diagnosis has none, it adds the run's last events.
  */
 function narrativeSection(failure: Failure, { codeContext = {}, paint, width = WIDTH }: FailureOptions): Shown[] {
-  const { story, tell } = codeContext;
-  if (story !== undefined) return [EMPTY, line`  The whole run:`, ...renderNarrativeLines(story, width)];
+  const { narrative, tell } = codeContext;
+  if (narrative !== undefined) return [EMPTY, line`  The whole run:`, ...renderNarrativeLines(narrative, width)];
   const steps = tell?.().steps ?? [];
   const events = listSection(...listKeyEvents(failure), paint, width);
   if (steps.length < 2) return events;
@@ -222,8 +222,8 @@ function reminderLines(run: RunReport["run"], failure: Failure, { codeContext }:
 function failureLines(run: RunReport["run"], failure: Failure, options: FailureOptions): Shown[] {
   const { paint, warnings = [], width = WIDTH } = options;
   const { what, frames, compared } = violationLines(failure.violation, options);
-  const story = options.codeContext?.story;
-  const earlierText = [failure.violation.what, ...(story?.lines ?? []).map(({ text }) => text)].join(" ");
+  const narrative = options.codeContext?.narrative;
+  const earlierText = [failure.violation.what, ...(narrative?.lines ?? []).map(({ text }) => text)].join(" ");
   // Leave out the facts that the violation's message or the narrative already states.
   const facts = collectFacts(failure, options).filter((fact) => !earlierText.includes(fact));
   const code = codeSection(options);

@@ -1,6 +1,6 @@
 /**
  * Writes the sentence that says whether a law that was broken in an extra run costs points, and why. An extra run is an
- * audit (a passing run replayed, then given new faults) or a walk (random faults from the start).
+ * audit (a passing run replayed, then given new faults) or a walk.
  */
 import { line, type Shown } from "../base/text/shown";
 import { REPEATS_MIN, type Harm, type RunOutcome } from "../run/outcome";

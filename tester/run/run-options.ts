@@ -4,7 +4,7 @@ import type { Bootable, Mailbox } from "../engine/runtime/mailbox";
 import type { TraceEvent } from "../engine/trace/event";
 import type { Inspected } from "../engine/trace/inspected";
 import type { Trace } from "../engine/trace/trace";
-import type { Candidate } from "./child/child-messages";
+import type { Guess } from "./child/child-messages";
 
 export type RunArguments = [loaded: Bootable, scenario: Scenario, seed: number, edits: string, options?: RunOptions];
 
@@ -21,7 +21,7 @@ export type MailboxWrapper = (realm: Mailbox, trace: Trace) => Mailbox;
 
 /**
  * The options of a run. Most of them only observe the run. Those that disable a law, continue past a violation, name a
- * candidate or share realms can change it.
+ * guess or share realms can change it.
  */
 export interface RunOptions {
   watch?: HandledEvent | undefined;
@@ -41,7 +41,7 @@ export interface RunOptions {
   /** Whether a run passes if it breaks only laws that the program's course doesn't check. */
   ignoresUnchecked?: boolean | undefined;
   // Set if the run plays a list of steps that the shrinker is trying.
-  candidate?: Candidate | undefined;
+  guess?: Guess | undefined;
   /** The debugger's hook. */
   wrapMailbox?: MailboxWrapper | undefined;
   /** Collects each server's Raft fields after every event. */

@@ -5,8 +5,8 @@
  */
 
 /**
- * The family of runs that break only laws (invariants) that the original tests of the program's course don't check.
- * Unlike the other families, it can include a test's own runs.
+ * The family of runs that break only laws that the original tests of the program's course don't check. Unlike the other
+ * families, it can include a test's own runs.
  */
 export const UNCHECKED = "unchecked laws";
 

@@ -118,8 +118,8 @@ interface LanguageRunning {
   /** The factor by which a run's CPU time limit is multiplied. */
   cpuFactor: number;
   /**
-   * The cost of one event, relative to TypeScript. It scales the budgets of walks (runs with random faults) and of the
-   * seeds that a lab part gets in addition after a failure.
+   * The cost of one event, relative to TypeScript. It scales the budgets of walks and of the seeds that a lab part gets
+   * in addition after a failure.
    */
   eventWeight: number;
   /**
@@ -149,7 +149,7 @@ export interface Syntax {
 /** The fields of a violation that a language reads or changes. */
 export interface RewordableViolation {
   law: string;
-  /** The number of the event at which the law (an invariant of the trace) was violated. */
+  /** The number of the event at which the law was violated. */
   n: number;
   /** Three texts of the report: what happened, what was expected, and what often causes it. */
   what: string;

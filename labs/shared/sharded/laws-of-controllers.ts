@@ -17,7 +17,7 @@ import {
 import { ALL_SHARDS, canonicalConfig, type Config } from "./config";
 import { differenceOf } from "./laws-of-groups";
 import { isChange, queriesCountUp, queriesShowChanges } from "./laws-of-queries";
-import { answerTo, highestOf, movesIn, type Moves, type Publication, type Step } from "./moves";
+import { answerTo, highestOf, movesIn, type Moves, type Publication, type MoveRequest } from "./moves";
 
 const configOf = ({ args }: Operation): Config => args[0] as Config;
 
@@ -27,7 +27,7 @@ function movedBy(moves: Moves, config: Config): number[] {
   return old === undefined ? [] : ALL_SHARDS.filter((shard) => old.shards[shard] !== config.shards[shard]);
 }
 
-function tell(history: History, { verb, shard, num, group, call }: Step): string {
+function tell(history: History, { verb, shard, num, group, call }: MoveRequest): string {
   return `${history.run.nameOf(call.client)} asked ${group} to ${verb} shard ${shard} for configuration ${num}`;
 }
 
@@ -52,14 +52,14 @@ export const oneConfigPerNumber = lawOnMessages(
   "For each configuration number, only one proposal may move shards",
   (history) => {
     const moves = movesIn(history);
-    const fits = (config: Config, { verb, shard, num, group }: Step): boolean => {
+    const fits = (config: Config, { verb, shard, num, group }: MoveRequest): boolean => {
       const from = moves.findPublished(num - 1)?.shards[shard];
       const to = config.shards[shard];
       return from !== undefined && from !== to && group === (verb === "install" ? to : from);
     };
     /** The distinct steps so far, by configuration number. */
-    const acted = new Map<number, Step[]>();
-    const clash = (what: string, earlier: Step): LawFinding => {
+    const acted = new Map<number, MoveRequest[]>();
+    const clash = (what: string, earlier: MoveRequest): LawFinding => {
       const evidence = history.evidence(storeLines(history), [moves.lineOf(earlier)]);
       return {
         what: `${what}, but earlier ${tell(history, earlier)}, as part of a different proposal.`,
@@ -106,7 +106,7 @@ export const oneConfigPerNumber = lawOnMessages(
   { id: "shards-move-for-only-one-configuration-of-each-number", kind: "other" },
 );
 
-function needless(history: History, step: Step): LawFinding {
+function needless(history: History, step: MoveRequest): LawFinding {
   const moves = movesIn(history);
   const owner = moves.findPublished(step.num - 1)?.shards[step.shard];
   const got =

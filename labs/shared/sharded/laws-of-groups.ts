@@ -2,7 +2,7 @@
 import type { LawFinding, NodeId } from "raftlab/kit";
 import { lawOnMessages, show, showResult, type Answer, type Call, type History } from "../versioned/history";
 import { FIRST_GROUP, shardOf } from "./config";
-import { answerTo, movesIn, locateKey, type Moves, type Step } from "./moves";
+import { answerTo, movesIn, locateKey, type Moves, type MoveRequest } from "./moves";
 
 type Row = { key: string; value: string; version: number };
 
@@ -16,7 +16,7 @@ function isOnKey({ method }: Call): boolean {
  * Returns the first freeze of a shard that the group accepted after the shard's latest install there, along with the
  * reply.
  */
-function frozenBy(moves: Moves, shard: number, group: string): { step: Step; answer: Answer } | undefined {
+function frozenBy(moves: Moves, shard: number, group: string): { step: MoveRequest; answer: Answer } | undefined {
   const installed = moves.highest(shard, { verb: "install", group });
   const step = moves
     .stepsOf(shard, { verb: "freeze", group })
@@ -71,7 +71,7 @@ export function differenceOf(first: unknown, second: unknown): Pick<LawFinding, 
   return key === undefined ? undefined : { expected: tell(a.get(key)), got: tell(b.get(key)) };
 }
 
-function onFreeze(history: History, step: Step, answer: Answer): LawFinding | undefined {
+function onFreeze(history: History, step: MoveRequest, answer: Answer): LawFinding | undefined {
   const moves = movesIn(history);
   const { shard, num, group } = step;
   if (moves.highest(shard, { verb: "delete", group }) >= num || moves.highest(shard, { group }) > num) return undefined;

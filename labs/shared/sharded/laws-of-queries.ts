@@ -5,7 +5,7 @@
 import type { LawFinding, NodeId } from "raftlab/kit";
 import { fieldsOf, show, type History, type Line, type Operation, type Watcher } from "../versioned/history";
 import { canonicalConfig, type Config } from "./config";
-import { highestOf, movesIn, type Step } from "./moves";
+import { highestOf, movesIn, type MoveRequest } from "./moves";
 
 /** Whether a controller's operation can publish a configuration. */
 export function isChange({ op }: Pick<Operation, "op">): boolean {
@@ -107,7 +107,7 @@ class Duties {
 
   /** Returns the number of the latest configuration whose proposer had begun moving shards before this operation. */
   private begunBefore({ began }: Operation): number {
-    const isOwn = ({ num, call }: Step): boolean =>
+    const isOwn = ({ num, call }: MoveRequest): boolean =>
       call.operation?.op === "changeConfigTo" && numberOf(call.operation) === num;
     return highestOf(movesIn(this.history).sentBefore(began).filter(isOwn));
   }

@@ -18,7 +18,7 @@ export const VERBS: readonly Verb[] = ["freeze", "install", "delete"];
 const VERB_OF_METHOD = new Map(VERBS.map((verb) => [METHODS[verb], verb]));
 
 /** One step of a shard move: a freeze, install or delete request. */
-export interface Step {
+export interface MoveRequest {
   verb: Verb;
   shard: number;
   num: number;
@@ -33,18 +33,18 @@ export interface Publication {
 }
 
 /** Returns the first reply to a step that has one of the given statuses. */
-export function answerTo({ call }: Step, ...statuses: string[]): Answer | undefined {
+export function answerTo({ call }: MoveRequest, ...statuses: string[]): Answer | undefined {
   return call.answers.find(({ reply }) => statuses.includes(reply.status as string));
 }
 
 /** Returns the highest configuration number among these steps, or 0. */
-export function highestOf(steps: readonly Step[]): number {
+export function highestOf(steps: readonly MoveRequest[]): number {
   return steps.reduce((highest, { num }) => Math.max(highest, num), 0);
 }
 
 export class Moves {
-  private readonly steps = new Map<Call, Step>();
-  private readonly ofShard = new Map<number, Step[]>();
+  private readonly steps = new Map<Call, MoveRequest>();
+  private readonly ofShard = new Map<number, MoveRequest[]>();
   private readonly puts = new Map<number, Call[]>();
   private readonly configPuts: Publication[] = [];
   private readonly groups = new Map<NodeId, string>();
@@ -58,12 +58,12 @@ export class Moves {
     return this.groups.get(server)!;
   }
 
-  stepOf(call: Call): Step | undefined {
+  stepOf(call: Call): MoveRequest | undefined {
     return this.current().steps.get(call);
   }
 
   /** Returns the steps for a shard that match the given fields, in the order in which they were sent. */
-  stepsOf(shard: number, { verb, num, group }: Partial<Step> = {}): Step[] {
+  stepsOf(shard: number, { verb, num, group }: Partial<MoveRequest> = {}): MoveRequest[] {
     const all = this.current().ofShard.get(shard) ?? [];
     return all.filter(
       (step) =>
@@ -72,17 +72,17 @@ export class Moves {
   }
 
   /** Returns the steps of all shards that were sent before an event. */
-  sentBefore({ n }: { n: number }): Step[] {
+  sentBefore({ n }: { n: number }): MoveRequest[] {
     return ALL_SHARDS.flatMap((shard) => this.stepsOf(shard)).filter(({ call }) => call.sent.n < n);
   }
 
   /** Returns the highest configuration number among the matching steps, or 0. */
-  highest(shard: number, fields: Partial<Step>): number {
+  highest(shard: number, fields: Partial<MoveRequest>): number {
     return highestOf(this.stepsOf(shard, fields));
   }
 
   /** Returns the first OK reply to any matching step. */
-  firstOk(shard: number, fields: Partial<Step>): Answer | undefined {
+  firstOk(shard: number, fields: Partial<MoveRequest>): Answer | undefined {
     const answers = this.stepsOf(shard, fields).flatMap((step) => answerTo(step, "OK") ?? []);
     return answers.sort((a, b) => a.n - b.n).at(0);
   }
@@ -135,7 +135,7 @@ export class Moves {
   }
 
   /** Returns an evidence line such as `C0: freeze shard 3 at G1 for configuration 2 → OK`. */
-  lineOf({ verb, shard, num, group, call }: Step, answer?: Answer): Line {
+  lineOf({ verb, shard, num, group, call }: MoveRequest, answer?: Answer): Line {
     const end = answer === undefined ? "is sent" : `→ ${showResult(answer.reply)}`;
     const client = this.history.run.nameOf(call.client);
     const step = answer?.isToCopy ? `net: a copy of ${client}'s ${verb} of` : `${client}: ${verb}`;

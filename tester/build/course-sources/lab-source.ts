@@ -1,6 +1,6 @@
 /**
- * Finds the imports of a source file in labs/, and the tests, laws (invariants) and lab parts that it defines, without
- * running it. The build uses this to discover tests, and to report files that would never run.
+ * Finds the imports of a source file in labs/, and the tests, laws and lab parts that it defines, without running it.
+ * The build uses this to discover tests, and to report files that would never run.
  */
 import { posix } from "node:path";
 import { UsageError } from "../../base/usage-error";

@@ -83,7 +83,7 @@ export async function live(options: LiveCommandOptions): Promise<number> {
     // If a server hit a `todo` while booting, `isOver` is already set.
     if (!isOver) {
       say(formatGreeting(session, program, facts.lab, boundPort));
-      // The guard checks the laws (Raft's invariants) against the recording while the cluster runs.
+      // The guard checks the laws against the recording while the cluster runs.
       page.guard = new Guard(session.cluster, data);
       void page.guard.run().then((violation) => violation !== undefined && !isOver && say(formatViolation(violation)));
     }

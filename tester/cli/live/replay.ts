@@ -1,6 +1,6 @@
 /**
- * `raftlab replay FILE`: replays a live cluster's recording in the simulator, and checks the laws (the invariants that
- * a trace must satisfy). A `breach` is a violation of one.
+ * `raftlab replay FILE`: replays a live cluster's recording in the simulator, and checks the laws. A `breach` is a
+ * violation of one.
  */
 import { counted } from "../../base/text/counted";
 import { isFile } from "../../base/disk";

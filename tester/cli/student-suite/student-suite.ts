@@ -67,9 +67,9 @@ export async function runForStudent(
  * early: the report waits for the part's first test, whose result decides whether to mention the `todo`.
  */
 function createChooser({ impl, protocol }: StudentSuite, output: StudentOutput): Chooser {
-  return async (candidates) => {
-    const waits = output.firstToFix !== undefined || findFirstGap(impl, candidates.failure.lab, protocol) !== undefined;
-    return waits ? undefined : chooseFirstToFix(candidates);
+  return async (choice) => {
+    const waits = output.firstToFix !== undefined || findFirstGap(impl, choice.failure.lab, protocol) !== undefined;
+    return waits ? undefined : chooseFirstToFix(choice);
   };
 }
 

@@ -1,7 +1,4 @@
-/**
- * How much an idle cluster may send and save. Tests and walks (runs with random faults) share these limits and their
- * failure messages.
- */
+/** How much an idle cluster may send and save. Tests and walks share these limits and their failure messages. */
 import { ENTRY_OVERHEAD_BYTES, QUIET_MESSAGES_A_SECOND, STATE_OVERHEAD_BYTES } from "./bounds";
 
 /** A limit, and the reason that a failure gives for it. */

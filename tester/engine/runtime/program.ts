@@ -102,9 +102,9 @@ export interface BuildWarning {
 }
 
 /**
- * The laws (invariants) that a course's own tester doesn't check, for each kind of lab part. Each item names a law, or
- * a clause of one. A run that breaks such a law continues. So a demand for progress can't be listed here, because an
- * unmet demand ends its test.
+ * The laws that a course's own tester doesn't check, for each kind of lab part. Each item names a law, or a clause of
+ * one. A run that breaks such a law continues. So a demand for progress can't be listed here, because an unmet demand
+ * ends its test.
  */
 export interface UncheckedLaws {
   /** Raft alone, without snapshots. */

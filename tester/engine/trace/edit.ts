@@ -60,7 +60,7 @@ export interface Audit {
   members: readonly NodeId[];
 }
 
-/** An audit that replays a run up to an event, and then plays a sequence of stories (scripted sequences of faults). */
+/** An audit that replays a run up to an event, and then plays a sequence of stories. */
 export interface ContinuationAudit {
   kind: "continuation";
   /** The number of the last unchanged event. */

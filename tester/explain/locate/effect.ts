@@ -9,7 +9,7 @@ import { isTrigger } from "../../engine/trace/turns";
 import { callerOf, findDecidingStep, fieldsBehind } from "../replay/flow";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { builtField, changedField } from "../replay/names";
-import type { Step } from "../replay/probed";
+import type { RecordedStep } from "../replay/probed";
 import type { AnnotatedStep, Recording } from "../replay/recording";
 import { ANYTHING, APPLIES, calls, type Action } from "./actions";
 import type { RunCursor } from "./run-cursor";
@@ -27,12 +27,12 @@ function isTurnCutShort({ events }: Recording, { effects }: LoggedTurn): boolean
  * with the same name isn't counted. Returns undefined if the counts differ, because the order then proves nothing: an
  * unrelated method may share the name, and a long loop doesn't report all its passes.
  */
-function findCallBehind(cursor: RunCursor, method: "save" | "send"): Step | undefined {
+function findCallBehind(cursor: RunCursor, method: "save" | "send"): RecordedStep | undefined {
   const { run, turn, n } = cursor;
   if (turn === undefined || cursor.event?.kind !== method) return undefined;
   const probes = cursor.probesOf(calls(method));
   const steps = run.lines.stepsOf(turn).filter(({ probe }) => probes.includes(probe));
-  const isWrapper = (step: Step): boolean => steps.some((inner) => callerOf(run, inner) === step);
+  const isWrapper = (step: RecordedStep): boolean => steps.some((inner) => callerOf(run, inner) === step);
   const innermost = steps.filter((step) => !isWrapper(step));
   const effects = turn.effects.filter(({ kind }) => kind === method);
   const isPaired =
@@ -41,15 +41,15 @@ function findCallBehind(cursor: RunCursor, method: "save" | "send"): Step | unde
 }
 
 /** Returns the steps that one of the interface's methods took in the cursor's turn. */
-function stepsIn(cursor: RunCursor, method: string): Step[] {
+function stepsIn(cursor: RunCursor, method: string): RecordedStep[] {
   const { run, turn } = cursor;
-  const isOwn = ({ probe }: Step): boolean =>
+  const isOwn = ({ probe }: RecordedStep): boolean =>
     run.structure.functionAround(probe)?.name?.toLowerCase() === method.toLowerCase();
   return turn === undefined ? [] : run.lines.stepsOf(turn).filter(isOwn);
 }
 
 /** Returns a method's last step, unless the method ended several times in the turn. */
-function lastStepOf(cursor: RunCursor, method: string): Step | undefined {
+function lastStepOf(cursor: RunCursor, method: string): RecordedStep | undefined {
   const { turn, event } = cursor;
   if (turn?.effects.filter(({ kind }) => kind === event!.kind).length !== 1) return undefined;
   const probes = cursor.probesOf(ANYTHING);
@@ -57,12 +57,12 @@ function lastStepOf(cursor: RunCursor, method: string): Step | undefined {
 }
 
 /** Returns the turn's last write that changed a field that `getState` reports. Returns undefined at a boot. */
-function findStateChange(cursor: RunCursor): Step | undefined {
+function findStateChange(cursor: RunCursor): RecordedStep | undefined {
   const { run, turn } = cursor;
   // The search needs an earlier turn to compare with, and a boot has none.
   if (turn?.previous === undefined) return undefined;
   const fields = fieldsBehind(run, stepsIn(cursor, "getState"));
-  const isNew = (write: Step): boolean =>
+  const isNew = (write: RecordedStep): boolean =>
     // An empty result means that the written value wasn't recorded, so the write may have changed the field.
     write.result === "" ||
     write.result !== run.lastBefore(write, run.structure.writersOf(changedField(write.probe)))?.result;

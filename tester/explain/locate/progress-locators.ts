@@ -9,7 +9,7 @@
  */
 import type { Probe } from "../../engine/runtime/program";
 import { findChoosingStep, inputsOf } from "../replay/flow";
-import type { Step } from "../replay/probed";
+import type { RecordedStep } from "../replay/probed";
 import { findTimerSource } from "../stuck/timers";
 import { APPENDS, APPLIES, ASKS_FOR_VOTES, builds, calls, changes, reads, TESTS, TIMERS } from "./actions";
 import type { Suspect, RunCursor, Locator } from "./run-cursor";
@@ -59,7 +59,7 @@ export function locateTimer(cursor: RunCursor): Suspect {
 function locateRefusedVote(cursor: RunCursor): Suspect {
   const votes = cursor.probesOf(reads("vote"));
   const logs = cursor.probesOf(reads("lastLog"));
-  const uses = (test: Step, probes: Probe[]): boolean =>
+  const uses = (test: RecordedStep, probes: Probe[]): boolean =>
     inputsOf(cursor.run, test).some(({ probe }) => probes.includes(probe));
   const last = cursor.steps(TESTS).findLast((test) => uses(test, [...votes, ...logs]));
   const comparison = cursor.check("lastLog");
@@ -95,7 +95,7 @@ function locateRefusal(cursor: RunCursor): Suspect {
 function locateNotCommitted(cursor: RunCursor): Suspect {
   if (cursor.is("commit-announced")) return locateNotApplied(cursor);
   // A write without a recorded value gives NaN, so it never counts as behind.
-  const isBehind = (write: Step | undefined): boolean => Number(write?.result || NaN) < cursor.subject.index!;
+  const isBehind = (write: RecordedStep | undefined): boolean => Number(write?.result || NaN) < cursor.subject.index!;
   const match = cursor.lastInTurn(changes("match"));
   const commit = cursor.lastInTurn(changes("commit"));
   // The commit index moved in this turn, and no stale matchIndex held it back, so the trouble lies in applying.
@@ -116,7 +116,7 @@ function locateNotApplied(cursor: RunCursor): Suspect {
 }
 
 /** Returns the server's last write of its commit index, if it hasn't applied that far. */
-function findUnappliedCommit({ atEnd }: RunCursor): Step | undefined {
+function findUnappliedCommit({ atEnd }: RunCursor): RecordedStep | undefined {
   const commit = atEnd.last(changes("commit"));
   const applied = [atEnd.back("apply"), atEnd.back("applySnapshot")].map(({ event }) =>
     event !== undefined && "index" in event ? event.index : 0,
@@ -128,7 +128,7 @@ function findUnappliedCommit({ atEnd }: RunCursor): Step | undefined {
  * Locates why a server doesn't apply what it has committed. `commit` is the write of the commit index, if it was found,
  * and `blocking` is the step that keeps the applier from running.
  */
-function locateStoppedApplier(cursor: RunCursor, commit: Step | undefined): Suspect {
+function locateStoppedApplier(cursor: RunCursor, commit: RecordedStep | undefined): Suspect {
   const blocking = whyNot(cursor, APPLIES, activityFrom(cursor, commit?.turn.n ?? cursor.n));
   if (commit === undefined) return blocking;
   // The applier waits for a signal, which the code that committed should have sent.

@@ -9,7 +9,7 @@
  */
 import type { RuleName } from "../raft/rule";
 import { conditionsOf, inputsOf, readsOf } from "../replay/flow";
-import type { Step } from "../replay/probed";
+import type { RecordedStep } from "../replay/probed";
 import { APPENDS, builds, calls, changes, CHANGES, PRINTS, reads, TESTS } from "./actions";
 import { findStatementBehind } from "./effect";
 import type { Suspect, RunCursor, Locator } from "./run-cursor";
@@ -20,7 +20,7 @@ import type { StatePart } from "./vocabulary";
  * Returns a step in the middle of the code that restores decoded state. That code is taken to be the writes that follow
  * the decoder's call, in the function of the first one.
  */
-export function findRestoringWrite(cursor: RunCursor, decoder: Step | undefined): Step | undefined {
+export function findRestoringWrite(cursor: RunCursor, decoder: RecordedStep | undefined): RecordedStep | undefined {
   const { structure } = cursor.run;
   const later = cursor
     .to(decoder)
@@ -48,9 +48,9 @@ export function locateVoteCount(cursor: RunCursor): Suspect {
   // A new leader sends heartbeats at once, so they show where it won if no field holds its role.
   const victory = cursor.lastInTurn(changes("role")) ?? cursor.first(APPENDS);
   const roles = cursor.probesOf(reads("role"));
-  const isRoleCheck = (all: Step[]): boolean => all.length <= 2 && all.some(({ probe }) => roles.includes(probe));
+  const isRoleCheck = (all: RecordedStep[]): boolean => all.length <= 2 && all.some(({ probe }) => roles.includes(probe));
   // A condition of an earlier turn ran before the deciding vote arrived.
-  const guardsOf = (step: Step | undefined): Step[] => conditionsOf(run, step).filter((test) => test.turn === turn);
+  const guardsOf = (step: RecordedStep | undefined): RecordedStep[] => conditionsOf(run, step).filter((test) => test.turn === turn);
   // Skip a condition such as `role === CANDIDATE`, to reach the one that counts the votes.
   return guardsOf(victory).find((test) => !isRoleCheck(readsOf(run, test))) ?? guardsOf(victory).at(0);
 }
@@ -114,10 +114,10 @@ function locateEarlyCommit(cursor: RunCursor): Suspect {
 }
 
 /** Returns the last comparison with the previous entry before the handler went on to the new ones. */
-function locatePreviousCheck(cursor: RunCursor): Step | undefined {
+function locatePreviousCheck(cursor: RunCursor): RecordedStep | undefined {
   const previous = cursor.probesOf(reads("previous"));
   const end = cursor.first(reads("entries"))?.position ?? Infinity;
-  const compares = (test: Step): boolean => inputsOf(cursor.run, test).some(({ probe }) => previous.includes(probe));
+  const compares = (test: RecordedStep): boolean => inputsOf(cursor.run, test).some(({ probe }) => previous.includes(probe));
   return cursor.steps(TESTS).findLast((test) => test.position < end && compares(test));
 }
 

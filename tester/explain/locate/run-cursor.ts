@@ -11,7 +11,7 @@ import type { Subcase } from "../diagnosis";
 import { findChoosingStep, conditionsOf, findDecidingStep, inputsOf, useOf } from "../replay/flow";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { isDecisive } from "../replay/names";
-import type { Step } from "../replay/probed";
+import type { RecordedStep } from "../replay/probed";
 import { endOf, type AnnotatedStep, type Recording } from "../replay/recording";
 import { builds, changes, reads, type Action } from "./actions";
 import { Vocabulary, type Part, type StatePart } from "./vocabulary";
@@ -77,7 +77,7 @@ export class RunCursor {
   }
 
   /** The condition or change that is most specific to the turn. Any program has one, whatever its names. */
-  get mostSpecificStep(): Step | undefined {
+  get mostSpecificStep(): RecordedStep | undefined {
     const { run } = this;
     const steps = this.steps([isDecisive]).reverse();
     return this.matchingPass(steps.sort((a, b) => run.rarityOf(b) - run.rarityOf(a)).at(0));
@@ -99,7 +99,7 @@ export class RunCursor {
   }
 
   /** Moves to a step's node and turn. */
-  to(step: Step | undefined): RunCursor {
+  to(step: RecordedStep | undefined): RunCursor {
     return this.on(step?.turn.server).at(step?.turn.n);
   }
 
@@ -125,7 +125,7 @@ export class RunCursor {
    * places of the source. Routine code, such as `getState`, runs whatever happens, so it counts only if nothing else
    * does.
    */
-  steps(action: Action): Step[] {
+  steps(action: Action): RecordedStep[] {
     const probes = new Set(this.probesOf(action));
     const all = (this.turn && this.run.lines.stepsOf(this.turn))?.filter(({ probe }) => probes.has(probe)) ?? [];
     const specific = all.filter(({ probe }) => !this.run.isRoutine(probe));
@@ -133,16 +133,16 @@ export class RunCursor {
   }
 
   /** Returns the first step of the event's turn that takes an action. */
-  first(action: Action): Step | undefined {
+  first(action: Action): RecordedStep | undefined {
     return this.matchingPass(this.steps(action).at(0));
   }
 
-  lastInTurn(action: Action): Step | undefined {
+  lastInTurn(action: Action): RecordedStep | undefined {
     return this.matchingPass(this.steps(action).at(-1));
   }
 
   /** Returns the node's last step since its boot that takes an action, up to the end of the event's turn. */
-  last(action: Action, fits?: (step: Step) => boolean): Step | undefined {
+  last(action: Action, fits?: (step: RecordedStep) => boolean): RecordedStep | undefined {
     const { run, subject } = this;
     const probes = this.probesOf(action);
     const nodes = subject.nodes.length > 0 ? [subject.nodes[0]] : Array.from({ length: run.servers }, (_, id) => id);
@@ -157,10 +157,10 @@ export class RunCursor {
    * a pass. Returns the pass through a step's statement whose values are those of the cursor's event. If that pass
    * wasn't recorded, the step has no values.
    */
-  matchingPass<Found extends Step>(step: Found | undefined): Found | undefined {
+  matchingPass<Found extends RecordedStep>(step: Found | undefined): Found | undefined {
     const { event, run } = this;
     if (step === undefined || step.turn !== this.turn || event === undefined) return step;
-    const isPass = ({ probe, result }: Step): boolean =>
+    const isPass = ({ probe, result }: RecordedStep): boolean =>
       probe === step.probe && (probe.kind !== "test" || result === step.result);
     const passes = run.lines.stepsOf(step.turn).filter(isPass);
     if (passes.length < 2) return step;
@@ -176,30 +176,30 @@ export class RunCursor {
   }
 
   /** Returns the first step of the turn that examines a part of a message or of the state. */
-  check(part: Part): Step | undefined {
+  check(part: Part): RecordedStep | undefined {
     const read = this.first(reads(part));
     return read && useOf(this.run, read);
   }
 
   /** Returns the step that chose the last value of a part of the state. */
-  lastChange(part: StatePart): Step | undefined {
+  lastChange(part: StatePart): RecordedStep | undefined {
     return findChoosingStep(this.run, this.last(changes(part)));
   }
 
   /** Returns the step that chose the last value of a part of a message. */
-  lastBuilt(part: Part): Step | undefined {
+  lastBuilt(part: Part): RecordedStep | undefined {
     const built = this.last(builds(part));
     const chooser = findChoosingStep(this.run, built);
     return chooser === built ? built : this.matchingPass(chooser);
   }
 
   /** Returns the nearest condition that let a step run. */
-  guardOf(step: Step | undefined): Step | undefined {
+  guardOf(step: RecordedStep | undefined): RecordedStep | undefined {
     return conditionsOf(this.run, step).at(0);
   }
 
   /** Returns the step that decided that a step would run, such as the call of the helper function that holds it. */
-  deciderOf(step: Step | undefined): Step | undefined {
+  deciderOf(step: RecordedStep | undefined): RecordedStep | undefined {
     return findDecidingStep(this.run, step);
   }
 }

@@ -4,7 +4,7 @@
  * suspect.
  */
 import type { RuleName } from "../raft/rule";
-import type { Step } from "../replay/probed";
+import type { RecordedStep } from "../replay/probed";
 import { RequestSteps } from "../service/request-steps";
 import { findTimerSource } from "../stuck/timers";
 import { blockingStepAt } from "../stuck/waits";
@@ -41,7 +41,7 @@ function locateRetryDecision(cursor: RunCursor): Suspect {
 }
 
 /** Finds where a clerk numbers its operations: when one begins, or when one has ended. */
-function locateNumbering(clerk: RunCursor): Step | undefined {
+function locateNumbering(clerk: RunCursor): RecordedStep | undefined {
   return clerk.back("invoke").first(CHANGES) ?? clerk.back("ok").lastInTurn(TESTS);
 }
 

@@ -9,7 +9,7 @@ import { parseFields } from "../../engine/trace/json-text";
 import type { EventOf, TraceEvent } from "../../engine/trace/event";
 import { fieldsIn, inputsOf, readsOf } from "../replay/flow";
 import { builtField, changedField } from "../replay/names";
-import type { Step } from "../replay/probed";
+import type { RecordedStep } from "../replay/probed";
 import { type Recording } from "../replay/recording";
 
 /** The usual names of the fields of a server's state. */
@@ -123,9 +123,9 @@ export class Vocabulary {
   };
 
   /** Returns the fields that `getState` reads in the turns that change its result, among the reads that fit. */
-  private fieldsReadByGetState(fits: (read: Step, event: EventOf<"state">) => boolean): string[] {
+  private fieldsReadByGetState(fits: (read: RecordedStep, event: EventOf<"state">) => boolean): string[] {
     const { run } = this;
-    const isReport = ({ probe }: Step): boolean =>
+    const isReport = ({ probe }: RecordedStep): boolean =>
       run.structure.functionAround(probe)?.name?.toLowerCase() === "getstate";
     const reads = this.sample("state").map(([event, steps]) =>
       steps
@@ -137,7 +137,7 @@ export class Vocabulary {
   }
 
   /** Returns the steps that built the first AppendEntries. */
-  private firstAppendSteps(): Step[] {
+  private firstAppendSteps(): RecordedStep[] {
     const builds = this.sample("send").map(([, steps]) =>
       steps.filter(({ probe }) => this.has("previous", builtField(probe))),
     );
@@ -150,7 +150,7 @@ export class Vocabulary {
   }
 
   /** Samples events of a kind, each with the steps of its turn. It takes one event for each path through the code. */
-  private sample<Kind extends TraceEvent["kind"]>(kind: Kind): [EventOf<Kind>, Step[]][] {
+  private sample<Kind extends TraceEvent["kind"]>(kind: Kind): [EventOf<Kind>, RecordedStep[]][] {
     const { lines, events } = this.run;
     const own = events.filter((event) => event.kind === kind && lines.turnAt(event.n)) as EventOf<Kind>[];
     const byPath = new Map(own.map((event) => [lines.turnAt(event.n)!.ran, event]));

@@ -13,7 +13,7 @@ import { methodName, type NodeId } from "../../engine/trace/event";
 import { callerOf, callersOf, fieldsBehind, readsOf, writerOf } from "../replay/flow";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { changedField } from "../replay/names";
-import type { Step } from "../replay/probed";
+import type { RecordedStep } from "../replay/probed";
 import { formatPlace, type AnnotatedStep } from "../replay/recording";
 import { findBlockingStep, callChain, distinctTurns } from "../stuck/blocking-step";
 import { findBlockingCondition } from "../stuck/conditions";
@@ -69,7 +69,7 @@ export function whyUnchanged(cursor: RunCursor, part: StatePart): AnnotatedStep 
   if (lastCheck === undefined || field === undefined || message === undefined) return blocking;
   // Accept the condition only if it ran inside a function that reads the message. A loop that spins has a condition in
   // every turn, whatever the turn handles.
-  const functionOf = ({ probe }: Step) => run.structure.functionAround(probe);
+  const functionOf = ({ probe }: RecordedStep) => run.structure.functionAround(probe);
   const handlers = cursor.steps(READS_MESSAGE).map(functionOf);
   if (blocking && [blocking, ...callersOf(run, blocking)].some((step) => handlers.includes(functionOf(step))))
     return blocking;
@@ -77,7 +77,7 @@ export function whyUnchanged(cursor: RunCursor, part: StatePart): AnnotatedStep 
 }
 
 /** Returns the turn's last condition on a message, unless its function went on to hand the message to a channel. */
-function lastCheckOfMessage(cursor: RunCursor): Step | undefined {
+function lastCheckOfMessage(cursor: RunCursor): RecordedStep | undefined {
   const { run, turn } = cursor;
   const { structure, lines } = run;
   const reads = cursor.probesOf(READS_MESSAGE);
@@ -86,7 +86,7 @@ function lastCheckOfMessage(cursor: RunCursor): Step | undefined {
     .findLast((test) => readsOf(run, test).some(({ probe }) => reads.includes(probe)));
   // A leading "?" marks a turn whose steps weren't all recorded.
   if (lastCheck === undefined || turn!.probed.startsWith("?")) return undefined;
-  const usesChannel = ({ probe }: Step): boolean =>
+  const usesChannel = ({ probe }: RecordedStep): boolean =>
     structure.functionAround(probe) === structure.functionAround(lastCheck.probe) &&
     structure.textAt(probe).includes("<-");
   return lines.stepsOf(lastCheck.turn).slice(lastCheck.position).some(usesChannel) ? undefined : lastCheck;
@@ -128,7 +128,7 @@ function findSkippedPass({ run }: RunCursor, wait: BlockingStep, targets: readon
   return { ...test, kind: "condition", says };
 }
 
-function findLastElectionWin(cursor: RunCursor): Step | undefined {
+function findLastElectionWin(cursor: RunCursor): RecordedStep | undefined {
   const won = cursor.on().atEnd.back("state", ({ isLeader }) => isLeader);
   return won.lastInTurn(changes("role"));
 }
@@ -158,7 +158,7 @@ function findStuckFlag(
 }
 
 /** Returns the fields behind some steps that aren't part of Figure 2's state, such as a deadline. */
-function ownFieldsBehind({ run, names }: RunCursor, steps: readonly Step[]): string[] {
+function ownFieldsBehind({ run, names }: RunCursor, steps: readonly RecordedStep[]): string[] {
   return names.without(fieldsBehind(run, steps), ...(Object.keys(STATE_NAMES) as StatePart[]));
 }
 
@@ -168,7 +168,7 @@ function ownFieldsBehind({ run, names }: RunCursor, steps: readonly Step[]): str
  */
 function findRenewal(cursor: RunCursor, activity: NodeActivity, blocking: BlockingStep): BlockingStep | undefined {
   const { run } = activity;
-  const isRenewal = ({ turn, probe }: Step): boolean =>
+  const isRenewal = ({ turn, probe }: RecordedStep): boolean =>
     !run.isRoutine(probe) && describeMessage(cursor, turn) !== undefined;
   const writes = ownFieldsBehind(cursor, [blocking]).map((field) =>
     run.lastBefore(blocking, run.structure.writersOf(field), isRenewal),

@@ -1,6 +1,6 @@
 import { callerOf, findChoosingStep, conditionsOf, findDecidingStep, readsOf, sourceOf, useOf } from "./flow";
 import { inspectLines } from "./lines.fixture";
-import type { Step } from "./probed";
+import type { RecordedStep } from "./probed";
 import { Recording } from "./recording";
 
 const MEMBERS = `begin() {
@@ -38,7 +38,7 @@ getState() {
 }`;
 
 let run: Recording;
-let steps: Step[];
+let steps: RecordedStep[];
 
 beforeAll(async () => {
   const { events, states, code, runReport } = await inspectLines(MEMBERS);
@@ -47,7 +47,7 @@ beforeAll(async () => {
 });
 
 const step = (kind: string, text: string) => steps.find(({ probe }) => probe.kind === kind && probe.text === text)!;
-const lineOf = (found: Step | undefined) => found && run.structure.textAt(found.probe).trim();
+const lineOf = (found: RecordedStep | undefined) => found && run.structure.textAt(found.probe).trim();
 
 test.each([
   ["an element to the write of its value", "this.marks[0]", "this.marks[0] = 4;"],

@@ -12,17 +12,17 @@ import { PROBE_REPORTS_MAX } from "../../engine/runtime/wire";
 import type { Probe } from "../../engine/runtime/program";
 import { languageOfFile } from "../../submission/languages";
 import { builtField, isMessage, pathOf, targetOf } from "./names";
-import type { Step } from "./probed";
+import type { RecordedStep } from "./probed";
 import type { Recording } from "./recording";
 
 const INPUTS_MAX = 40;
 
-function inTurnOf({ turn }: Step, other: Step | undefined): Step | undefined {
+function inTurnOf({ turn }: RecordedStep, other: RecordedStep | undefined): RecordedStep | undefined {
   return other?.turn === turn ? other : undefined;
 }
 
 /** Returns the call of the function in which a step ran, if that call was in the same turn. */
-export function callerOf(run: Recording, step: Step | undefined): Step | undefined {
+export function callerOf(run: Recording, step: RecordedStep | undefined): RecordedStep | undefined {
   const enclosing = step && run.structure.functionAround(step.probe);
   return enclosing?.name === undefined
     ? undefined
@@ -30,14 +30,14 @@ export function callerOf(run: Recording, step: Step | undefined): Step | undefin
 }
 
 /** Returns the calls that a step's thread has made in its turn to reach it, innermost first. */
-export function callersOf(run: Recording, step: Step): Step[] {
+export function callersOf(run: Recording, step: RecordedStep): RecordedStep[] {
   const call = callerOf(run, step);
   const startsThread = call && languageOfFile(call.probe.file)?.syntax.startsThread(run.structure.textAt(call.probe));
   return call === undefined || startsThread ? [] : [call, ...callersOf(run, call)];
 }
 
 /** Returns the conditions in a step's own function that let it run, the nearest first. */
-function guardsOf(run: Recording, step: Step): Step[] {
+function guardsOf(run: Recording, step: RecordedStep): RecordedStep[] {
   const { structure } = run;
   const own = structure.around(step.probe);
   const outer = own.at(-1)?.name === undefined ? structure.around(own.at(-1) ?? {}) : [];
@@ -53,7 +53,7 @@ function guardsOf(run: Recording, step: Step): Step[] {
 }
 
 /** Returns the conditions that let a step run, in its function and in its callers, the nearest first. */
-export function conditionsOf(run: Recording, step: Step | undefined): Step[] {
+export function conditionsOf(run: Recording, step: RecordedStep | undefined): RecordedStep[] {
   return step === undefined ? [] : [...guardsOf(run, step), ...conditionsOf(run, callerOf(run, step))];
 }
 
@@ -61,7 +61,7 @@ export function conditionsOf(run: Recording, step: Step | undefined): Step[] {
  * Returns the step that decided that `step` should run. That is the step itself, unless it is in a helper that several
  * places call. Then it is the call.
  */
-export function findDecidingStep(run: Recording, step: Step | undefined): Step | undefined {
+export function findDecidingStep(run: Recording, step: RecordedStep | undefined): RecordedStep | undefined {
   const caller = callerOf(run, step);
   const isHelper =
     caller !== undefined && run.structure.callersOf(run.structure.functionAround(step!.probe)!).length > 1;
@@ -69,16 +69,16 @@ export function findDecidingStep(run: Recording, step: Step | undefined): Step |
 }
 
 /** Returns the values that a step's statement read. */
-export function readsOf(run: Recording, step: Step): Step[] {
+export function readsOf(run: Recording, step: RecordedStep): RecordedStep[] {
   return run.lines.executionOf(step).filter(({ probe }) => probe.kind === "read");
 }
 
 /** Returns the step that produced a value that was read: the end of a function, a write, or a call that passed it. */
-export function sourceOf(run: Recording, read: Step): Step | undefined {
+export function sourceOf(run: Recording, read: RecordedStep): RecordedStep | undefined {
   const { structure } = run;
   const path = pathOf(read.probe);
   const enclosing = structure.functionAround(read.probe);
-  const previous: Step | undefined = run.lines.stepsOf(read.turn)[read.position - 1];
+  const previous: RecordedStep | undefined = run.lines.stepsOf(read.turn)[read.position - 1];
   const callee = previous && structure.functionAround(previous.probe);
   // The read is the result of a call, so the value comes from the called function's last step.
   if (callee !== enclosing && callee?.name === path.at(-1)) return previous;
@@ -97,14 +97,14 @@ export function sourceOf(run: Recording, read: Step): Step | undefined {
 }
 
 /** Returns the last write to the field that a step read, or else to the object that holds that field. */
-export function writerOf(run: Recording, read: Step): Step | undefined {
+export function writerOf(run: Recording, read: RecordedStep): RecordedStep | undefined {
   const path = pathOf(read.probe);
   for (const name of path.slice(1).reverse()) {
     const assigned = isMessage(path[0]) ? [] : run.structure.writersOf(name);
     const writes =
       assigned.length > 0 ? assigned : run.structure.findProbes(name, (probe) => builtField(probe) === name);
     // An element of an array, or a field of one of many objects, is recognized by its value.
-    const agrees = ({ result }: Step): boolean => name !== path.at(-1) || result === "" || result === read.result;
+    const agrees = ({ result }: RecordedStep): boolean => name !== path.at(-1) || result === "" || result === read.result;
     const writer = run.lastBefore(read, writes, agrees);
     if (writer !== undefined) return writer;
   }
@@ -112,7 +112,7 @@ export function writerOf(run: Recording, read: Step): Step | undefined {
 }
 
 /** Returns the reads from which a step's values were computed, following variables and calls within its turn. */
-export function inputsOf(run: Recording, step: Step): Step[] {
+export function inputsOf(run: Recording, step: RecordedStep): RecordedStep[] {
   const inputs = new Set(readsOf(run, step));
   for (const read of inputs) {
     const source = inputs.size < INPUTS_MAX ? inTurnOf(step, sourceOf(run, read)) : undefined;
@@ -122,13 +122,13 @@ export function inputsOf(run: Recording, step: Step): Step[] {
 }
 
 /** Returns the fields of a server's state that some reads name, in order. */
-export function fieldsIn({ structure }: Recording, reads: readonly Step[]): string[] {
+export function fieldsIn({ structure }: Recording, reads: readonly RecordedStep[]): string[] {
   const paths = reads.map(({ probe }) => pathOf(probe)).filter(([root]) => !isMessage(root));
   return [...new Set(paths.flatMap((path) => path.findLast((name) => structure.writersOf(name).length > 0) ?? []))];
 }
 
 /** Returns the fields of a server's state from which the values of some steps were computed. */
-export function fieldsBehind(run: Recording, steps: readonly Step[]): string[] {
+export function fieldsBehind(run: Recording, steps: readonly RecordedStep[]): string[] {
   return fieldsIn(
     run,
     steps.flatMap((step) => inputsOf(run, step)),
@@ -139,12 +139,12 @@ export function fieldsBehind(run: Recording, steps: readonly Step[]): string[] {
  * Returns the step that chose the number that a write stores. If the write only copies a parameter, as in
  * `setCommit(n)`, that is the call, and otherwise the write itself.
  */
-export function findChoosingStep(run: Recording, write: Step | undefined): Step | undefined {
+export function findChoosingStep(run: Recording, write: RecordedStep | undefined): RecordedStep | undefined {
   const reads = write === undefined ? [] : readsOf(run, write);
   // A value that equals one of the statement's reads was copied rather than computed. That includes taking the larger
   // of two values.
   const isComputed = write?.result !== "" && !reads.some(({ result }) => result === write?.result);
-  const isNumericVariable = ({ probe, result }: Step): boolean =>
+  const isNumericVariable = ({ probe, result }: RecordedStep): boolean =>
     pathOf(probe).length === 1 && /^\d+$/.test(result) && !write!.probe.text.includes(`[${probe.text}]`);
   const copied = isComputed ? undefined : reads.findLast(isNumericVariable);
   const source = copied && sourceOf(run, copied);
@@ -152,10 +152,10 @@ export function findChoosingStep(run: Recording, write: Step | undefined): Step 
 }
 
 /** Follows a value that is only passed to a function, to the step at which that function reads it. */
-export function useOf(run: Recording, read: Step): Step {
+export function useOf(run: Recording, read: RecordedStep): RecordedStep {
   const calls = run.lines.executionOf(read).filter(({ probe }) => probe.kind === "call");
   const names = calls.map(({ probe }) => pathOf(probe).at(-1));
-  const isUse = ({ probe, result }: Step): boolean =>
+  const isUse = ({ probe, result }: RecordedStep): boolean =>
     result === read.result &&
     pathOf(probe).length === 1 &&
     names.includes(run.structure.functionAround(probe)?.name ?? "");

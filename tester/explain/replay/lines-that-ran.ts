@@ -13,7 +13,7 @@ import { type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import { mapEventsToTurns, type LoggedTurn } from "./logged-turns";
 import { ProgramStructure } from "./program-structure";
-import { splitIntoExecutions, parseReports, valuesIn, type ProbedValue, type Step } from "./probed";
+import { splitIntoExecutions, parseReports, valuesIn, type ProbedValue, type RecordedStep } from "./probed";
 import { isSameFunction, type ListedLine } from "./ran-line";
 import { hasFrameAt } from "../../engine/trace/stack-frame";
 
@@ -59,7 +59,7 @@ export class RunLines {
   private readonly statements: ReadonlySet<string>;
   private readonly paths = new Map<string, Branch[]>();
   private readonly linesByPath = new Map<string, RanLine[]>();
-  private readonly steps = new Map<LoggedTurn, Step[]>();
+  private readonly steps = new Map<LoggedTurn, RecordedStep[]>();
 
   constructor(events: readonly TraceEvent[], states: readonly Inspected[], code: Code) {
     const { branches = [] } = code;
@@ -99,7 +99,7 @@ export class RunLines {
   }
 
   /** Returns what the probes reported in a turn. */
-  stepsOf(turn: LoggedTurn): Step[] {
+  stepsOf(turn: LoggedTurn): RecordedStep[] {
     return getOrInsert(this.steps, turn, () =>
       parseReports(turn.probed, this.structure.probes).map(({ probe, result }, position) => ({
         probe,
@@ -111,15 +111,15 @@ export class RunLines {
   }
 
   /** Returns each execution, in a turn, of the statement that starts or continues at a line. */
-  executionsOf(turn: LoggedTurn, place: SourceLine): Step[][] {
+  executionsOf(turn: LoggedTurn, place: SourceLine): RecordedStep[][] {
     const last = this.lastLineOf(place);
-    const isOwn = ({ probe: { file, line } }: Step): boolean =>
+    const isOwn = ({ probe: { file, line } }: RecordedStep): boolean =>
       file === place.file && line >= place.line && line <= last;
     return splitIntoExecutions(this.stepsOf(turn).filter((step) => isOwn(step) && !endsWait(step)));
   }
 
   /** Returns the steps of the same execution of a step's statement. A field of a new object counts as a statement. */
-  executionOf({ turn, probe, position }: Step): Step[] {
+  executionOf({ turn, probe, position }: RecordedStep): RecordedStep[] {
     const isStart = (line: number): boolean => line <= 1 || this.statements.has(`${probe.file}:${line}`);
     let { line } = probe;
     while (probe.kind !== "field" && !isStart(line)) line--;
@@ -145,14 +145,14 @@ export class RunLines {
    * A turn goes on after an async function throws, so the line may run again. If anything ran after its last execution,
    * the one that threw is the one that read the least. If they all read the same, it doesn't matter which.
    */
-  lastExecution(turn: LoggedTurn, place: SourceLine): Step[] | undefined {
+  lastExecution(turn: LoggedTurn, place: SourceLine): RecordedStep[] | undefined {
     // A long loop may also report the end of an earlier pass, which starts with another probe.
     const executions = this.executionsOf(turn, place).filter(([{ probe }], _, all) => probe === all.at(-1)![0].probe);
     const hasThrown = hasFrameAt(turn.frames, place);
     const isFinal = executions.at(-1)?.includes(this.stepsOf(turn).findLast((step) => !endsWait(step))!);
     if (!hasThrown || executions.length === 1 || isFinal) return executions.at(-1);
     const [least, ...others] = executions.sort((a, b) => a.length - b.length);
-    const isAlike = (steps: Step[]): boolean => steps.every(({ result }, i) => result === least[i].result);
+    const isAlike = (steps: RecordedStep[]): boolean => steps.every(({ result }, i) => result === least[i].result);
     return others.some(({ length }) => length > least.length) || others.every(isAlike) ? least : undefined;
   }
 
@@ -229,7 +229,7 @@ export class RunLines {
 }
 
 /** Whether a step is the end of a wait, which is reported as "-" and the wait's id. */
-function endsWait({ probe, result }: Step): boolean {
+function endsWait({ probe, result }: RecordedStep): boolean {
   return probe.kind === "wait" && result.startsWith("-");
 }
 

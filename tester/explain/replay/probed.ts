@@ -13,7 +13,7 @@ export interface Report {
 }
 
 /** A report, and its place in the run. */
-export interface Step extends Report {
+export interface RecordedStep extends Report {
   turn: LoggedTurn;
   /** The step's index among the reports of its turn. It is -1 for a made-up step, which has no values. */
   position: number;
@@ -36,8 +36,8 @@ export function parseReports(probed: string, probes: readonly Probe[]): Report[]
  * Splits the reports of one statement into its executions. A probe reports once in each, and the first probe always
  * starts one.
  */
-export function splitIntoExecutions(reports: readonly Step[]): Step[][] {
-  const executions: Step[][] = [];
+export function splitIntoExecutions(reports: readonly RecordedStep[]): RecordedStep[][] {
+  const executions: RecordedStep[][] = [];
   for (const report of reports) {
     const last = executions.at(-1);
     const isRepeat = [reports[0], ...(last ?? [])].some(({ probe }) => probe === report.probe);

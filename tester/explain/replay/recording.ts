@@ -10,12 +10,12 @@ import { RunLines, type SourceLine } from "./lines-that-ran";
 import type { LoggedTurn } from "./logged-turns";
 import { pathOf } from "./names";
 import type { ProgramStructure } from "./program-structure";
-import type { Step } from "./probed";
+import type { RecordedStep } from "./probed";
 import type { StepLine } from "./ran-line";
 import { Spectrum } from "./spectrum";
 
 /** A step that a report's code frame may mark. */
-export interface AnnotatedStep extends Step {
+export interface AnnotatedStep extends RecordedStep {
   column?: number | undefined;
   note?: string | undefined;
   /** A sentence about what happens at this step. */
@@ -29,7 +29,7 @@ export interface AnnotatedStep extends Step {
 }
 
 /** A moment in a turn: just before the step at `position`. */
-type Moment = Pick<Step, "turn" | "position">;
+type Moment = Pick<RecordedStep, "turn" | "position">;
 
 /** A function is routine if more than this share of the paths through the program include it. */
 const ROUTINE_SHARE = 0.6;
@@ -62,7 +62,7 @@ export class Recording {
   }
 
   /** Returns how specific a step is to its turn. For a condition, that depends on its outcome. */
-  rarityOf({ probe, result }: Step): number {
+  rarityOf({ probe, result }: RecordedStep): number {
     const taken =
       probe.kind === "test"
         ? this.structure.selectedBy(probe).find(({ test }) => `${test!.isTrue}` === result)
@@ -112,7 +112,7 @@ export class Recording {
    * Returns a node's last step before a moment, among those at some probes that pass `fits`. The search ends at the
    * node's boot, or at a turn that may have lost such a step.
    */
-  lastBefore({ turn, position }: Moment, probes: readonly Probe[], fits?: (step: Step) => boolean): Step | undefined {
+  lastBefore({ turn, position }: Moment, probes: readonly Probe[], fits?: (step: RecordedStep) => boolean): RecordedStep | undefined {
     if (probes.length === 0) return undefined;
     // A turn's `probed` text has a line for each report, starting with the probe's number. Most turns have none of
     // these probes, so search that text before parsing it. A first line such as `?12,14` lists the probes whose reports

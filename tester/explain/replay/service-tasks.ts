@@ -18,7 +18,7 @@ import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { languageOfFile } from "../../submission/languages";
 import type { LoggedTurn } from "./logged-turns";
 import { pathOf } from "./names";
-import type { Step } from "./probed";
+import type { RecordedStep } from "./probed";
 import type { Recording } from "./recording";
 import { findReplicaFiles } from "./replica-files";
 
@@ -28,7 +28,7 @@ export type Delivery = EventOf<"apply" | "applySnapshot">;
 export interface Stretch {
   turn: LoggedTurn;
   /** They include the replica's steps, because a task may wait inside the replica. */
-  steps: Step[];
+  steps: RecordedStep[];
   /** Set if the stretch begins a pass. `delivery` is its message, if that is known. */
   pass?: { delivery: Delivery | undefined };
 }
@@ -41,7 +41,7 @@ export function isDelivery(event: TraceEvent): event is Delivery {
 }
 
 /** Returns the id of the wait that a step begins or ends. */
-function waitId({ probe, result }: Step, sign: "+" | "-"): number | undefined {
+function waitId({ probe, result }: RecordedStep, sign: "+" | "-"): number | undefined {
   return probe.kind === "wait" && result.startsWith(sign) ? Math.abs(parseInt(result)) : undefined;
 }
 
@@ -130,9 +130,9 @@ export class ServiceTasks {
    * Returns the stretches of a task up to event `n`, and the waits that it then has open. They include those of the
    * tasks that it starts. A pass ends where the next one begins.
    */
-  follow(first: Stretch, n = Infinity): { stretches: Stretch[]; waits: Step[] } {
+  follow(first: Stretch, n = Infinity): { stretches: Stretch[]; waits: RecordedStep[] } {
     const stretches: Stretch[] = [];
-    const open = new Map<number | undefined, Step>();
+    const open = new Map<number | undefined, RecordedStep>();
     const mayMatter = (turn: LoggedTurn): boolean =>
       [...open.keys()].some((id) => turn.probed.includes(` -${id}\n`)) || (!!first.pass && this.hasPass(turn));
     for (const turn of this.turnsFrom(first.turn).filter((each) => each.n <= n)) {
@@ -148,7 +148,7 @@ export class ServiceTasks {
   }
 
   /** Returns the service's own steps in some stretches. */
-  stepsIn(stretches: readonly Stretch[]): Step[] {
+  stepsIn(stretches: readonly Stretch[]): RecordedStep[] {
     return stretches.flatMap((each) => this.withoutCallbacks(each)).filter(({ probe }) => this.isInService(probe));
   }
 
@@ -170,7 +170,7 @@ export class ServiceTasks {
   private findNewStep(turns: readonly LoggedTurn[]): Probe | undefined {
     const { lines, servers } = this.run;
     const first = turns.findIndex(({ effects }) => effects.some(isDelivery));
-    const stepsOf = (turn: LoggedTurn): Step[] =>
+    const stepsOf = (turn: LoggedTurn): RecordedStep[] =>
       lines.branchesOf(turn).some((branch) => this.isInService(branch))
         ? lines.stepsOf(turn).filter(({ probe }) => this.isInService(probe))
         : [];
@@ -269,10 +269,10 @@ export class ServiceTasks {
    * Returns a stretch's steps without those of unrelated callbacks. A promise's callback runs without a wait, so it
    * starts no stretch of its own. A pass therefore keeps only the functions that it has called.
    */
-  private withoutCallbacks({ steps, pass }: Stretch): Step[] {
+  private withoutCallbacks({ steps, pass }: Stretch): RecordedStep[] {
     const { structure } = this.run;
     if (pass === undefined || languageOfFile(steps[0].probe.file)?.hasThreads) return steps;
-    const nameOf = ({ probe }: Step): string | undefined => structure.functionAround(probe)?.name;
+    const nameOf = ({ probe }: RecordedStep): string | undefined => structure.functionAround(probe)?.name;
     const called = new Set([nameOf(steps[0])]);
     let isAfterCall = false;
     return steps.filter((step) => {

@@ -8,7 +8,7 @@
 import type { Branch } from "../../engine/runtime/program";
 import { withConstantName } from "./constant-names";
 import type { RanLine } from "./lines-that-ran";
-import type { ProbedValue, Step } from "./probed";
+import type { ProbedValue, RecordedStep } from "./probed";
 import type { StepLine } from "./ran-line";
 import type { Recording } from "./recording";
 
@@ -22,7 +22,7 @@ function isClutter({ text }: RanLine): boolean {
 }
 
 /** Returns the branches that hold the steps, that their conditions chose, or that ran inside these without a step. */
-function branchesOf({ code, structure, lines }: Recording, steps: readonly Step[]): Branch[] {
+function branchesOf({ code, structure, lines }: Recording, steps: readonly RecordedStep[]): Branch[] {
   const taskBranches = new Set<Branch>();
   for (const { probe, result } of steps) {
     const chosen = probe.kind === "test" ? structure.selectedBy(probe) : [];
@@ -46,13 +46,13 @@ function isSibling(a: Branch, b: Branch): boolean {
 }
 
 /** Whether a line is a condition whose body never ran in the whole run, such as a check for a killed server. */
-function isIdle({ structure, lines }: Recording, lineSteps: readonly Step[]): boolean {
+function isIdle({ structure, lines }: Recording, lineSteps: readonly RecordedStep[]): boolean {
   const bodies = lineSteps.flatMap(({ probe }) => (probe.kind === "test" ? structure.selectedBy(probe) : []));
   return bodies.some((branch) => branch.kind === "block" && branch.test!.isTrue && lines.countOf(branch) === 0);
 }
 
 /** A line shows the values of its last execution, so it also has that one's outcome. */
-function outcomeOf({ outcome }: RanLine, lineSteps: readonly Step[]): RanLine["outcome"] {
+function outcomeOf({ outcome }: RanLine, lineSteps: readonly RecordedStep[]): RanLine["outcome"] {
   const tests = lineSteps.filter(({ probe }) => probe.kind === "test");
   const isRepeated = tests.length > 1 && tests.every(({ probe }) => probe === tests[0].probe);
   return outcome !== undefined && isRepeated ? (tests.at(-1)!.result as "true" | "false") : outcome;
@@ -73,8 +73,8 @@ function countTurns({ lines }: Recording, { file, line }: RanLine, branches: rea
 function valuesOf(
   run: Recording,
   line: RanLine,
-  lineSteps: readonly Step[],
-  hasValues: (step: Step) => boolean,
+  lineSteps: readonly RecordedStep[],
+  hasValues: (step: RecordedStep) => boolean,
 ): ProbedValue[] {
   const last = lineSteps.findLast(({ probe }) => probe.kind === "read");
   if (last === undefined || !hasValues(last)) return [];
@@ -94,8 +94,8 @@ function valuesOf(
 export function listBranchLines(
   run: Recording,
   branches: readonly Branch[],
-  steps: readonly Step[] = [],
-  hasValues: (step: Step) => boolean = () => true,
+  steps: readonly RecordedStep[] = [],
+  hasValues: (step: RecordedStep) => boolean = () => true,
 ): StepLine[] {
   const isInClutter = (branch: Branch): boolean => CLUTTER.test(run.structure.functionOf(branch).name ?? "");
   // Make up a turn that ran only these branches, in the format that `linesOf` expects: `,3,7`.
@@ -112,6 +112,6 @@ export function listBranchLines(
   });
 }
 
-export function listStepLines(run: Recording, steps: readonly Step[], hasValues?: (step: Step) => boolean): StepLine[] {
+export function listStepLines(run: Recording, steps: readonly RecordedStep[], hasValues?: (step: RecordedStep) => boolean): StepLine[] {
   return listBranchLines(run, branchesOf(run, steps), steps, hasValues);
 }

@@ -9,7 +9,7 @@ import { listed } from "../../base/text/shown";
 import { formatSeconds, type EventOf } from "../../engine/trace/event";
 import { inputsOf, readsOf } from "../replay/flow";
 import { changedField, pathOf } from "../replay/names";
-import type { Step } from "../replay/probed";
+import type { RecordedStep } from "../replay/probed";
 import type { RequestSteps, TrySteps } from "./request-steps";
 import type { ServiceOperation, Try } from "./service-run";
 
@@ -63,7 +63,7 @@ function describeOtherEntry(
   steps: RequestSteps,
   attempt: Try,
   entry: EventOf<"apply">,
-  handler: readonly Step[],
+  handler: readonly RecordedStep[],
 ): string | undefined {
   const { service, entries, run } = steps;
   const other = entries.tryIn(entry);
@@ -73,7 +73,7 @@ function describeOtherEntry(
     boot === undefined ? "" : `, from before ${service.name(entry.server)} restarted at ${formatSeconds(boot.atUs)}`;
   // The handler has registered itself under these values, to be woken later.
   const keys = handler.filter(({ probe }) => changedField(probe)).flatMap((step) => readsOf(run, step));
-  const nameOf = ({ probe }: Step): string => pathOf(probe).at(-1) ?? "";
+  const nameOf = ({ probe }: RecordedStep): string => pathOf(probe).at(-1) ?? "";
   const shared = keys.find((key) => entries.hasField(entry, nameOf(key), key.result));
   const same = shared === undefined ? "" : ` Both have the same ${nameOf(shared)}, ${shared.result}.`;
   return `which holds ${service.describeRequest(other)}${age}.${same}`;
@@ -82,9 +82,9 @@ function describeOtherEntry(
 /** Returns the step at which the apply loop's pass over an entry stored the value of a write in a field. */
 export function findStore(
   { run }: RequestSteps,
-  pass: readonly Step[],
+  pass: readonly RecordedStep[],
   { invoke }: ServiceOperation,
-): Step | undefined {
+): RecordedStep | undefined {
   const value = JSON.stringify(invoke.value ?? "").slice(0, VALUE_PREFIX_LENGTH);
   const changes = pass.filter(({ probe }) => changedField(probe) !== undefined);
   return changes.find((step) => inputsOf(run, step).some(({ result }) => result.startsWith(value)));
@@ -109,7 +109,7 @@ export function describeDivergence(
     // `fork` is the first condition with different outcomes in the two passes. Report the first field before it that
     // they read differently.
     const fork = ownPass.findIndex((step, i) => step.probe.kind === "test" && step.result !== pass.at(i)?.result);
-    const isDifferent = (step: Step, i: number): boolean =>
+    const isDifferent = (step: RecordedStep, i: number): boolean =>
       i < fork && step.probe === pass.at(i)?.probe && step.probe.kind === "read" && step.result !== pass[i].result;
     const at = ownPass.findIndex((step, i) => isDifferent(step, i) && pathOf(step.probe).length > 1);
     if (at < 0) return `${difference}.`;

@@ -10,7 +10,7 @@
 import type { TraceEvent } from "../../engine/trace/event";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { pathOf } from "../replay/names";
-import type { Step } from "../replay/probed";
+import type { RecordedStep } from "../replay/probed";
 import type { StepLine } from "../replay/ran-line";
 import type { Recording } from "../replay/recording";
 import { isDelivery, ServiceTasks, type Delivery, type Stretch } from "../replay/service-tasks";
@@ -19,13 +19,13 @@ import { RequestEntries } from "./request-entries";
 import { ServiceRun, type Try } from "./service-run";
 
 export interface TrySteps {
-  handler: Step[];
+  handler: RecordedStep[];
   /** The message whose pass led to the reply, or else the request's last entry. */
   delivery: Delivery | undefined;
   /** Whether that message holds the request. */
   isOwn: boolean;
   /** The steps of that pass, or of a timer's task that ran before the reply. */
-  others: Step[];
+  others: RecordedStep[];
 }
 
 /** The number of ordinary replies from which the steps that wake a handler are learned. */
@@ -33,7 +33,7 @@ const SAMPLE = 8;
 
 const cache = new WeakMap<Recording, RequestSteps>();
 
-function waitsForIndex(handler: readonly Step[], { index }: Delivery): boolean {
+function waitsForIndex(handler: readonly RecordedStep[], { index }: Delivery): boolean {
   return handler.some(({ probe, result }) => result === `${index}` && /index$/i.test(pathOf(probe).at(-1) ?? ""));
 }
 
@@ -54,18 +54,18 @@ export class RequestSteps {
     return cache.get(run)!;
   }
 
-  ofDelivery(delivery: Delivery): Step[] {
+  ofDelivery(delivery: Delivery): RecordedStep[] {
     const pass = this.tasks.passOver(delivery);
     return pass === undefined ? [] : this.ofPass(pass);
   }
 
   /** Like {@link ofDelivery}, but without the steps of a pass that hasn't ended. */
-  ofWholePass(delivery: Delivery): Step[] {
+  ofWholePass(delivery: Delivery): RecordedStep[] {
     const pass = this.tasks.passOver(delivery);
     return pass !== undefined && this.tasks.hasEnded(pass) ? this.ofPass(pass) : [];
   }
 
-  ofPass(pass: Stretch): Step[] {
+  ofPass(pass: Stretch): RecordedStep[] {
     return this.tasks.stepsIn(this.tasks.follow(pass).stretches);
   }
 
@@ -108,7 +108,7 @@ export class RequestSteps {
   }
 
   /** Several clerks may send equal requests. Then only the index that the handler read tells its entry from theirs. */
-  private isOwn(delivery: Delivery, attempt: Try, handler: readonly Step[]): boolean {
+  private isOwn(delivery: Delivery, attempt: Try, handler: readonly RecordedStep[]): boolean {
     const { entries } = this;
     if (delivery.kind !== "apply" || !entries.isIn(delivery.command, attempt)) return false;
     return (
@@ -121,7 +121,7 @@ export class RequestSteps {
    * are the passes that ran the code that wakes a handler. It prefers the pass over the request's own entry, then the
    * one over the index that the handler waits for, and then pairs passes and replies in order.
    */
-  private findWakingPass(own: Try, turn: LoggedTurn, handler: readonly Step[]): Stretch | undefined {
+  private findWakingPass(own: Try, turn: LoggedTurn, handler: readonly RecordedStep[]): Stretch | undefined {
     const passes = this.tasks.passesIn(turn).filter(({ pass }) => (pass!.delivery?.n ?? Infinity) < own.answer!.n);
     if (turn.effects.filter(isDelivery).length <= 1) return passes.at(0);
     const wakingReports = (this.wakingReports ??= this.learnWakingReports());

@@ -10,7 +10,7 @@ import { readsOf } from "../replay/flow";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { pathOf } from "../replay/names";
 import type { ProgramStructure } from "../replay/program-structure";
-import type { Step } from "../replay/probed";
+import type { RecordedStep } from "../replay/probed";
 import { formatPlace, type Recording } from "../replay/recording";
 import type { BlockingStep } from "./waits";
 
@@ -52,7 +52,7 @@ function forksAt(structure: ProgramStructure, branch: Branch): Fork[] {
  * Whether a condition is like `peer === this.me`. Every program skips itself in a loop over the peers, so that is never
  * the cause.
  */
-function skipsItself(run: Recording, test: Step): boolean {
+function skipsItself(run: Recording, test: RecordedStep): boolean {
   const reads = readsOf(run, test);
   return reads.length === 2 && reads.some(({ probe }) => /^(me|self|id)$/.test(pathOf(probe).at(-1) ?? ""));
 }

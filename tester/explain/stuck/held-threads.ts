@@ -7,7 +7,7 @@ import { parseFrame, type SourcePlace } from "../../engine/trace/stack-frame";
 import { THREAD } from "../../engine/trace/stalls";
 import type { Violation } from "../../laws/violation";
 import { callersOf } from "../replay/flow";
-import { parseReports, type Step } from "../replay/probed";
+import { parseReports, type RecordedStep } from "../replay/probed";
 import type { AnnotatedStep, Recording } from "../replay/recording";
 
 type Stall = EventOf<"stall">;
@@ -39,7 +39,7 @@ export function locateStall(run: Recording, stall: Stall): AnnotatedStep | undef
  * Returns the call that led to a stall, in the innermost function that also holds the thread's previous action. Returns
  * undefined if that action is above the stall in the same function, where the window is already visible.
  */
-function callAround(run: Recording, stall: Stall, held: Step): Step | undefined {
+function callAround(run: Recording, stall: Stall, held: RecordedStep): RecordedStep | undefined {
   const { structure } = run;
   // `stall.did` describes what the thread did before the stall. Its last item ends like `at file:12 (in name)`.
   const [, file, line] = / at (\S+):(\d+) \(in \S+\)$/.exec(stall.did.at(-1) ?? "") ?? [];

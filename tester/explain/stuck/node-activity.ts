@@ -6,7 +6,7 @@ import type { Branch, Probe } from "../../engine/runtime/program";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import type { LoggedTurn } from "../replay/logged-turns";
 import type { ProgramStructure } from "../replay/program-structure";
-import type { Step } from "../replay/probed";
+import type { RecordedStep } from "../replay/probed";
 import { endOf, type Recording } from "../replay/recording";
 
 /** An `await` or a blocking call that has begun. */
@@ -54,7 +54,7 @@ export class NodeActivity {
   }
 
   /** Returns the last step at one of the probes since the boot. */
-  lastStepAt(probes: readonly Probe[]): Step | undefined {
+  lastStepAt(probes: readonly Probe[]): RecordedStep | undefined {
     return this.turnsSinceBoot.length === 0 ? undefined : this.run.lastBefore(endOf(this.turnsSinceBoot[0]), probes);
   }
 
@@ -75,7 +75,7 @@ export class NodeActivity {
   }
 
   /** Returns the step at which a wait began. */
-  stepOf({ turn, probe, id }: Wait): Step {
+  stepOf({ turn, probe, id }: Wait): RecordedStep {
     return this.run.lines.stepsOf(turn).find((step) => step.probe === probe && parseInt(step.result) === id)!;
   }
 }

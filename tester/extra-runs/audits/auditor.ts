@@ -2,9 +2,9 @@
  * Chooses, plays and judges the audits of a passing run. An audit is an extra run that replays the passing run up to
  * some event and then injects new faults, to expose a bug that the test missed.
  *
- * An audit crashes all servers (a power cut), isolates a bare majority, or plays a chain of stories (scripted sequences
- * of faults). The last kind is a continuation audit, and it may include stalls, which are delays of single threads. A
- * story has goals: the situations that it tries to create.
+ * An audit crashes all servers (a power cut), isolates a bare majority, or plays a chain of stories. The last kind is a
+ * continuation audit, and it may include stalls, which are delays of single threads. A story has goals: the situations
+ * that it tries to create.
  *
  * A run is identified by its seed and its edits, a list of changes to its schedule. An audit is one more edit at the
  * end of that list. A failed audit is passed to `Suspicions`, which decides whether it costs points or is only a
@@ -68,10 +68,7 @@ interface BaseRun {
 export class Auditor {
   // The number of audits played so far.
   count = 0;
-  /**
-   * The token (the text that replays a run) of the latest extra run that exceeded a budget and was stopped without a
-   * verdict.
-   */
+  /** The token of the latest extra run that exceeded a budget and was stopped without a verdict. */
   unfinished: string | undefined;
   /** The goals of the planned continuation audits that have passed. */
   readonly goals: GoalResult[] = [];
@@ -127,8 +124,8 @@ export class Auditor {
    * Plays a chain of stories from random events, until it reaches its goals or runs out of attempts. Returns the audit
    * if it fails.
    *
-   * An attempt may break a law (an invariant) without doing harm. That costs points only if it recurs, so the chain
-   * then uses all its attempts, even if it has reached its goals.
+   * An attempt may break a law without doing harm. That costs points only if it recurs, so the chain then uses all its
+   * attempts, even if it has reached its goals.
    */
   private async playUntilGoalsReached(chain: Chain, base: BaseRun, rng: Stream): Promise<Run | undefined> {
     const { suspicions } = this.options;

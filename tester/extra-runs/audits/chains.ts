@@ -1,7 +1,7 @@
 /**
  * Decides which audits a lab part (such as 2B) plays, and deals them out to its tests. An audit is an extra run: it
- * replays a passing run of its test up to some event, and then plays a chain of stories (scripted sequences of faults
- * and checks). The checks "silence" and "loss" are stories too.
+ * replays a passing run of its test up to some event, and then plays a chain of stories. The checks "silence" and
+ * "loss" are stories too.
  *
  * Choosing stories at random would leave most of them to luck. The deal depends only on the settings and the lab parts,
  * so a test plays the same audits when it runs alone or has 0 points. Most audits have one fault and one check, so that
@@ -33,7 +33,7 @@ interface AuditingTest {
   traits: TestTraits;
 }
 
-/** The audits with stalls (delays of single threads) that every lab part plays. */
+/** The audits with stalls that every lab part plays. */
 const STALL_AUDITS: readonly PlannedAudit[] = [
   { chain: ["stall-sweep", "silence"], servers: 3 },
   { chain: ["stall-sweep", "loss"], servers: 3 },
@@ -75,9 +75,9 @@ export function selectChains(test: Scenario, seed: number): Chain[] {
 }
 
 /**
- * Lists the audits of a lab part. It leaves out a story whose situation the part's walks (extra runs with random
- * faults) already create. If the tests of earlier lab parts suit a story at least as well, they have already played it.
- * This part then plays only the story's first audit, or none if the story `isBasic`.
+ * Lists the audits of a lab part. It leaves out a story whose situation the part's walks already create. If the tests
+ * of earlier lab parts suit a story at least as well, they have already played it. This part then plays only the
+ * story's first audit, or none if the story `isBasic`.
  *
  * @param earlier the tests of earlier lab parts that have played audits about the same subject
  */

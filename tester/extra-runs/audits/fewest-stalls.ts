@@ -1,7 +1,6 @@
 /**
- * Removes the stalls (delays of single threads) that a failing audit doesn't need, so that the report can point to the
- * code where a delay does harm. An audit is an extra run that injects faults into a replay of a passing run, from event
- * `n` on.
+ * Removes the stalls that a failing audit doesn't need, so that the report can point to the code where a delay does
+ * harm. An audit is an extra run that injects faults into a replay of a passing run, from event `n` on.
  *
  * An audit with stalls plays in rounds, each with its own stalls. Its `only` lists what to play, by number: 39183 means
  * that stall of round 3, and 30000 means round 3 without any stall.

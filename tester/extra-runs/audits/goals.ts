@@ -1,6 +1,6 @@
 /**
- * Checks from an audit's trace whether its stories (scripted sequences of faults) reached their goals, the situations
- * that they set out to create. Only what happens while a story plays counts toward its goals.
+ * Checks from an audit's trace whether its stories reached their goals, the situations that they set out to create.
+ * Only what happens while a story plays counts toward its goals.
  */
 import type { ContinuationAudit } from "../../engine/trace/edit";
 import type { TraceEvent } from "../../engine/trace/event";

@@ -1,6 +1,6 @@
 /**
  * Chooses where a continuation audit starts. Such an audit replays a passing run up to some event, and from there plays
- * stories (scripted sequences of faults) instead of the rest of the test.
+ * stories instead of the rest of the test.
  */
 import type { Scenario } from "../../course/scenario";
 import type { Stream } from "../../engine/sim/random";

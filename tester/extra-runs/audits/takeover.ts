@@ -1,7 +1,6 @@
 /**
  * Plays the second half of an audit. The passing run has been replayed up to the audit's event, and this code takes
- * over from the scenario: it leaves only a bare majority running, or plays the audit's stories (scripted sequences of
- * faults).
+ * over from the scenario: it leaves only a bare majority running, or plays the audit's stories.
  */
 import type { Scenario } from "../../course/scenario";
 import { traitsOf } from "../../course/test-traits";
@@ -13,7 +12,7 @@ import type { Group, NodeId, TraceEvent } from "../../engine/trace/event";
 import { playBareMajority } from "../scripting/checks/bare-majority";
 import { storyNamed } from "./stories/library";
 import { Operations } from "../scripting/operations";
-import { StoryContext } from "../scripting/story-context";
+import { ScriptContext } from "../scripting/script-context";
 import { playStory, SERVERS_MIN } from "./stories/story";
 import { lengthWithoutPrints } from "./choose";
 import { withoutTimers } from "../../engine/trace/timers";
@@ -32,11 +31,11 @@ export async function playAudit(
 ): Promise<void> {
   const events = cluster.events!;
   const traits = traitsOf(scenario);
-  // A test with a `race` has a single server, which only gets stalls (delays of single threads).
+  // A test with a `race` has a single server, which only gets stalls.
   const servers = traits.race ? cluster.servers : findTargetServers(cluster, audit);
   if (servers === undefined) return;
   const eventCount = lengthWithoutPrints(events.slice(0, audit.n));
-  const context = new StoryContext(cluster, servers, traits, { events, requests, label: `audit_${eventCount}` });
+  const context = new ScriptContext(cluster, servers, traits, { events, requests, label: `audit_${eventCount}` });
   cluster.become(reliable);
   // A power cut or an isolation. Each branch reseeds the random choices, so that an added print can't change them.
   if (audit.kind !== "continuation") {

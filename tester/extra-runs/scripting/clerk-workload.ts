@@ -1,6 +1,6 @@
 /**
- * Issues the client operations of stories (scripted sequences of faults) when the test has a service, and demands that
- * they get answers. workload.ts documents the public methods.
+ * Issues the client operations of stories when the test has a service, and demands that they get answers. workload.ts
+ * documents the public methods.
  *
  * Each operation comes from a clerk, a client of the service. "Other clients" are those of another class, such as a
  * shard controller. A service's `walk` lists operations that are always valid. If it has none, we know of no such

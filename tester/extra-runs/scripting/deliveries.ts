@@ -1,7 +1,4 @@
-/**
- * Reads from a trace which messages arrived late or twice. Stories (scripted sequences of faults) use this to check
- * that they reached their goals.
- */
+/** Reads from a trace which messages arrived late or twice. Stories use this to check that they reached their goals. */
 import type { Delivery, RunView } from "../../laws/goals/run-view";
 
 export function isCopy({ arrived }: Delivery): boolean {

@@ -1,9 +1,6 @@
-/**
- * Helpers for stories (scripted sequences of faults) that make the logs grow, until a server is far behind or the
- * servers compact them.
- */
+/** Helpers for stories that make the logs grow, until a server is far behind or the servers compact them. */
 import type { NodeId } from "../../engine/trace/event";
-import type { StoryContext } from "./story-context";
+import type { ScriptContext } from "./script-context";
 import { HEARTBEAT_MS } from "./times";
 
 /** More entries than most programs send in one message. */
@@ -19,7 +16,7 @@ const ENTRIES_BEFORE_SNAPSHOT = [6, 6, 12];
  * @param counts the numbers of entries to choose from otherwise
  */
 export async function extendLog(
-  { cluster, rng, workload, traits }: StoryContext,
+  { cluster, rng, workload, traits }: ScriptContext,
   leader: NodeId,
   counts = cluster.hasService ? [1, 4] : [1, 4, 4, MANY_ENTRIES],
 ): Promise<void> {
@@ -33,14 +30,14 @@ export async function extendLog(
 }
 
 /** Commits entries until the members have new snapshots. */
-export async function compact(context: StoryContext, leader: NodeId, members: readonly NodeId[]): Promise<void> {
+export async function compact(context: ScriptContext, leader: NodeId, members: readonly NodeId[]): Promise<void> {
   await extendLog(context, leader, ENTRIES_BEFORE_SNAPSHOT);
   await context.untilCaughtUp(members, leader, 2 * HEARTBEAT_MS);
   for (const id of members) if (id !== leader) await context.cluster.snapshot(id);
 }
 
 /** Pauses and cuts off a server while the others commit more entries. If they take snapshots, it then needs one. */
-export async function leaveBehind(context: StoryContext, absent: NodeId, counts?: number[]): Promise<NodeId> {
+export async function leaveBehind(context: ScriptContext, absent: NodeId, counts?: number[]): Promise<NodeId> {
   context.split(context.except(absent));
   context.cluster.pause(absent);
   const leader = await context.waitForLeader(context.except(absent));

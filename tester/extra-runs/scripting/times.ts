@@ -1,7 +1,4 @@
-/**
- * How long a story (a scripted sequence of faults) waits for the usual actions of a protocol. A program that takes
- * longer doesn't fail.
- */
+/** How long a story waits for the usual actions of a protocol. A program that takes longer doesn't fail. */
 
 export const ELECTION_MS = 1_200;
 

@@ -1,6 +1,6 @@
 /**
- * Gives the servers work during a story (a scripted sequence of faults) or a walk. This file submits commands to bare
- * Raft, and clerk-workload.ts issues the operations of a service.
+ * Gives the servers work during a story or a walk. This file submits commands to bare Raft, and clerk-workload.ts
+ * issues the operations of a service.
  */
 import type { ClusterEngine } from "../../engine/cluster/cluster";
 import { Demands } from "../../engine/cluster/demands";

@@ -20,9 +20,9 @@ const FRESH_RUN_EVERY = 2;
  * For each kind of discovery, the search samples this many and continues from the rarest. `met` stands for abstract
  * states. Most branches are common, so their sample is large.
  */
-const CANDIDATES = { met: 4, branches: 40, rules: 2 };
-type CandidateKind = keyof typeof CANDIDATES;
-const KINDS = Object.keys(CANDIDATES) as CandidateKind[];
+const DRAWS = { met: 4, branches: 40, rules: 2 };
+type DiscoveryKind = keyof typeof DRAWS;
+const KINDS = Object.keys(DRAWS) as DiscoveryKind[];
 /** A run with this many edits isn't extended again, because its token would get too long. */
 const EDITS_MAX = 6;
 
@@ -72,7 +72,7 @@ export function walksOf(lab: string): GuidedTest[] {
 }
 
 export class Guide {
-  private readonly lists: Record<CandidateKind, Discovery[]> = { met: [], branches: [], rules: [] };
+  private readonly lists: Record<DiscoveryKind, Discovery[]> = { met: [], branches: [], rules: [] };
   private readonly byName = new Map<string, Discovery>();
   private runs = 0;
 
@@ -101,7 +101,7 @@ export class Guide {
     for (const kind of KINDS) for (const each of reached[kind] ?? []) this.recordDiscovery(kind, each, run);
   }
 
-  private recordDiscovery(kind: CandidateKind, { id, fault }: Reached, run: RunName): void {
+  private recordDiscovery(kind: DiscoveryKind, { id, fault }: Reached, run: RunName): void {
     const known = this.byName.get(`${kind} ${id}`);
     if (known === undefined) return this.add(kind, { id, runs: 1, chosen: 0, run, fault });
     // A run can be forked only at a random fault, and `fault` is 0 before the first one. So prefer a run that had one.
@@ -125,7 +125,7 @@ export class Guide {
     return { runs: this.runs, ...this.lists };
   }
 
-  private add(kind: CandidateKind, discovery: Discovery): void {
+  private add(kind: DiscoveryKind, discovery: Discovery): void {
     this.byName.set(`${kind} ${discovery.id}`, discovery);
     this.lists[kind].push(discovery);
   }
@@ -139,7 +139,7 @@ export class Guide {
     const kinds = KINDS.filter((kind) => this.lists[kind].length > 0);
     if (kinds.length === 0) return undefined;
     const kind = this.rng.pick(kinds);
-    const drawn = Array.from({ length: CANDIDATES[kind] }, () => this.rng.pick(this.lists[kind]));
+    const drawn = Array.from({ length: DRAWS[kind] }, () => this.rng.pick(this.lists[kind]));
     const discovery = drawn.reduce((best, each) => (each.runs + each.chosen < best.runs + best.chosen ? each : best));
     discovery.chosen++;
     return discovery.fault > 0 && parseEdits(discovery.run.edits).length < EDITS_MAX ? discovery : undefined;

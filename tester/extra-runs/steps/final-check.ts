@@ -7,7 +7,7 @@ import { regroup } from "../../engine/faults/regroup";
 import type { NodeId } from "../../engine/trace/event";
 import type { StepOf } from "../../engine/trace/steps";
 import { demandPendingWork } from "../scripting/checks/silence";
-import type { StoryContext } from "../scripting/story-context";
+import type { ScriptContext } from "../scripting/script-context";
 import { ROUND_TRIP_MS } from "../scripting/times";
 import { mustProgress } from "../scripting/workload";
 import type { StepRules } from "./rules";
@@ -22,7 +22,7 @@ type Check = StepOf<"check">;
 
 /** Connects and resumes the members. Of the other servers, only those that are `apart` run. */
 export async function restoreMajority(
-  context: StoryContext,
+  context: ScriptContext,
   { nodes: members, apart }: Check,
   pausable: readonly NodeId[],
 ): Promise<void> {
@@ -44,12 +44,12 @@ export async function restoreMajority(
   );
 }
 
-function groupsOf({ cluster }: StoryContext): (readonly NodeId[])[] {
+function groupsOf({ cluster }: ScriptContext): (readonly NodeId[])[] {
   return cluster.groups?.map(({ servers }) => servers) ?? [cluster.servers];
 }
 
 /** A follower resumes once its leader has sent it something, because an election might free a server that is stuck. */
-async function resume(context: StoryContext, members: readonly NodeId[]): Promise<void> {
+async function resume(context: ScriptContext, members: readonly NodeId[]): Promise<void> {
   const { cluster } = context;
   const leader = context.latestLeader(members);
   if (leader === undefined) return members.forEach((id) => cluster.resume(id));
@@ -60,7 +60,7 @@ async function resume(context: StoryContext, members: readonly NodeId[]): Promis
 }
 
 /** Makes the check's demand. Returns false if it doesn't apply to the servers in their present state. */
-export async function makeFinalDemand(context: StoryContext, check: Check, rules: StepRules): Promise<boolean> {
+export async function makeFinalDemand(context: ScriptContext, check: Check, rules: StepRules): Promise<boolean> {
   const { cluster } = context;
   const slowUs = Math.max(0, ...cluster.servers.map((id) => cluster.server(id).slowUntilUs - cluster.nowUs));
   await cluster.sleep(ROUND_TRIP_MS + slowUs / 1_000);
@@ -70,22 +70,22 @@ export async function makeFinalDemand(context: StoryContext, check: Check, rules
   return groupsOf(context).every(isHealthy) && FINAL_CHECKS[check.demand](context, rules);
 }
 
-async function demandAllWork(context: StoryContext): Promise<true> {
+async function demandAllWork(context: ScriptContext): Promise<true> {
   await context.workload.demandAnswers?.();
   if (context.cluster.groups === undefined) await demandPendingWork(context);
   return demandNewWork(context);
 }
 
-async function demandNewWork({ workload }: StoryContext): Promise<true> {
+async function demandNewWork({ workload }: ScriptContext): Promise<true> {
   await workload.demandProgress();
   return true;
 }
 
 /**
  * The demand of each kind of check. Each returns false if the test doesn't allow it. `isWide` means that the lab part's
- * walks (runs with random faults) have slow links and check all its requirements, so a list may too.
+ * walks have slow links and check all its requirements, so a list may too.
  */
-const FINAL_CHECKS: Record<Check["demand"], (context: StoryContext, rules: StepRules) => Promise<boolean>> = {
+const FINAL_CHECKS: Record<Check["demand"], (context: ScriptContext, rules: StepRules) => Promise<boolean>> = {
   progress: demandAllWork,
   "new-work": demandNewWork,
   heartbeats: async (context, { isWide }) => isWide && demand("heartbeats", context),

@@ -1,5 +1,5 @@
 /**
- * Plays a candidate: a shorter list of steps that the shrinker tries in place of a failing run. The shrinker tries
+ * Plays a guess: a shorter list of steps that the shrinker tries in place of a failing run. The shrinker tries
  * many, so this skips the trace's hash, the narrative and any second run.
  */
 import { cpuMs } from "../../base/platform/cpu-clock";
@@ -11,7 +11,7 @@ import { simulate } from "../kinds";
 import { statsOf } from "../../run/build-outcome";
 import { verdictOfLawResult } from "../../run/verdict";
 
-export async function playCandidate(...run: RunArguments): Promise<RunReply> {
+export async function playGuess(...run: RunArguments): Promise<RunReply> {
   const [{ program }, scenario, seed, edits] = run;
   const before = cpuMs();
   const { failure, cluster, trace, plan } = await simulate(...run);

@@ -18,7 +18,7 @@ import { SERVERS_MAX } from "../../engine/trace/edit";
 
 /**
  * Returns which kinds of steps a list may take. A counterexample must not demand more than the test does, so it may do
- * only what the test does, or one of the test's extra runs (audits and walks).
+ * only what the test does, or one of the test's extra runs.
  */
 function rulesOf(test: Scenario): StepRules {
   // `walkable` has the lab part's values, even in a student's own test, which has no `abilities`.
@@ -68,10 +68,10 @@ function withStepList(test: Scenario, playback: Playback): Scenario {
   };
 }
 
-export const planSteps: Kind = (plan, { candidate }) => {
+export const planSteps: Kind = (plan, { guess }) => {
   const list = plan.edited.last("list")?.list ?? plan.scenario.list;
   if (list === undefined) return plan;
-  const playback = new Playback(list, candidate);
+  const playback = new Playback(list, guess);
   const scenario = withStepList(plan.scenario, playback);
   const steps = withLongOutages(withBursts({ ...plan, scenario, playback, onEarlyEnd: () => playback.cutShort() }));
   // With another cluster size, the steps prove nothing.

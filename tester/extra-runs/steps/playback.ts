@@ -1,17 +1,17 @@
 /**
- * Records which steps of a list, such as a counterexample, applied in one run. If the list is only a candidate that the
+ * Records which steps of a list, such as a counterexample, applied in one run. If the list is only a guess that the
  * shrinker is trying, it also ends a hopeless run early.
  */
 import type { Cluster } from "../../engine/cluster/verbs";
 import { filterSteps, type Step, type StepList, type TimerStep } from "../../engine/trace/steps";
-import type { Candidate } from "../../run/child/child-messages";
+import type { Guess } from "../../run/child/child-messages";
 import { sumBy } from "../../base/sum";
 
-/** A candidate whose timers have run without effect for this long has diverged from the run that it was made from. */
+/** A guess whose timers have run without effect for this long has diverged from the run that it was made from. */
 const WASTED_MAX_MS = 12_000;
 
 export class Playback {
-  /** Whether a candidate ended because its final check took too long. */
+  /** Whether a guess ended because its final check took too long. */
   seemsStuck = false;
   /** The timer steps that have run without the effect that they waited for. */
   readonly ineffectiveTimerSteps: TimerStep[] = [];
@@ -20,7 +20,7 @@ export class Playback {
 
   constructor(
     readonly list: StepList,
-    private readonly candidate?: Candidate,
+    private readonly guess?: Guess,
   ) {}
 
   /** Returns the step's number. */
@@ -57,13 +57,13 @@ export class Playback {
 
   get isHopeless(): boolean {
     return (
-      this.candidate !== undefined && sumBy(this.ineffectiveTimerSteps, ({ withinMs }) => withinMs) > WASTED_MAX_MS
+      this.guess !== undefined && sumBy(this.ineffectiveTimerSteps, ({ withinMs }) => withinMs) > WASTED_MAX_MS
     );
   }
 
-  /** Waits for the final check, or until a candidate seems stuck. */
+  /** Waits for the final check, or until a guess seems stuck. */
   untilStuck(cluster: Cluster, check: Promise<boolean>): Promise<boolean> {
-    const ms = this.candidate?.stuckAfterMs;
+    const ms = this.guess?.stuckAfterMs;
     if (ms === undefined) return check;
     const giveUp = async (): Promise<boolean> => {
       await cluster.sleep(ms);

@@ -10,7 +10,7 @@ import { CALL_DEADLINE_MS } from "../../engine/net/calls";
 import { reliable } from "../../engine/net/profile";
 import type { NodeId } from "../../engine/trace/event";
 import { FINAL_CHECK, type MessageStep, type Step, type StepOf, type TimerStep } from "../../engine/trace/steps";
-import { StoryContext } from "../scripting/story-context";
+import { ScriptContext } from "../scripting/script-context";
 import { ListedClients } from "./clients";
 import { makeFinalDemand, restoreMajority } from "./final-check";
 import { InTransit } from "./in-transit";
@@ -71,7 +71,7 @@ export class Player {
       if (step.kind === "check" || playback.isHopeless) break;
     }
     await this.timers.fireOverdueTimers();
-    // A stall (a delay of one thread) whose thread never came counts as skipped.
+    // A stall whose thread never came counts as skipped.
     for (const number of this.stalls?.awaited.keys() ?? []) playback.skip(number);
   }
 
@@ -252,7 +252,7 @@ export class Player {
     const { cluster, rules, playback } = this;
     const nodes = cluster.servers.filter((id) => listed.nodes.includes(id));
     const step = { ...listed, nodes, apart: cluster.except(...nodes).filter((id) => listed.apart.includes(id)) };
-    const context = new StoryContext(cluster, cluster.servers, rules, {
+    const context = new ScriptContext(cluster, cluster.servers, rules, {
       events: cluster.events!,
       requests: () => [],
       label: COMMAND_LABEL,

@@ -1,5 +1,5 @@
-/** A move of a walk (a run with random faults): makes a server fall behind, and interrupts it while it catches up. */
-import { HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId } from "../audits/stories/kit";
+/** A move of a walk: makes a server fall behind, and interrupts it while it catches up. */
+import { HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId } from "../scripting/kit";
 import { leaveBehind } from "../scripting/log-steps";
 import { SERVERS_MIN } from "../audits/stories/story";
 import type { WalkState } from "./moves";

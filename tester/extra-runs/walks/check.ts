@@ -17,8 +17,8 @@ import {
   SOMETIMES,
   USUALLY,
   type NodeId,
-  type StoryContext,
-} from "../audits/stories/kit";
+  type ScriptContext,
+} from "../scripting/kit";
 import { mustProgress } from "../scripting/workload";
 import type { WalkState } from "./moves";
 import { demand, REQUIREMENTS, type RequirementName } from "./requirements/list";
@@ -136,7 +136,7 @@ async function restoreMajority(
 }
 
 /** The cheapest way to treat the servers outside the majority: nobody reaches them. */
-function isolateOthers(context: StoryContext, members: readonly NodeId[]): void {
+function isolateOthers(context: ScriptContext, members: readonly NodeId[]): void {
   const { cluster } = context;
   context.keepOnly(members);
   // Don't leave them paused under a service: a clerk may wait seconds for a request that is queued at a paused server.
@@ -144,7 +144,7 @@ function isolateOthers(context: StoryContext, members: readonly NodeId[]): void 
 }
 
 /** A paused follower resumes once the leader has sent it something, since its overdue timer would start an election. */
-async function resume(context: StoryContext, [first, ...rest]: readonly NodeId[]): Promise<void> {
+async function resume(context: ScriptContext, [first, ...rest]: readonly NodeId[]): Promise<void> {
   const { cluster } = context;
   const paused = rest.filter((id) => cluster.server(id).paused);
   cluster.resume(first);
@@ -174,7 +174,7 @@ async function demandRandomRequirements(walk: WalkState, costlyPpm: number): Pro
 }
 
 /** Sends a clerk to a running server outside the majority, if it can reach one. It must find its way from there. */
-async function sendClerkToOutsider(context: StoryContext): Promise<void> {
+async function sendClerkToOutsider(context: ScriptContext): Promise<void> {
   const { cluster, rng, servers, workload } = context;
   const outsiders = context
     .except(...(cluster.healthy(servers) ?? servers))

@@ -17,8 +17,8 @@ import {
   SOMETIMES,
   USUALLY,
   type NodeId,
-  type StoryContext,
-} from "../audits/stories/kit";
+  type ScriptContext,
+} from "../scripting/kit";
 import { check, checkMajority, recover } from "./check";
 import { LateMessages } from "./late-messages";
 import { drawMix } from "./mix";
@@ -43,7 +43,7 @@ const STARVING_PPM = percent(40);
 /** Rounds cost more in a large walk, so it has only this many before it grows, and as many afterward. */
 const ROUNDS_AROUND_GROWTH = 3;
 
-function createWalkState(context: StoryContext, walk: EditOf<"walk">): WalkState {
+function createWalkState(context: ScriptContext, walk: EditOf<"walk">): WalkState {
   const { cluster, rng, servers, traits, voters } = context;
   const { extent } = walk;
   const features = featuresOf(walk, traits);
@@ -65,7 +65,7 @@ function createWalkState(context: StoryContext, walk: EditOf<"walk">): WalkState
 }
 
 /** Plays a walk, and leaves the servers healthy. Returns its state, for {@link endWalk}. */
-export async function playWalk(context: StoryContext, walk: EditOf<"walk">): Promise<WalkState> {
+export async function playWalk(context: ScriptContext, walk: EditOf<"walk">): Promise<WalkState> {
   const { cluster, rng, servers, traits } = context;
   const { extent } = walk;
   const state = createWalkState(context, walk);
@@ -110,7 +110,7 @@ async function killAmidFaults(state: WalkState): Promise<void> {
 }
 
 /** Plays one step of a walk with this chance. Each step has its own random choices. */
-async function maybePlayStep({ rng }: StoryContext, ppm: number, play: () => unknown): Promise<void> {
+async function maybePlayStep({ rng }: ScriptContext, ppm: number, play: () => unknown): Promise<void> {
   const nextSeed = rng.int(1, DRAW_MAX);
   if (rng.chance(ppm)) await play();
   rng.restart(0, nextSeed);
@@ -178,7 +178,7 @@ async function playRound(state: WalkState): Promise<void> {
 }
 
 /** Offers commands to the servers that don't lead, like a service that looks for the leader, until the run ends. */
-async function pollFollowers({ cluster, servers, workload }: StoryContext): Promise<void> {
+async function pollFollowers({ cluster, servers, workload }: ScriptContext): Promise<void> {
   for (;;) {
     await cluster.waitUpTo(HEARTBEAT_MS, () => false);
     for (const id of servers)
@@ -186,7 +186,7 @@ async function pollFollowers({ cluster, servers, workload }: StoryContext): Prom
   }
 }
 
-function giveSnapshot({ cluster, rng, traits }: StoryContext, id: NodeId): Promise<void> {
+function giveSnapshot({ cluster, rng, traits }: ScriptContext, id: NodeId): Promise<void> {
   return cluster.snapshot(id, cluster.server(id).applied - rng.pick(traits.hasContinuations ? [0, 0, 1, 3] : [0]));
 }
 
@@ -215,7 +215,7 @@ const WATCHED: Record<"led" | "unled", readonly ((server: Readonly<Server>) => u
 };
 
 /** Waits until a server's state changes. Returns that server, or a random one if nothing changed. */
-async function waitForStateChange({ cluster, rng, servers }: StoryContext): Promise<NodeId> {
+async function waitForStateChange({ cluster, rng, servers }: ScriptContext): Promise<NodeId> {
   const leader = cluster.claimant(servers);
   const hasLeader = leader !== undefined && cluster.healthy(servers)?.includes(leader);
   const watched = rng.pick(hasLeader ? WATCHED.led : WATCHED.unled);

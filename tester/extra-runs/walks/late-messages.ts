@@ -1,6 +1,6 @@
 /**
- * Holds messages during a walk (a run with random faults), and delivers them later or again. It compares whole texts
- * and their lengths but reads no field, so it works with any program's messages.
+ * Holds messages during a walk, and delivers them later or again. It compares whole texts and their lengths but reads
+ * no field, so it works with any program's messages.
  */
 import { addIfNew } from "../../base/add-if-new";
 import type { Hold } from "../../engine/cluster/verbs";
@@ -8,7 +8,7 @@ import { redeliverRandomRequests } from "../../engine/faults/swarm";
 import type { Message, Selector } from "../../engine/net/message";
 import type { NodeId } from "../../engine/trace/event";
 import { EVENLY, OFTEN } from "../scripting/odds";
-import type { StoryContext } from "../scripting/story-context";
+import type { ScriptContext } from "../scripting/script-context";
 import type { Mix } from "./mix";
 
 /** Half of the time, only this many of the latest requests may arrive again. */
@@ -33,7 +33,7 @@ export class LateMessages {
    * @param sparesLoopback whether a server's calls to itself arrive only once, as under the network's random faults
    */
   constructor(
-    private readonly context: StoryContext,
+    private readonly context: ScriptContext,
     among: readonly NodeId[] | undefined,
     private readonly sparesLoopback: boolean,
   ) {

@@ -1,7 +1,6 @@
 /**
- * The random parameters of one walk (a run with random faults): how often each fault strikes, and what work the cluster
- * gets. Each walk leaves out many kinds of fault, so the others meet more often (Groce et al., Swarm Testing, ISSTA
- * 2012).
+ * The random parameters of one walk: how often each fault strikes, and what work the cluster gets. Each walk leaves out
+ * many kinds of fault, so the others meet more often (Groce et al., Swarm Testing, ISSTA 2012).
  */
 import { reliable, unreliable, type NetworkProfile } from "../../engine/net/profile";
 import { ALL_PPM, type Stream } from "../../engine/sim/random";

@@ -12,8 +12,8 @@ import {
   OFTEN,
   USUALLY,
   type NodeId,
-  type StoryContext,
-} from "../audits/stories/kit";
+  type ScriptContext,
+} from "../scripting/kit";
 import type { LateMessages } from "./late-messages";
 import type { Mix } from "./mix";
 import type { NetworkProfile } from "../../engine/net/profile";
@@ -21,7 +21,7 @@ import type { WalkFeatures } from "../versions";
 
 /** The state of one walk, which its moves share. */
 export interface WalkState extends WalkFeatures {
-  context: StoryContext;
+  context: ScriptContext;
   mix: Mix;
   moves: readonly Move[];
   late: LateMessages;
@@ -54,7 +54,7 @@ const confine: Move = (walk, target) => {
 };
 
 /** Draws one of the configurations that may be in force, since a candidate needs only that of its own log. */
-function drawVoters({ rng, voters: { possible } }: StoryContext): Configurations {
+function drawVoters({ rng, voters: { possible } }: ScriptContext): Configurations {
   return possible.majorities.length > 1 ? new Configurations([rng.pick(possible.majorities)]) : possible;
 }
 
@@ -137,7 +137,7 @@ const WEIGHTS = [0, 0, 0, 1, 3];
  * Returns the moves of one walk, repeated by weight. Every walk changes leaders, and crashes servers and changes voters
  * if it may.
  */
-export function drawMoves({ rng, traits, voters }: StoryContext): Move[] {
+export function drawMoves({ rng, traits, voters }: ScriptContext): Move[] {
   const crashes = traits.survivesCrashes ? [crash, crashWithin] : [];
   const changes = voters.mayChange ? [changeVoters, changeVoters] : [];
   const all = [elect, confine, isolate, heal, cut, hold, pause, pauseAll, interruptElection, ...crashes, ...changes];

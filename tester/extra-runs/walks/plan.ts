@@ -11,7 +11,7 @@ import { reliable } from "../../engine/net/profile";
 import type { EditOf } from "../../engine/trace/edit";
 import { endWalk, playWalk } from "./generator";
 import { restThenDemandShortLog } from "./requirements/short-log";
-import { StoryContext } from "../scripting/story-context";
+import { ScriptContext } from "../scripting/script-context";
 import type { AroundWalk, Scenario } from "../../course/scenario";
 import { traitsOf } from "../../course/test-traits";
 import { dimensionsOf } from "./dimensions/list";
@@ -50,8 +50,8 @@ export function walkDimensionsOf(test: Scenario): DimensionName[] {
 
 /**
  * Returns the dimensions in which every grade plays a walk of the maximum size. It leaves out the heavy loads under a
- * service, where stories (scripted sequences of faults) reach them more cheaply. With snapshots, it leaves out `log`,
- * which never gets long, and `outage`, which earlier lab parts have tested.
+ * service, where stories reach them more cheaply. With snapshots, it leaves out `log`, which never gets long, and
+ * `outage`, which earlier lab parts have tested.
  */
 export function dimensionsWalkedToEnd(test: Scenario): DimensionName[] {
   const skipped: DimensionName[] = traitsOf(test).compacts ? ["log", "outage"] : [];
@@ -87,7 +87,7 @@ export function withWalk(test: Scenario, edit: EditOf<"walk"> | undefined): Scen
     cluster.rng.restart(0, edit.draw);
     let walkState: WalkState | undefined;
     await aroundWalk(context, async (group) => {
-      walkState = await playWalk(new StoryContext(cluster, group, traits, past), edit);
+      walkState = await playWalk(new ScriptContext(cluster, group, traits, past), edit);
       if (test.restsAfterWalk) await restThenDemandShortLog(walkState.context);
     });
     if (walkState !== undefined) await endWalk(walkState);

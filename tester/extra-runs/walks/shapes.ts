@@ -1,11 +1,11 @@
 /**
- * For a check within a walk (a run with random faults), picks at random what the other servers do while a majority is
- * healthy (docs/students/limits.md#time-limits).
+ * For a check within a walk, picks at random what the other servers do while a majority is healthy
+ * (docs/students/limits.md#time-limits).
  */
-import { EVENLY, RARELY, type NodeId, type StoryContext } from "../audits/stories/kit";
+import { EVENLY, RARELY, type NodeId, type ScriptContext } from "../scripting/kit";
 
 /** Each other server is down, paused or running, alone or with the rest. Each clerk may reach any of them. */
-export async function applyRandomShape(context: StoryContext, members: readonly NodeId[]): Promise<void> {
+export async function applyRandomShape(context: ScriptContext, members: readonly NodeId[]): Promise<void> {
   const { cluster, rng, traits, workload } = context;
   const others = context.except(...members);
   const paused = others.filter((id) => cluster.isUp(id) && rng.chance(RARELY));

@@ -80,8 +80,7 @@ function drawExtent(dimension: DimensionName, rng: Stream): Extent {
 
 /**
  * Returns one walk at the maximum of each dimension, on the cheapest cluster, since random sizes rarely get there. The
- * quick tier has only the walks that take the place of a story (a scripted audit), and the one with the slowest links,
- * which costs little.
+ * quick tier has only the walks that take the place of a story, and the one with the slowest links, which costs little.
  */
 function largestWalks(test: Scenario, rng: Stream, tier: WalkOptions["walks"]): EditOf<"walk">[] {
   const quickDimensions = ["delay", ...STORIES.flatMap(({ replacedBy = [] }) => replacedBy)];

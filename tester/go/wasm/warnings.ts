@@ -1,8 +1,8 @@
 /**
  * Rewords a failure message for a Go submission: with Go's names, the run's warnings, and no advice about TypeScript.
  *
- * The laws (the invariants that are checked against a trace) word their advice for TypeScript, and `Language.reword`
- * translates it with these functions. go/wording.slow.test.ts checks the result.
+ * The laws word their advice for TypeScript, and `Language.reword` translates it with these functions.
+ * go/wording.slow.test.ts checks the result.
  */
 import { nameIn, type EventOf, type TraceEvent } from "../../engine/trace/event";
 import type { RewordableViolation } from "../../submission/language";

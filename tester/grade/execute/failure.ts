@@ -101,8 +101,8 @@ export async function explainFailureInThread(result: ScenarioResult, sources: st
 }
 
 /**
- * For each broken law (invariant), repeats one failing run to get its trace, if that was dropped as too long. It
- * prefers a run that the student may see.
+ * For each broken law, repeats one failing run to get its trace, if that was dropped as too long. It prefers a run that
+ * the student may see.
  */
 export async function withFirstTraces(suite: SuiteResult, { tests }: LabPlan, runner: Runner): Promise<SuiteResult> {
   const isPublic = ({ scenario, shown }: ScenarioResult): boolean =>

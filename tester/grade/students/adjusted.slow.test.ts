@@ -1,14 +1,14 @@
 /** An adjustment counts as it is written, until its row is removed. */
 import { filesIn } from "../folder/files.fixture";
 import { ADJUSTMENTS, ANN, BOOK, BOTH, courseWith, RAFT, TEAM, TIMES } from "./course.fixture";
-import { cellsIn, expectStory, type Story } from "./stories.fixture";
+import { cellsIn, expectCase, type ClassCase } from "./stories.fixture";
 
 const added = (rows: string) => ({ "out/adjustments.csv": ADJUSTMENTS + rows });
 const total = (row: string) => ({ "out/adjustments.csv": `student,total,reason\n${row}` });
 const RENAMED = { "book.csv": BOOK.replace("Ann A", "Ann Smith").replace("Bob B", "Ann A") };
 
 describe("an adjustment", () => {
-  test.each<Story>([
+  test.each<ClassCase>([
     [
       "goes to the student who has its name now",
       [{ ...BOTH, ...added("Ann A,1,Bonus") }, RENAMED],
@@ -114,7 +114,7 @@ describe("an adjustment", () => {
       ],
       ["exit 0: ann 2/2", "ann  2.5 → 4  tests: Lab 2B wasn't graded before"],
     ],
-  ])("%s", expectStory);
+  ])("%s", expectCase);
 });
 
 test.each([

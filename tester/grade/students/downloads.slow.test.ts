@@ -14,7 +14,7 @@ import {
   WORKSHEET,
   worksheetWith,
 } from "./course.fixture";
-import { BETTER, cellsIn, expectStory, WORSE, type Story } from "./stories.fixture";
+import { BETTER, cellsIn, expectCase, WORSE, type ClassCase } from "./stories.fixture";
 
 const attempt = (files: string, day: number) => ({
   ...worksheetWith(day > 7 ? " - 1 day 10 hours late" : "", day),
@@ -32,7 +32,7 @@ describe("new files", () => {
       .replace("12-09", "12-05"),
   );
 
-  test.each<Story>([
+  test.each<ClassCase>([
     [
       "with a new time get no note",
       [attempt(WORSE, 5), attempt(BETTER, 9)],
@@ -107,7 +107,7 @@ describe("new files", () => {
       [upload(90001, WORSE), { gone: "class", ...better }, { gone: "class", ...upload(90001, WORSE) }],
       ["exit 0: ann 0.6", 'Ann A (ann)  2.4 → 0.6  new files in "aann_1"'],
     ],
-  ])("%s", expectStory);
+  ])("%s", expectCase);
 
   test("from a failed clone replace the old ones", async () => {
     const { at, grade, listed } = courseWith({ ...ANN, "class/ann/README.md": "" });
@@ -119,7 +119,7 @@ describe("new files", () => {
 });
 
 describe("the same files", () => {
-  test.each<Story>([
+  test.each<ClassCase>([
     [
       "get a later time",
       [worksheetWith("", 5), worksheetWith(" - 1 day 10 hours late", 9)],
@@ -149,7 +149,7 @@ describe("the same files", () => {
       ],
       ["exit 0: ann 1.5"],
     ],
-  ])("%s", expectStory);
+  ])("%s", expectCase);
 });
 
 describe("a student whom the download lacks", () => {
@@ -159,7 +159,7 @@ describe("a student whom the download lacks", () => {
   });
   const submitted = sheetWith("Submitted for grading");
 
-  test.each<Story>([
+  test.each<ClassCase>([
     [
       "is listed with the worksheet's status",
       [submitted],
@@ -196,7 +196,7 @@ describe("a student whom the download lacks", () => {
       [submitted, { "out/adjustments.csv": `${ADJUSTMENTS}Bob B,1,Bonus` }],
       ["exit 0: Ann A 1.5"],
     ],
-  ])("%s", expectStory);
+  ])("%s", expectCase);
 
   test("an older version's total for work that the download lacks still counts", async () => {
     const book = `${WORKSHEET}\nParticipant 7,Ann A,,,,\nParticipant 8,Bob B,`;

@@ -1,7 +1,7 @@
 /** Whose a submission is, if names, logins or ids repeat, disagree or change hands. */
 import { filesIn } from "../folder/files.fixture";
 import { ADJUSTMENTS, ANN, BOOK, BOTH, courseWith, gradescopeExport, LATE, RAFT } from "./course.fixture";
-import { BETTER, expectStory, WORSE, type Story } from "./stories.fixture";
+import { BETTER, expectCase, WORSE, type ClassCase } from "./stories.fixture";
 
 const classOf = (...rows: string[]) => ({
   "book.csv": ["name,id,login,Grade", ...rows.map((row) => `${row},`)].join("\n"),
@@ -21,7 +21,7 @@ describe("a submission", () => {
     "roster.csv": "name,id,login\nAnn A,2,ann\nAnn A,1,bob",
   };
 
-  test.each<Story>([
+  test.each<ClassCase>([
     [
       "with a classmate's number waits for a match",
       [{ "class/ann_2/raft.ts": RAFT }],
@@ -132,7 +132,7 @@ describe("a submission", () => {
         'Ann A (ann)  2.4 → 0.6  new files in "888-9001 - Ann A - Dec 6, 2026 912 PM"; note: gets "888-9001 - Ann A - Dec 6, 2026 912 PM" by a guess, because the name is the same',
       ],
     ],
-  ])("%s", expectStory);
+  ])("%s", expectCase);
 
   test.each(["kim1", "kim1@example.edu"])(
     "a submission with the id of a namesake of %s goes to neither",
@@ -196,7 +196,7 @@ describe("a match", () => {
   const both = { ...BOTH, "roster.csv": "login\nann\nbob\n" };
   const moved = { "roster.csv": "login\nann\n", match: ["bob="] };
 
-  test.each<Story>([
+  test.each<ClassCase>([
     [
       "that overrules a login holds for new files",
       [{ "class/ann/raft.ts": WORSE, match: ["ann=bob"] }, { "class/ann/raft.ts": BETTER }],
@@ -227,7 +227,7 @@ describe("a match", () => {
         "Bob B (bob)  1.5 → none  no longer in the class; note: gradebook: the grade was withdrawn, so remove it by hand if the platform has it",
       ],
     ],
-  ])("%s", expectStory);
+  ])("%s", expectCase);
 });
 
 test("a roster's row that fits two namesakes isn't counted as a third student", async () => {

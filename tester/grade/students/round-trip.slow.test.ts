@@ -8,7 +8,7 @@ import { unpackZip } from "../../submission/unpack-zip";
 import { filesIn, folderWith } from "../folder/files.fixture";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { ADJUSTMENTS, ANN, BOOK, BOTH, courseWith, gradescopeExport, LATE, RAFT, TEAM, TIMES } from "./course.fixture";
-import { BETTER, cellsIn, expectStory, type Story, WORSE } from "./stories.fixture";
+import { BETTER, cellsIn, expectCase, type ClassCase, WORSE } from "./stories.fixture";
 
 const zipOf = (files: Record<string, string>): Uint8Array =>
   zipSync(Object.fromEntries(Object.entries(files).map(([path, text]) => [path, strToU8(text)])));
@@ -133,7 +133,7 @@ describe("one student's problem withholds only her grade", () => {
     await expect(courseWith({ ...BOTH, "roster.csv": roster }).grade(LATE)).rejects.toThrow("--date-order");
   });
 
-  test.each<Story>([
+  test.each<ClassCase>([
     [
       "a lost submission",
       [BOTH, { gone: "class/ann" }],
@@ -160,7 +160,7 @@ describe("one student's problem withholds only her grade", () => {
         "Bob B (bob)  1 → none  a row in a table can't be used; note: gradebook: the cell keeps its 1 point",
       ],
     ],
-  ])("%s", expectStory);
+  ])("%s", expectCase);
 });
 
 describe("Moodle's status", () => {
@@ -182,7 +182,7 @@ describe("Moodle's status", () => {
   const reopened = worksheet("Reopened - 1 day 10 hours late", 9);
   const unchanged = ["exit 0: Ann A 1.35, Bob B 1.5"];
 
-  test.each<Story>([
+  test.each<ClassCase>([
     ["a reopened attempt keeps the last time", [first, reopened, {}], unchanged],
     ["and the last files, if the download lacks them", [first, { ...reopened, gone: ANNS }, {}], unchanged],
     [
@@ -214,7 +214,7 @@ describe("Moodle's status", () => {
         "Ann A (ann@example.edu)  1.5  extension: 1 day; note: counts as on time, but the platform shows it as 1 day late",
       ],
     ],
-  ])("%s", expectStory);
+  ])("%s", expectCase);
 
   test("a comparison keeps the files of a reopened attempt too", async () => {
     const { at, grade, write } = courseWith(first);

@@ -19,9 +19,9 @@ interface Command extends Partial<GradeOptions> {
  * A title, the commands, and the outcome of the last one: its exit code with the cells to import, and then its list of
  * changes.
  */
-export type Story = [title: string, steps: (Files | Command)[], outcome: string[]];
+export type ClassCase = [title: string, steps: (Files | Command)[], outcome: string[]];
 
-/** These earn 0.6 and 2.4 points, and any other program earns 1.5. A story uses either these or others. */
+/** These earn 0.6 and 2.4 points, and any other program earns 1.5. A case uses either these or others. */
 export const [WORSE, BETTER] = [0.2, 0.8].map((share) => `${RAFT} // earns ${share}`);
 
 export function cellsIn(csv: string): string {
@@ -34,7 +34,7 @@ export function cellsIn(csv: string): string {
   return students.map((row) => `${row[who]} ${row.filter(isGrade).join("/") || "emptied"}`).join(", ") || "no cells";
 }
 
-export async function expectStory(...[, steps, outcome]: Story): Promise<void> {
+export async function expectCase(...[, steps, outcome]: ClassCase): Promise<void> {
   const { at, write, grade, adjust, merge, imported, listed, lateRule } = courseWith({});
   const usual: Partial<GradeOptions> = JSON.stringify(steps).includes("// earns") ? { seeds: 5 } : {};
   let exitCode;

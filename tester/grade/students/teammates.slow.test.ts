@@ -12,7 +12,7 @@ import {
   TEAM,
   WORKSHEET,
 } from "./course.fixture";
-import { BETTER, cellsIn, expectStory, WORSE, type Story } from "./stories.fixture";
+import { BETTER, cellsIn, expectCase, WORSE, type ClassCase } from "./stories.fixture";
 
 const rosterOf = (...rows: string[]) => ({ "roster.csv": ["login,team,submitted,extension", ...rows].join("\n") });
 const PUNCTUAL = "2026-12-06 10:00";
@@ -47,7 +47,7 @@ describe("a team", () => {
   const split = { ...rosterOf(`ann,owls,${TARDY},`, "bob,,,2"), "class/bob/raft.ts": `${RAFT};` };
   const sheet = `${WORKSHEET}\nParticipant 7,Ann A,,Team 1,,\nParticipant 8,Bob B,${GRANTED},Team 1,,\n`;
 
-  test.each<Story>([
+  test.each<ClassCase>([
     [
       "may span sections",
       [{ ...ANN, "roster.csv": "login,team,section\nann,owls,A\nbob,owls,B" }],
@@ -172,7 +172,7 @@ describe("a team", () => {
         'Bob B (bob)  0.6 → 2.4  new files in "larks_1"',
       ],
     ],
-  ])("%s", expectStory);
+  ])("%s", expectCase);
 });
 
 describe("copies of the same files", () => {
@@ -183,7 +183,7 @@ describe("copies of the same files", () => {
     "book.csv": `${BOOK}Cy C,3,cy,\n`,
   });
 
-  test.each<Story>([
+  test.each<ClassCase>([
     [
       "keep their own times",
       [{ ...COPIES, ...rosterOf("ann,owls,,", `bob,owls,${TARDY},`) }],
@@ -255,7 +255,7 @@ describe("copies of the same files", () => {
         'Bob B (ann)  1.2 → 1.5  submission: now "ann"; time: now on time',
       ],
     ],
-  ])("%s", expectStory);
+  ])("%s", expectCase);
 
   test("one member of a team can be adjusted with a copy of its submission", async () => {
     const { grade, write, imported } = courseWith({
@@ -279,7 +279,7 @@ describe("a co-author", () => {
     ...gradescopeExport(["Ann A", "", "ann"], [name, "", "x@example.org"]),
   });
 
-  test.each<Story>([
+  test.each<ClassCase>([
     [
       "who may be a classmate makes only that classmate wait",
       [pairWith("Bob Other")],
@@ -303,7 +303,7 @@ describe("a co-author", () => {
         'Bob B (bob)  1  no submission; adjustment: +1, "Bonus"',
       ],
     ],
-  ])("%s", expectStory);
+  ])("%s", expectCase);
 });
 
 test.each(["owls", "larks"])("a member of the %s who uploads for two teams needs a match", async (team) => {

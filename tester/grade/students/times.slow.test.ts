@@ -13,7 +13,7 @@ import {
   WORKSHEET,
   worksheetWith,
 } from "./course.fixture";
-import { cellsIn, expectStory, type Story } from "./stories.fixture";
+import { cellsIn, expectCase, type ClassCase } from "./stories.fixture";
 
 const LATE_UPLOAD = { "class/aann_LATE_1_90001_raft.ts": RAFT };
 const GRADESCOPE = { ...gradescopeExport(["Ann A", "", "ann"]), "class/submission_901/raft.ts": RAFT };
@@ -25,7 +25,7 @@ const bookWith = (columns: string, rows: string) => ({
 });
 
 describe("work that the platform flags as late", () => {
-  test.each<Story>([
+  test.each<ClassCase>([
     [
       "has no grade without a time",
       [LATE_UPLOAD],
@@ -70,11 +70,11 @@ describe("work that the platform flags as late", () => {
         'Ann A (Participant 7)  1.35  1 day late; note: gets "Ann A" by a guess, because the name is the same',
       ],
     ],
-  ])("%s", expectStory);
+  ])("%s", expectCase);
 });
 
 describe("the roster's time counts", () => {
-  test.each<Story>([
+  test.each<ClassCase>([
     [
       "against an upload without Canvas's flag",
       [{ "class/aann_1_90001_raft.ts": RAFT, "roster.csv": TIMES }],
@@ -159,7 +159,7 @@ describe("the roster's time counts", () => {
       [{ ...ANN, "class/work/raft.ts": RAFT, "roster.csv": TIMES, match: ["ann=", "work=ann"] }],
       ["exit 0: ann 1.2", "Ann A (ann)  1.2  2 days late", "Bob B (bob)  none  no submission"],
     ],
-  ])("%s", expectStory);
+  ])("%s", expectCase);
 });
 
 describe("an extension", () => {
@@ -167,7 +167,7 @@ describe("an extension", () => {
   const granted = { "class/Ann A/raft.ts": RAFT, "book.csv": sheetWith(GRANTED) };
   const ended = { "book.csv": sheetWith("Submitted for grading - 1 day 10 hours late") };
 
-  test.each<Story>([
+  test.each<ClassCase>([
     [
       "ends if a newer export lacks it",
       [granted, ended],
@@ -217,7 +217,7 @@ describe("an extension", () => {
       ],
       ["exit 0: ann 1.8", "Ann A (ann)  1.5 → 1.8  extension: now on time"],
     ],
-  ])("%s", expectStory);
+  ])("%s", expectCase);
 });
 
 test.each<[string, string, number, boolean]>([

@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { strFromU8, strToU8, unzipSync, zipSync } from "fflate";
 import { build } from "node-xlsx";
 import { ANN, BOTH, courseWith, LATE } from "./course.fixture";
-import { cellsIn, expectStory, type Story } from "./stories.fixture";
+import { cellsIn, expectCase, type ClassCase } from "./stories.fixture";
 
 interface Sheet {
   data: unknown[][];
@@ -147,7 +147,7 @@ test.each([
   );
 });
 
-test.each<Story>([
+test.each<ClassCase>([
   [
     "a header that names the lab part counts, whatever else it says",
     [{ ...ANN, "roster.csv": "login,submitted,extension (not 2A)\nann,2026-12-09 10:00,1" }],
@@ -172,4 +172,4 @@ test.each<Story>([
       "Bob B  1.5  note: gets the gradebook's row of Bob B (bob) by a guess, because the name is the same",
     ],
   ],
-])("%s", expectStory);
+])("%s", expectCase);

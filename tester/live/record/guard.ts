@@ -1,6 +1,6 @@
 /**
- * Periodically checks a running live cluster against the laws (the invariants of its trace). The checks run in a child
- * process, so that they don't block the routing of the cluster's messages.
+ * Periodically checks a running live cluster against the laws. The checks run in a child process, so that they don't
+ * block the routing of the cluster's messages.
  */
 import { resolve } from "node:path";
 import type { Duplex, Readable } from "node:stream";

@@ -1,6 +1,6 @@
 /**
- * Checks the record of a run on real processes against the same laws (invariants) as a simulated run, and turns the
- * outcome into a test result.
+ * Checks the record of a run on real processes against the same laws as a simulated run, and turns the outcome into a
+ * test result.
  */
 import { judgeRun } from "../../protocols/judge-run";
 import { protocolOf } from "../../protocols/protocols";

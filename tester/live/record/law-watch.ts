@@ -1,6 +1,6 @@
 /**
- * Checks a running live cluster against the laws (the invariants of its trace) while its processes are still writing
- * their records. guard.ts runs it in a child process.
+ * Checks a running live cluster against the laws while its processes are still writing their records. guard.ts runs it
+ * in a child process.
  */
 import type { LawResult } from "../../laws/violation";
 import { createLawChecker } from "./judged-record";

@@ -45,11 +45,11 @@ export function renderCounterexample(
   options: FailureOptions,
 ): Shown[] {
   const { width = WIDTH } = options;
-  const { story } = buildCodeContext(result);
+  const { narrative } = buildCodeContext(result);
   const explained = original ?? result;
   const codeContext = findCode(explained);
   return [
-    ...(story === undefined ? [] : [line``, ...renderNarrativeLines(story, width)]),
+    ...(narrative === undefined ? [] : [line``, ...renderNarrativeLines(narrative, width)]),
     ...textSection(original === undefined ? [] : [ORIGINAL_RUN_NOTE], width),
     line``,
     ...renderBriefFailure(explained.runReport!, { ...options, codeContext }, CAUSE_AND_CODE_ROWS),

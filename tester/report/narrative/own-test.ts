@@ -19,7 +19,7 @@ const COMMENT_WIDTH = 110;
 function deriveSettings(scenario: Scenario, list: StepList, { seed, stats }: RunOutcome): MySettings {
   const { groups, snapshotEvery, maxRaftState, asksOnce, bootWithinMs, isPunctual, hasCloseDraws } = scenario;
   // The list may use faults that the test's own script doesn't, because it may come from an audit (a passing run given
-  // new faults) or a walk (random faults).
+  // new faults) or a walk.
   const faults = new Set(faultsOf(scenario));
   if (scenario.abilities?.isAudited) faults.add("pause");
   if (scenario.abilities?.walkEvents && list.steps.some(({ kind }) => kind === "duplicate")) faults.add("duplicate");

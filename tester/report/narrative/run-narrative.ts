@@ -1,9 +1,6 @@
 /**
  * Builds a run's narrative: a few numbered steps that show what led to its failure. The terminal, the timeline page and
  * the animation all show it.
- *
- * Names in this folder call the narrative a "story". It has nothing to do with the scripted faults in
- * tester/extra-runs/.
  */
 import { shouldThrowHiddenErrors } from "../../base/fault";
 import { brief } from "../../engine/trace/brief";
@@ -41,7 +38,7 @@ interface Context {
   /** The line of the student's code that the report's code frame shows. */
   site?: Site | undefined;
   /** A counterexample's narrative of its whole run. */
-  story?: Narrative | undefined;
+  narrative?: Narrative | undefined;
   /**
    * The sentences that say who is stuck where. `isLocked` is set if the cause is a lock that is never released, or a
    * reader of applyCh that has stopped.
@@ -72,7 +69,7 @@ export function buildRunNarrative(
 ): RunNarrative {
   const { violation } = runReport.run;
   try {
-    const run = context.story?.run ?? new NarratedRun(messagePhrasesIn(events), SLOW_US);
+    const run = context.narrative?.run ?? new NarratedRun(messagePhrasesIn(events), SLOW_US);
     const narrative = violation === undefined ? narratePassingRun(run) : narrateFailingRun(run, runReport, context);
     const kinds = new ClientKinds(run.servers, events);
     for (const step of narrative.steps) step.text = kinds.addKinds(step.text);
@@ -97,7 +94,7 @@ function narratePassingRun(run: NarratedRun): RunNarrative {
  * first rule of the protocol that was broken, or may have been.
  */
 function narrateFailingRun(run: NarratedRun, runReport: RunReport, context: Context): RunNarrative {
-  const { site, story } = context;
+  const { site, narrative } = context;
   const violation = runReport.run.violation!;
   const {
     origin,
@@ -112,7 +109,7 @@ function narrateFailingRun(run: NarratedRun, runReport: RunReport, context: Cont
   const start = missesRate(runReport.run) ? findStartOfWait(run.events) : undefined;
   const blame: Blame = { violation, diagnosis: runReport.diagnosis, end, cause, code, start };
   const runNarrative =
-    story === undefined ? narrateSelectedEvents(run, blame, context) : narrateCounterexample(story, blame);
+    narrative === undefined ? narrateSelectedEvents(run, blame, context) : narrateCounterexample(narrative, blame);
   const mark = (event: TraceEvent | undefined, change: Partial<NarrativeStep>): unknown =>
     event && Object.assign(runNarrative.steps[runNarrative.indexOf(event)] ?? {}, change);
   mark(cause, { kind: "suspect", nodes: cause && "server" in cause ? [cause.server] : [] });

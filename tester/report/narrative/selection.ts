@@ -2,8 +2,8 @@
  * Chooses the events of a failed run that explain the failure, and orders them by importance. run-narrative.ts turns as
  * many as fit on a screen into the numbered steps of the run's narrative.
  *
- * The violation says which law (an invariant) failed. The diagnosis has the rules of the protocol that were `broken`,
- * observed `facts`, and its own list of key events (`story`). An event's `n` is its index in the trace.
+ * The violation says which law failed. The diagnosis has the rules of the protocol that were `broken`, observed
+ * `facts`, and its own list of key events (`story`). An event's `n` is its index in the trace.
  */
 import { groupBy } from "../../base/group-by";
 import { serverOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";

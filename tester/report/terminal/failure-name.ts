@@ -7,10 +7,7 @@ import { parseEdits } from "../../engine/trace/edit";
 import type { RunOutcome } from "../../run/outcome";
 import { describeAudit } from "../audit-note";
 
-/**
- * A walk (random faults from the start) and a counterexample (a list of steps) replace the test's script, so the title
- * says nothing about them.
- */
+/** A walk and a counterexample (a list of steps) replace the test's script, so the title says nothing about them. */
 export function failureName(title: string, run: RunOutcome): Shown {
   const kinds = parseEdits(run.edits).map(({ kind }) => kind);
   if (kinds.includes("list")) return line`a counterexample`;

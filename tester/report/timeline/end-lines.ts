@@ -8,7 +8,7 @@
  */
 import type { Site } from "../../explain/locate/site";
 import type { RunLines } from "../../explain/replay/lines-that-ran";
-import type { Step } from "../../explain/replay/probed";
+import type { RecordedStep } from "../../explain/replay/probed";
 import { conditionNote } from "../../explain/replay/ran-line";
 import type { Recording } from "../../explain/replay/recording";
 import { formatValues } from "../html-frame";
@@ -44,7 +44,7 @@ export function collectEndLines(recording: Recording, end: MessageEnd, site: Sit
     const allExecutions = part === "continuation" ? [] : runLines.executionsOf(turn, ran);
     const inPass = allExecutions.filter(([{ position }]) => pass && pass.after < position && position <= pass.until);
     const executions = inPass.length > 0 ? inPass : allExecutions;
-    const valuesIn = (execution: Step[] | undefined): string =>
+    const valuesIn = (execution: RecordedStep[] | undefined): string =>
       formatValues(runLines.valuesOf(turn, ran, execution ?? []));
     const values = allExecutions.length === 0 ? "" : valuesIn(inPass.at(-1) ?? runLines.lastExecution(turn, ran));
     const varies = values !== "" && executions.some((each) => valuesIn(each) !== values);
@@ -91,7 +91,7 @@ function replyIn(wait: string | undefined): string | undefined {
  */
 function passOfSite(runLines: RunLines, { turn }: MessageEnd, site: Site): Pass | undefined {
   const executions = runLines.executionsOf(turn, site);
-  const isFramed = (execution: Step[]): boolean =>
+  const isFramed = (execution: RecordedStep[]): boolean =>
     runLines.valuesOf(turn, site, execution).every(({ value }, i) => site.values?.at(i)?.value.startsWith(value));
   const i = executions.findLastIndex(isFramed);
   if (i < 0 || executions.length === 1) return undefined;

@@ -176,7 +176,7 @@ export function buildTimelineReport(drawnRun: DrawnRun, eventsMax = EVENTS_MAX):
       replicaClass: isServiceRun(events) ? replica.className : undefined,
       lanes: narrative.lanes,
       // Only a counterexample has a narrative of its whole run.
-      isWhole: codeContext.story && true,
+      isWhole: codeContext.narrative && true,
       omitted,
     },
   };

@@ -42,7 +42,7 @@ export interface RunRequest extends RunName {
   /** Requests the points in the run's first `within` events at which it could have gone differently. */
   choices?: { within: number; mayCrash: boolean };
   /** Set for a list of steps that the shrinker tries. The reply then has only a brief outcome, and `played`. */
-  candidate?: Candidate;
+  guess?: Guess;
   /**
    * Requests a check of whether a violation does real harm (harm.ts). Audits and walks always get it; this extends it
    * to another run, such as a shrunk copy of one.
@@ -87,7 +87,7 @@ export interface RunReply {
    */
   beginning?: string | undefined;
   choices?: RunChoices | undefined;
-  /** For a candidate: the text of the steps that applied, and whether its final check seems unmet. */
+  /** For a guess: the text of the steps that applied, and whether its final check seems unmet. */
   played?: { applied: string; isStuck: boolean } | undefined;
   runSize?: RunSize | undefined;
   abstractStates?: AbstractState[] | undefined;
@@ -153,7 +153,7 @@ export const POSITION_FD = 4;
 export const POSITION_MAX_BYTES = 65_536;
 
 /** Marks a run as a guess of the shrinker. Its outcome is no verdict. */
-export interface Candidate {
+export interface Guess {
   /** How long the final check may take before the run counts as stuck. By default, it gets its whole time limit. */
   stuckAfterMs?: number | undefined;
 }

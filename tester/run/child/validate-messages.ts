@@ -95,7 +95,7 @@ const positionReport = z.object({
 /** Maps each optional field of a reply to the request field that asks for it. */
 const REQUESTED_BY = {
   choices: "choices",
-  played: "candidate",
+  played: "guess",
   runSize: "runSize",
   abstractStates: "abstractStates",
   faultsAtUs: "abstractStates",
@@ -111,7 +111,7 @@ function isSameRun(request: RunName, run: RunName): boolean {
 
 function checkReply(request: RunRequest, { outcome, trace, ...extras }: RunReply): void {
   const { verdict, violation, traceHash } = outcome;
-  const isHashSkipped = (request.candidate || (request.skipsHash && verdict === "pass")) && traceHash === "";
+  const isHashSkipped = (request.guess || (request.skipsHash && verdict === "pass")) && traceHash === "";
   if (!isHashSkipped && !/^[0-9a-f]{64}$/.test(traceHash)) throw new InvalidMessage("traceHash is not a hash");
   const isBroken = verdict === "fail" || verdict === "not-started";
   if (isBroken !== (violation !== undefined)) throw new InvalidMessage("verdict and violation contradict each other");

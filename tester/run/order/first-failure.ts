@@ -2,8 +2,7 @@
  * Picks the failure that a student reads first, long before the suite ends. This affects no test's final result.
  *
  * A `Tally` tracks one test's runs. Its "twin" is a second tally that plays only the ordinary runs, without the audits
- * and walks (extra runs with injected faults) that follow them. An "early run" is a seed that failed last time, and is
- * played first (run-order.ts).
+ * and walks that follow them. An "early run" is a seed that failed last time, and is played first (run-order.ts).
  *
  * After the first failure, one worker goes through the other tests' ordinary runs, to look for a simpler one. How long
  * it looks is counted in events, so the choice doesn't depend on the machine.
@@ -21,7 +20,7 @@ import { twinsIn, type Round } from "./run-order";
 import { Tally } from "./tally";
 
 /** The suite's first failure, and the runs that may fail in a simpler way. */
-export interface Candidates {
+export interface FailuresToChooseFrom {
   failure: ScenarioResult;
   /** Whether `failure` is an early run, which failed last time too. */
   isRepeated: boolean;
@@ -30,7 +29,7 @@ export interface Candidates {
 }
 
 /** Returns the failure to show, or undefined if the choice needs the tests' complete results. */
-export type Chooser = (candidates: Candidates) => Promise<ScenarioResult | undefined>;
+export type Chooser = (failures: FailuresToChooseFrom) => Promise<ScenarioResult | undefined>;
 
 /** What the search needs from its suite. */
 export interface SearchedSuite {
@@ -44,7 +43,7 @@ export interface SearchedSuite {
 }
 
 /** The first failure in the order of the runs, and the tally that it belongs to. */
-type LeadingFailure = Omit<Candidates, "others"> & { tally: Tally };
+type LeadingFailure = Omit<FailuresToChooseFrom, "others"> & { tally: Tally };
 
 /**
  * Whether a result can be the first failure. A twin's run that breaks only laws that the course's original tests don't

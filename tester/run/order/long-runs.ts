@@ -1,6 +1,6 @@
 /**
- * Starts the tests with walks (extra runs with random faults) early. They take longest, so the other child processes
- * would sit idle if they started last.
+ * Starts the tests with walks early. They take longest, so the other child processes would sit idle if they started
+ * last.
  */
 import { walkEventsOf } from "../../course/scenario";
 import { findScenario } from "../../course/registry";

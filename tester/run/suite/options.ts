@@ -102,7 +102,7 @@ interface SuiteDisplay {
   early?: readonly EarlyRun[];
   /**
    * Picks the failure for the listener's `early`, once an early run or a test has failed. With it, the tests' own runs
-   * come before their audits and walks (extra runs with injected faults).
+   * come before their audits and walks.
    */
   chooseFirst?: Chooser | undefined;
   /** Called once for each lab part with failures, after its last scenario. */

@@ -83,7 +83,7 @@ export function describeDisagreement(grade: Grade, runs: readonly RunVerdict[]):
   const counterexampleToken = test?.failure?.counterexample?.token;
   if (runs.some(({ token, verdict }) => token === counterexampleToken && verdict === "pass"))
     return "This result differs from the grade. In the grading, this counterexample failed.";
-  // Case 2: the grade's failing run passes here, or breaks a different law (invariant).
+  // Case 2: the grade's failing run passes here, or breaks a different law.
   const rerunOfFailure = runs.find(({ token }) => token === test?.failure?.token);
   if (rerunOfFailure !== undefined && rerunOfFailure.violation?.law !== test!.failure!.violation.law)
     return `This result differs from the grade, although the token is the same. ${describeRecordedResult(grade, testName)} The student's report page has its message.`;

@@ -26,8 +26,7 @@ type FactFinder = (ending: Ending) => Fact[];
 const PROGRESS_FINDERS: readonly FactFinder[] = [describeUnstableLeadership, replicationFacts];
 
 /**
- * The finders for each law (an invariant) or demand (progress required in time), in the order in which the report lists
- * their facts.
+ * The finders for each law or demand (progress required in time), in the order in which the report lists their facts.
  */
 const FINDERS_BY_LAW: Readonly<Partial<Record<string, readonly FactFinder[]>>> = {
   leader: [lostLeaderFacts, electionFacts],

@@ -1,4 +1,4 @@
-/** Looks up stories (scripted sequences of faults) by the names that they have in replay tokens. */
+/** Looks up stories by the names that they have in replay tokens. */
 import { filterEdits, parseEdits } from "../../../engine/trace/edit";
 import { RETIRED } from "../../versions";
 import * as listed from "./list";

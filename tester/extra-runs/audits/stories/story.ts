@@ -11,7 +11,7 @@ import type { NodeId } from "../../../engine/trace/event";
 import type { Goal } from "../../../laws/goals/goal";
 import type { Family } from "../../../score/families";
 import type { Feature, TestTraits, Subject } from "../../../course/traits";
-import type { StoryContext } from "../../scripting/story-context";
+import type { ScriptContext } from "../../scripting/script-context";
 import type { DimensionName } from "../../../engine/trace/dimensions";
 
 export interface Story {
@@ -62,7 +62,7 @@ export interface Story {
    */
   keepsFaults?: true;
   /** Plays the story. Faults may remain in place at the end. */
-  play: (context: StoryContext, leader: NodeId) => Promise<unknown>;
+  play: (context: ScriptContext, leader: NodeId) => Promise<unknown>;
 }
 
 export const SERVERS_MIN = 3;
@@ -73,7 +73,7 @@ export function fits({ needs = [], serversMin = SERVERS_MIN }: Story, traits: Te
 
 /** Plays a story on a cluster in any state. The messages that it has left in `context.hold` arrive at its end. */
 export async function playStory(
-  context: StoryContext,
+  context: ScriptContext,
   { keepsFaults, play }: Pick<Story, "keepsFaults" | "play">,
 ): Promise<void> {
   if (!keepsFaults) await context.endFaults();

@@ -1,12 +1,9 @@
-/**
- * A story (a scripted sequence of faults) that checks that nothing committed is lost when only a bare majority, without
- * the leader, keeps running.
- */
+/** A story that checks that nothing committed is lost when only a bare majority, without the leader, keeps running. */
 import { LEADER_WITHIN_MS } from "../../../engine/cluster/bounds";
 import type { Audit } from "../../../engine/trace/edit";
 import { mustProgress } from "../workload";
 import { silence } from "./silence";
-import { OPERATION_MS, SOMETIMES, type NodeId, type StoryContext, type Story } from "../../audits/stories/kit";
+import { OPERATION_MS, SOMETIMES, type NodeId, type ScriptContext, type Story } from "../kit";
 
 /** The servers that have applied the fewest entries survive. */
 export const bareMajority: Story = {
@@ -31,7 +28,7 @@ export const bareMajority: Story = {
  * Keeps only the audit's `members` running, and demands progress. The first member campaigns first. Finally, all
  * servers come back.
  */
-export async function playBareMajority(context: StoryContext, audit: Omit<Audit, "n">): Promise<void> {
+export async function playBareMajority(context: ScriptContext, audit: Omit<Audit, "n">): Promise<void> {
   const { cluster, rng, servers } = context;
   const members = context.majorityWith(audit.members.filter((id) => servers.includes(id)));
   if (cluster.groups !== undefined) return cutPowerToGroup(context, members);
@@ -46,7 +43,7 @@ export async function playBareMajority(context: StoryContext, audit: Omit<Audit,
 }
 
 async function runOnly(
-  context: StoryContext,
+  context: ScriptContext,
   members: readonly NodeId[],
   kind: Audit["kind"] = "isolation",
 ): Promise<void> {
@@ -65,14 +62,14 @@ async function runOnly(
 }
 
 /** If too few servers still have their logs, they only run for a while. */
-function demandProgress({ cluster, servers, traits, workload }: StoryContext): Promise<void> {
+function demandProgress({ cluster, servers, traits, workload }: ScriptContext): Promise<void> {
   if (!mustProgress(cluster, servers)) return cluster.waitUpTo(OPERATION_MS, () => false);
   // A service with a `walk` has operations that are always valid, so a reply is required.
   return workload.demandProgress(traits.walk && true);
 }
 
 /** Pending operations keep running. The test may have left faults in other groups, so only the laws check this. */
-async function cutPowerToGroup(context: StoryContext, members: readonly NodeId[]): Promise<void> {
+async function cutPowerToGroup(context: ScriptContext, members: readonly NodeId[]): Promise<void> {
   const { cluster, servers, workload } = context;
   const group = cluster.groups!.find((each) => each.servers.includes(servers[0]))!;
   cluster.step(`audit: ${group.name} loses power, and the tester restarts ${cluster.name(...members)}`);

@@ -1,5 +1,5 @@
-/** A story (a scripted sequence of faults) that checks what the servers have saved: all of them crash and restart. */
-import { goal, type Story } from "../../audits/stories/kit";
+/** A story that checks what the servers have saved: all of them crash and restart. */
+import { goal, type Story } from "../kit";
 
 export const reboot: Story = {
   name: "reboot",

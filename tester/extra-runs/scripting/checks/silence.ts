@@ -4,7 +4,7 @@
  */
 import { BACKUP_PER_ENTRY_MS, UNAPPLIED_MAX } from "../../../engine/cluster/bounds";
 import { demandsOn, mustProgress } from "../workload";
-import type { NodeId, StoryContext, Story } from "../../audits/stories/kit";
+import type { NodeId, ScriptContext, Story } from "../kit";
 import { Demands } from "../../../engine/cluster/demands";
 
 /**
@@ -29,7 +29,7 @@ export const silence: Story = {
  * Requires every server to apply what the leader has applied. It can't require more, because a new leader may not know
  * what is committed until it gets a command (Raft §5.4.2).
  */
-export async function demandCatchingUp(context: StoryContext): Promise<void> {
+export async function demandCatchingUp(context: ScriptContext): Promise<void> {
   const { cluster, servers } = context;
   const demands = demandsOn(cluster, servers);
   for (let leaders = 0; leaders < LEADERS_MAX; leaders++) {
@@ -53,13 +53,13 @@ export async function demandCatchingUp(context: StoryContext): Promise<void> {
 }
 
 /** Whether a server may have reached the index. The tester can't read a service's snapshot, so any snapshot counts. */
-function mayHaveApplied({ cluster }: StoryContext, id: NodeId, index: number): boolean {
+function mayHaveApplied({ cluster }: ScriptContext, id: NodeId, index: number): boolean {
   const { applied, disk } = cluster.server(id);
   return applied >= index || !cluster.remembers(id) || (cluster.hasService && disk.snapshot !== undefined);
 }
 
 /** Requires the leader to finish the work that it has, without a new command. */
-export async function demandPendingWork(context: StoryContext): Promise<void> {
+export async function demandPendingWork(context: ScriptContext): Promise<void> {
   const { cluster, traits } = context;
   if (traits.subject === "log") {
     const demands = new Demands(cluster);

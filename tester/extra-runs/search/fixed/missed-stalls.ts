@@ -1,6 +1,6 @@
 /**
- * Detects a replay that passes without playing the stalls (delays of single threads) that its token lists. Such a pass
- * says nothing about the failure.
+ * Detects a replay that passes without playing the stalls that its token lists. Such a pass says nothing about the
+ * failure.
  */
 import { isStall, findStallSpans } from "../../../engine/trace/stalls";
 import { filterEdits, parseEdits } from "../../../engine/trace/edit";

@@ -109,7 +109,7 @@ export function dropCycle(isStart: (step: Step) => boolean): Reduction {
     const keys = list.steps.map((step) =>
       ["kind", "node", "peer", "method"].map((field) => step[field as keyof Step]).join(),
     );
-    const candidates = list.steps.flatMap((first, from) => {
+    const lists = list.steps.flatMap((first, from) => {
       const to = keys.indexOf(keys[from], from + 1);
       if (to < 0 || !isStart(first)) return [];
       const clerks = nodesOf(first).filter((node) => node >= list.servers);
@@ -118,7 +118,7 @@ export function dropCycle(isStart: (step: Step) => boolean): Reduction {
         withoutSteps(list, (step, at) => at >= from && at < to && nodesOf(step).includes(clerks[0]));
       return clerks.length > 0 ? [own, all] : [all];
     });
-    return candidates.reverse();
+    return lists.reverse();
   };
 }
 

@@ -106,7 +106,7 @@ export class Shrinker {
   }
 
   /**
-   * Applies each reduction. To save time, a candidate's final check for progress is cut short, so the result is then
+   * Applies each reduction. To save time, a guess's final check for progress is cut short, so the result is then
    * tested with the whole time limit. If it only seemed stuck, the reduction starts over with a longer limit.
    */
   private async apply(...reductions: readonly Reduction[]): Promise<void> {
@@ -122,21 +122,21 @@ export class Shrinker {
   }
 
   private async reduce(reduction: Reduction): Promise<void> {
-    let candidates = reduction(this.best.list);
-    for (let at = 0; at < candidates.length;) {
-      if (await this.tryCandidate(candidates[at]())) candidates = reduction(this.best.list);
+    let guesses = reduction(this.best.list);
+    for (let at = 0; at < guesses.length;) {
+      if (await this.tryGuess(guesses[at]())) guesses = reduction(this.best.list);
       else at++;
     }
   }
 
   /**
-   * Makes a candidate the best list if it is lighter and seems to fail on all seeds. `guess` returns only the steps
+   * Makes a guess the best list if it is lighter and seems to fail on all seeds. `guess` returns only the steps
    * that applied, so the list may shrink further.
    */
-  private async tryCandidate(candidate: StepList): Promise<boolean> {
+  private async tryGuess(guess: StepList): Promise<boolean> {
     const { seeds } = this.best;
-    if (weightOf(candidate) > weightOf(this.best.list)) return false;
-    const list = await this.trials.guess(candidate, seeds[0]);
+    if (weightOf(guess) > weightOf(this.best.list)) return false;
+    const list = await this.trials.guess(guess, seeds[0]);
     if (list === undefined || weightOf(list) >= weightOf(this.best.list)) return false;
     for (const seed of seeds) if (!(await this.trials.guess(list, seed))) return false;
     this.best = { list, seeds };

@@ -16,10 +16,10 @@ export interface ShrinkPlan extends Pick<SearchPlan, "run" | "budgets" | "progre
   signal?: AbortSignal;
 }
 
-/** Ends the search: the budget is spent, the user has stopped it, or a candidate has run away. */
+/** Ends the search: the budget is spent, the user has stopped it, or a guess has run away. */
 export class OutOfBudget extends Error {}
 
-/** How long a candidate's final check may take. If that has misled the search, the next limit applies. */
+/** How long a guess's final check may take. If that has misled the search, the next limit applies. */
 const STUCK_AFTER_MS = [2_500, 9_000];
 
 export class Trials {
@@ -71,7 +71,7 @@ export class Trials {
     if (!isPlayable(list, edits)) return undefined;
     const { budgets = [], signal } = this.plan;
     if (signal?.aborted || budgets.some(({ isSpent }) => isSpent)) throw new OutOfBudget();
-    const reply = await this.run({ ...this.name, seed, edits, trace: "never", candidate: { stuckAfterMs } });
+    const reply = await this.run({ ...this.name, seed, edits, trace: "never", guess: { stuckAfterMs } });
     // A run that the watchdog has ended took seconds, and others like it would follow.
     if (reply.played === undefined) throw new OutOfBudget();
     const applied = this.failsAlike(reply, reply.played.isStuck) ? parseStepList(reply.played.applied) : undefined;

@@ -15,7 +15,7 @@ export function isWorthShrinking(
   events: readonly TraceEvent[],
   violation: Pick<Violation, "servers" | "traffic">,
 ): boolean {
-  // Each candidate would repeat the flood, and the search would take minutes.
+  // Each guess would repeat the flood, and the search would take minutes.
   if (events.length > LONG_EVENTS && events.at(-1)!.kind === "overrun") return false;
   const nodes = violation.servers;
   const isOwn = (event: TraceEvent): boolean => nodes.length === 0 || nodes.includes(serverOf(event));

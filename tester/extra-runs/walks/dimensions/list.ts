@@ -1,9 +1,9 @@
 /**
- * A walk (a run with random faults) may be large in one dimension, such as the length of the log or the number of
- * restarts. This file says how a walk grows in each dimension, and which tests allow that.
+ * A walk may be large in one dimension, such as the length of the log or the number of restarts. This file says how a
+ * walk grows in each dimension, and which tests allow that.
  */
 import type { DimensionName } from "../../../engine/trace/dimensions";
-import type { NodeId } from "../../audits/stories/kit";
+import type { NodeId } from "../../scripting/kit";
 import { SERVERS_MIN } from "../../audits/stories/story";
 import type { TestTraits } from "../../../course/traits";
 import { checkAll } from "../check";

@@ -1,9 +1,6 @@
-/**
- * Makes a walk (a run with random faults) large in its amount of work: a long log, a long backlog, large commands, or
- * many clerks that wait.
- */
+/** Makes a walk large in its amount of work: a long log, a long backlog, large commands, or many clerks that wait. */
 import { ALL_PPM } from "../../../engine/sim/random";
-import { ELECTION_MS, EVENLY, HEARTBEAT_MS, type NodeId, type StoryContext } from "../../audits/stories/kit";
+import { ELECTION_MS, EVENLY, HEARTBEAT_MS, type NodeId, type ScriptContext } from "../../scripting/kit";
 import { burst, BURST, VOLUME_MAX } from "../../audits/stories/ranges/backlog";
 import { checkAll, checkMajority } from "../check";
 import type { WalkState } from "../moves";
@@ -14,7 +11,7 @@ import { demand } from "../requirements/list";
 const TRANSFERS = 4;
 
 /** Gives a leader commands in bursts of up to `atOnce`, or operations one by one. */
-async function growLog(context: StoryContext, leader: NodeId, count: number, atOnce: number): Promise<void> {
+async function growLog(context: ScriptContext, leader: NodeId, count: number, atOnce: number): Promise<void> {
   const { cluster, workload } = context;
   const isEnough = (): boolean => cluster.volume > VOLUME_MAX || !cluster.server(leader).isLeader;
   if (cluster.hasService) return workload.fill(leader, count, isEnough);

@@ -1,13 +1,11 @@
-/**
- * Makes a walk (a run with random faults) large in time: how long a server is away, or how long there is no majority.
- */
-import { EVENLY, ROUND_TRIP_MS, type NodeId, type StoryContext } from "../../audits/stories/kit";
+/** Makes a walk large in time: how long a server is away, or how long there is no majority. */
+import { EVENLY, ROUND_TRIP_MS, type NodeId, type ScriptContext } from "../../scripting/kit";
 import { watchEventBudget } from "../../audits/stories/outages/long-outage";
 import { checkAll } from "../check";
 import type { WalkState } from "../moves";
 
 /** Lets an outage last. It ends just after a retry to `away` was lost, which is the worst time for a back-off. */
-async function waitOutOutage({ cluster, past }: StoryContext, seconds: number, away: readonly NodeId[]): Promise<void> {
+async function waitOutOutage({ cluster, past }: ScriptContext, seconds: number, away: readonly NodeId[]): Promise<void> {
   const endsAtMs = cluster.nowMs + seconds * 1_000;
   // Wait for 90% of the outage, or until it has cost too many events.
   await cluster.untilOver(watchEventBudget(past.events), seconds * 900);

@@ -1,8 +1,8 @@
 /**
- * Makes a walk (a run with random faults) large by repetition: one fault and a little work, again and again. Whatever a
- * program leaks in each round adds up.
+ * Makes a walk large by repetition: one fault and a little work, again and again. Whatever a program leaks in each
+ * round adds up.
  */
-import { EVENLY, HEARTBEAT_MS, type NodeId } from "../../audits/stories/kit";
+import { EVENLY, HEARTBEAT_MS, type NodeId } from "../../scripting/kit";
 import { interruptLink } from "../../audits/stories/ranges/flapping";
 import { checkAll } from "../check";
 import type { WalkState } from "../moves";

@@ -1,12 +1,12 @@
 /**
- * A check within a walk (a run with random faults). It requires a healthy cluster to accept a safe change of voters,
- * whatever became of the earlier ones.
+ * A check within a walk. It requires a healthy cluster to accept a safe change of voters, whatever became of the
+ * earlier ones.
  */
 import { CHANGE_WITHIN_MS } from "../../../engine/cluster/bounds";
 import { Demands } from "../../../engine/cluster/demands";
 import { regroup } from "../../../engine/faults/regroup";
 import { Majority } from "../../../engine/trace/majority";
-import type { NodeId, StoryContext } from "../../audits/stories/kit";
+import type { NodeId, ScriptContext } from "../../scripting/kit";
 import { mustProgress } from "../../scripting/workload";
 
 /** The id of the law with which a lab part reports this requirement. */
@@ -19,7 +19,7 @@ const OFFER_EVERY_MS = 200;
  * must be a majority of the result. Returns undefined if no such change exists.
  */
 function drawSafeChange(
-  { rng, servers, voters }: StoryContext,
+  { rng, servers, voters }: ScriptContext,
   members: readonly NodeId[],
   leader: NodeId,
 ): NodeId[] | undefined {
@@ -33,7 +33,7 @@ function drawSafeChange(
 
 /** Offers one change while the leader keeps its term, until `endsAtMs`. Returns whether it was accepted. */
 async function keepOffering(
-  { cluster, past }: StoryContext,
+  { cluster, past }: ScriptContext,
   leader: NodeId,
   voters: NodeId[],
   endsAtMs: number,
@@ -48,7 +48,7 @@ async function keepOffering(
 }
 
 /** Returns false if no change is safe, or if no leader stays long enough to be blamed. */
-export async function demandChange(context: StoryContext): Promise<boolean> {
+export async function demandChange(context: ScriptContext): Promise<boolean> {
   const { cluster, servers, voters, past } = context;
   const demands = new Demands(cluster);
   const terms = servers.map((id) => cluster.server(id).term);

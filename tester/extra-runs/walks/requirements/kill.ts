@@ -1,6 +1,6 @@
 /** Kills the servers, which ends a run. A law checks that they fall silent. */
 import { KILL_GRACE_MS } from "../../../engine/cluster/bounds";
-import { HEARTBEAT_MS, type NodeId, type StoryContext } from "../../audits/stories/kit";
+import { HEARTBEAT_MS, type NodeId, type ScriptContext } from "../../scripting/kit";
 
 const WATCHED_MS = 3 * KILL_GRACE_MS;
 
@@ -10,7 +10,7 @@ const WATCHED_MS = 3 * KILL_GRACE_MS;
  *
  * @param chosen the servers to kill first. By default, they are random.
  */
-export async function killInTurn(context: StoryContext, chosen: readonly NodeId[] = []): Promise<void> {
+export async function killInTurn(context: ScriptContext, chosen: readonly NodeId[] = []): Promise<void> {
   const { cluster, rng, servers, workload } = context;
   const first = chosen.length > 0 ? chosen : rng.sample(servers, rng.int(1, Math.max(1, servers.length - 1)));
   await workload.offer(cluster.claimant(servers) ?? first[0], rng.int(0, 2));
@@ -23,7 +23,7 @@ export async function killInTurn(context: StoryContext, chosen: readonly NodeId[
   await cluster.sleep(WATCHED_MS);
 }
 
-export async function killAtOnce({ cluster }: StoryContext): Promise<void> {
+export async function killAtOnce({ cluster }: ScriptContext): Promise<void> {
   cluster.kill(...cluster.servers);
   await cluster.sleep(WATCHED_MS);
 }

@@ -1,6 +1,6 @@
 /**
- * What the READMEs and docs/students/limits.md require of a healthy majority, whatever faults came before. Walks (runs
- * with random faults) check these requirements. The laws check safety in every run, so it isn't listed here.
+ * What the READMEs and docs/students/limits.md require of a healthy majority, whatever faults came before. Walks check
+ * these requirements. The laws check safety in every run, so it isn't listed here.
  *
  * A built-in lab part names those beyond progress in `requires`. The parts with a service leave `calm` (no needless
  * election) and `heartbeats` to Lab 2. Bounds on speed, a busy cluster's traffic and a snapshot's size depend on the
@@ -8,7 +8,7 @@
  */
 import { Demands } from "../../../engine/cluster/demands";
 import { demandPendingWork } from "../../scripting/checks/silence";
-import type { StoryContext } from "../../scripting/story-context";
+import type { ScriptContext } from "../../scripting/script-context";
 import type { OptionalRequirement } from "../../../course/traits";
 import { demandsOn, mustProgress } from "../../scripting/workload";
 import { demandChange } from "./change";
@@ -19,9 +19,9 @@ import { demandShortLog } from "./short-log";
 
 interface Requirement {
   /** Its conditions, beside a healthy majority. */
-  applies(context: StoryContext): boolean;
+  applies(context: ScriptContext): boolean;
   /** Returns false if the run gave it no chance to check. */
-  demand(context: StoryContext): unknown;
+  demand(context: ScriptContext): unknown;
 }
 
 type ProgressRequirement = "leader" | "old-work" | "agreement" | "answer";
@@ -29,12 +29,12 @@ type ProgressRequirement = "leader" | "old-work" | "agreement" | "answer";
 export type RequirementName = OptionalRequirement | ProgressRequirement | "same-term" | "rest" | "retries" | "burst";
 
 /** The lab part's README must state the requirement. On slow links, only progress is required. */
-function isStated(name: OptionalRequirement, { traits, cluster }: StoryContext): boolean {
+function isStated(name: OptionalRequirement, { traits, cluster }: ScriptContext): boolean {
   return traits.requires.includes(name) && !cluster.network.profile.isSlow;
 }
 
 /** The limits on messages beside heartbeats hold in the lab parts with a log. */
-function limitsMessages(context: StoryContext): boolean {
+function limitsMessages(context: ScriptContext): boolean {
   return isStated("heartbeats", context) && context.traits.subject === "log";
 }
 
@@ -103,7 +103,7 @@ export const REQUIREMENTS: Readonly<Record<RequirementName, Requirement>> = {
 };
 
 /** Checks a requirement if it applies to the servers at this point, and returns whether it was checked. */
-export async function demand(name: RequirementName, context: StoryContext): Promise<boolean> {
+export async function demand(name: RequirementName, context: ScriptContext): Promise<boolean> {
   const isRequired =
     mustProgress(context.cluster, context.servers) !== undefined && REQUIREMENTS[name].applies(context);
   return isRequired && (await REQUIREMENTS[name].demand(context)) !== false;

@@ -1,14 +1,14 @@
 /**
- * What a walk (a run with random faults) requires of servers that get no further work. A new command often mends a
- * field that is stuck, so none comes between the cause and the look. A demand about traffic takes short looks first,
- * and only a long one counts. Each returns false if the run gave it no chance to check.
+ * What a walk requires of servers that get no further work. A new command often mends a field that is stuck, so none
+ * comes between the cause and the look. A demand about traffic takes short looks first, and only a long one counts.
+ * Each returns false if the run gave it no chance to check.
  */
 import { BACK_OFF_MAX_MS, SETTLE_MS } from "../../../engine/cluster/bounds";
 import { Demands } from "../../../engine/cluster/demands";
 import { CALL_DEADLINE_MS } from "../../../engine/net/calls";
 import type { NetworkProfile } from "../../../engine/net/profile";
 import { ALL_PPM } from "../../../engine/sim/random";
-import { HEARTBEAT_MS, type NodeId, type StoryContext } from "../../audits/stories/kit";
+import { HEARTBEAT_MS, type NodeId, type ScriptContext } from "../../scripting/kit";
 import { demandShortLog } from "./short-log";
 import { COUNTED_SECONDS, countTraffic, demandIdleTraffic, describeTraffic, type Traffic } from "./traffic";
 
@@ -20,7 +20,7 @@ const CLERKS = 20;
 
 /** Whether some link is suspicious in each of the short looks. */
 async function staysSuspicious(
-  context: StoryContext,
+  context: ScriptContext,
   receivers: readonly NodeId[],
   isSuspicious: (link: Traffic) => boolean,
 ): Promise<boolean> {
@@ -30,7 +30,7 @@ async function staysSuspicious(
 }
 
 /** Whether the healthy servers have a leader, and have all applied the last command. */
-function isAtRest({ cluster }: StoryContext): boolean {
+function isAtRest({ cluster }: ScriptContext): boolean {
   const members = cluster.healthy()!;
   const last = cluster.taken.at(-1);
   if (last === undefined || cluster.claimant(members) === undefined) return false;
@@ -38,7 +38,7 @@ function isAtRest({ cluster }: StoryContext): boolean {
 }
 
 /** Requires servers that have finished their work to send each other only heartbeats. */
-export async function demandRest(context: StoryContext): Promise<boolean> {
+export async function demandRest(context: ScriptContext): Promise<boolean> {
   const { cluster } = context;
   if (!isAtRest(context)) return false;
   if (!(await staysSuspicious(context, cluster.healthy()!, ({ count, copies, most }) => copies > 0 || count > most)))
@@ -55,7 +55,7 @@ function withLostLinks(profile: NetworkProfile, from: readonly NodeId[], to: rea
 }
 
 /** Lets every call to a server outside the majority fail at once, and requires a pause before each retry. */
-export async function demandPausedRetries(context: StoryContext): Promise<boolean> {
+export async function demandPausedRetries(context: ScriptContext): Promise<boolean> {
   const { cluster } = context;
   const members = cluster.healthy()!;
   const absent = context.except(...members);
@@ -74,7 +74,7 @@ export async function demandPausedRetries(context: StoryContext): Promise<boolea
 }
 
 /** Lets many clerks write at once, more than a log may hold, and requires short logs although no request follows. */
-export async function demandShortLogAfterBurst(context: StoryContext): Promise<boolean> {
+export async function demandShortLogAfterBurst(context: ScriptContext): Promise<boolean> {
   const { workload, traits } = context;
   await workload.writeAtOnce!(CLERKS, traits.maxRaftState / 2);
   await workload.demandAnswers!();

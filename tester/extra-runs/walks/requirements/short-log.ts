@@ -4,7 +4,7 @@ import { SETTLE_MS } from "../../../engine/cluster/bounds";
 import { Demands } from "../../../engine/cluster/demands";
 import { logStateLimit, SERVICE_IDLE_MS, serviceStateLimit, type IdleLimit } from "../../../engine/cluster/idle-limits";
 import type { Server } from "../../../engine/cluster/server";
-import type { NodeId, StoryContext } from "../../audits/stories/kit";
+import type { NodeId, ScriptContext } from "../../scripting/kit";
 
 /** This many writes make any log too long. */
 const WRITES_MAX = 200;
@@ -14,7 +14,7 @@ const WRITES_MAX = 200;
  * the snapshots, and otherwise a service takes them at `maxRaftState`. `cluster.taken` lists the commands that leaders
  * have accepted.
  */
-function limitOf({ traits: { snapshotEvery, maxRaftState }, cluster }: StoryContext): IdleLimit {
+function limitOf({ traits: { snapshotEvery, maxRaftState }, cluster }: ScriptContext): IdleLimit {
   if (snapshotEvery === undefined) return serviceStateLimit(maxRaftState);
   const applied = Math.min(...cluster.healthy()!.map((id) => cluster.server(id).applied));
   const recent = cluster.taken.filter(({ index }) => index > applied - 2 * snapshotEvery);
@@ -26,7 +26,7 @@ function limitOf({ traits: { snapshotEvery, maxRaftState }, cluster }: StoryCont
 }
 
 /** A server that was paused may have missed the snapshot that was due. */
-async function giveMissedSnapshot({ cluster, past }: StoryContext, id: NodeId, every: number): Promise<void> {
+async function giveMissedSnapshot({ cluster, past }: ScriptContext, id: NodeId, every: number): Promise<void> {
   const { applied } = cluster.server(id);
   const due = applied - (applied % every);
   const last = past.events.findLast(
@@ -36,7 +36,7 @@ async function giveMissedSnapshot({ cluster, past }: StoryContext, id: NodeId, e
 }
 
 /** Writes until every healthy server has saved a new snapshot, so that a service which has stopped gets a long log. */
-export async function writeUntilSnapshots({ cluster, traits, workload }: StoryContext): Promise<void> {
+export async function writeUntilSnapshots({ cluster, traits, workload }: ScriptContext): Promise<void> {
   const members = cluster.healthy() ?? [];
   const leader = cluster.claimant(members);
   if (leader === undefined || traits.maxRaftState < 0 || !traits.requires.includes("short-log")) return;
@@ -52,7 +52,7 @@ export async function writeUntilSnapshots({ cluster, traits, workload }: StoryCo
  *
  * Call it only after new commands, because a leader needs one to commit or replace the entries of older terms.
  */
-export async function demandShortLog(context: StoryContext): Promise<boolean> {
+export async function demandShortLog(context: ScriptContext): Promise<boolean> {
   const { cluster, traits } = context;
   const { snapshotEvery } = traits;
   const limit = limitOf(context);
@@ -70,7 +70,7 @@ export async function demandShortLog(context: StoryContext): Promise<boolean> {
  * Lets a service rest at the end of a walk, and then requires short logs. This applies even to a walk that otherwise
  * demands only progress. The rest ends early once every saved state is within half the limit.
  */
-export async function restThenDemandShortLog(context: StoryContext): Promise<void> {
+export async function restThenDemandShortLog(context: ScriptContext): Promise<void> {
   const { cluster } = context;
   const states = cluster.servers.map((id) => cluster.server(id));
   await cluster.waitUpTo(SETTLE_MS, () => haveCaughtUp(states));
@@ -83,7 +83,7 @@ export async function restThenDemandShortLog(context: StoryContext): Promise<voi
 }
 
 /** Returns false if the limit doesn't apply. */
-function demandLimit({ cluster }: StoryContext, { most, why }: IdleLimit): boolean {
+function demandLimit({ cluster }: ScriptContext, { most, why }: IdleLimit): boolean {
   // The tester doesn't see what a service proposes, so it can't count the undecided entries that Paxos keeps.
   if (cluster.hasService && cluster.differences.ownTerms !== undefined) return false;
   new Demands(cluster).smallState(most, why);

@@ -2,7 +2,7 @@
 import { Demands, type Counted } from "../../../engine/cluster/demands";
 import { heartbeatLimit } from "../../../engine/cluster/idle-limits";
 import type { Message } from "../../../engine/net/message";
-import type { NodeId, StoryContext } from "../../audits/stories/kit";
+import type { NodeId, ScriptContext } from "../../scripting/kit";
 
 /** The requests that one server has sent to another while they were counted, and the limits for that time. */
 export interface Traffic {
@@ -21,7 +21,7 @@ export const COUNTED_SECONDS = 3;
 const COPIES_MAX = 3;
 
 /** Returns a function that tells whether a healthy server's term or role has changed since this call. */
-export function watchTerms({ cluster }: StoryContext): () => boolean {
+export function watchTerms({ cluster }: ScriptContext): () => boolean {
   const states = cluster.healthy()!.map((id) => cluster.server(id));
   const before = states.map(({ term, isLeader }) => ({ term, isLeader }));
   return () => states.some(({ term, isLeader }, i) => term !== before[i].term || isLeader !== before[i].isLeader);
@@ -32,7 +32,7 @@ export function watchTerms({ cluster }: StoryContext): () => boolean {
  * election meanwhile.
  */
 export async function countTraffic(
-  context: StoryContext,
+  context: ScriptContext,
   seconds: number,
   receivers: readonly NodeId[] = context.cluster.healthy()!,
 ): Promise<Traffic[]> {
@@ -64,13 +64,13 @@ export function isWithinLimits({ count, copies, least, most }: Traffic): boolean
   return least <= count && count <= most && copies <= COPIES_MAX;
 }
 
-export function describeTraffic({ cluster }: StoryContext, { from, to }: Traffic): Counted {
+export function describeTraffic({ cluster }: ScriptContext, { from, to }: Traffic): Counted {
   const text = `messages from ${cluster.name(from)} to ${cluster.name(to)} in ${COUNTED_SECONDS} idle seconds`;
   return { text, unit: "messages", link: { from, to }, isIdle: true };
 }
 
 /** Requires heartbeats at the usual rate, without old commands. Returns false if an election came between. */
-export async function demandIdleTraffic(context: StoryContext): Promise<boolean> {
+export async function demandIdleTraffic(context: ScriptContext): Promise<boolean> {
   const demands = new Demands(context.cluster);
   const links = await countTraffic(context, COUNTED_SECONDS);
   for (const link of links) {

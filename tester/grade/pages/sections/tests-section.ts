@@ -1,7 +1,4 @@
-/**
- * The class report's folded views of the results: by test, by law (the invariant that a failed run broke), and as a
- * heat map.
- */
+/** The class report's folded views of the results: by test, by law, and as a heat map. */
 import { escape, table } from "../../../report/markup";
 import { cell, foldedSection, numberCell, scrollable, sortHead, tableRow, track } from "./section";
 import { type TestColumn, failureRate, mostFailedFirst, MARKS } from "../class-data";

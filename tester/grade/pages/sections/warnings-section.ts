@@ -1,6 +1,6 @@
 /**
- * The class report's list of warnings: laws (invariants) that were broken without visible harm in extra runs, which add
- * faults to a test that passed.
+ * The class report's list of warnings: laws that were broken without visible harm in extra runs, which add faults to a
+ * test that passed.
  */
 import { wordsOfLaw } from "../../../explain/law-words";
 import { escape, isolate, table } from "../../../report/markup";

@@ -54,7 +54,7 @@ export const anyTerm = fc.record({
 });
 
 export type Term = typeof anyTerm extends fc.Arbitrary<infer T> ? T : never;
-export type Step = Term["steps"][number];
+export type TermAction = Term["steps"][number];
 
 export interface Pupil {
   name: string;
@@ -135,7 +135,7 @@ export class Model {
   }
 
   /** Applies a change. Returns the section that it concerns, and the matches that the TA then types. */
-  apply({ change, one, other }: Step): { section: string; match: string[] } {
+  apply({ change, one, other }: TermAction): { section: string; match: string[] } {
     const first = this.pupils[one % this.pupils.length];
     const classmates = this.pupils.filter((each) => each !== first && each.section === first.section);
     const second = classmates[other % classmates.length];
@@ -181,7 +181,7 @@ export class Model {
     if (choice > 2) this.upload(pupil);
   }
 
-  private changeDownload(change: Step["change"], first: Pupil, second: Pupil): string[] {
+  private changeDownload(change: TermAction["change"], first: Pupil, second: Pupil): string[] {
     const [own, others] = [first, second].map((each) => this.uploads.find(({ author }) => author === each));
     if (change === "upload") this.upload(this.uploadsOf(first).at(0)?.author ?? first);
     if (own === undefined) return [];

@@ -9,7 +9,7 @@ import fc from "fast-check";
 import { shareOf } from "../../../dev/sample.fixture";
 import { folderWith, put } from "../../folder/files.fixture";
 import { grade, TESTS, type Outcome } from "./commands.fixture";
-import { anyTerm, LATE_RULE, Model, type Pupil, type Step, type Term } from "./slips.fixture";
+import { anyTerm, LATE_RULE, Model, type Pupil, type TermAction, type Term } from "./slips.fixture";
 
 const ROOT = join(folderWith(), "term");
 
@@ -69,7 +69,7 @@ class Course {
     return [...this.typed].map((name) => `${name}=${authors.get(name) ?? ""}`);
   }
 
-  private async run(section: string, match: string[], step: Pick<Step, "change" | "isStale">): Promise<Outcome> {
+  private async run(section: string, match: string[], step: Pick<TermAction, "change" | "isStale">): Promise<Outcome> {
     const { model, term } = this;
     const isFirst = !this.exported.has(section);
     counts.commands++;

@@ -1,9 +1,9 @@
 /**
- * A story (a scripted sequence of faults) that holds a leader's replies for so long that a client may retry, and
- * delivers them during a later operation.
+ * A story that holds a leader's replies for so long that a client may retry, and delivers them during a later
+ * operation.
  */
 import { lateDeliveries } from "../../../scripting/deliveries";
-import { ELECTION_MS, goal, ROUND_TRIP_MS, type Story } from "../kit";
+import { ELECTION_MS, goal, ROUND_TRIP_MS, type Story } from "../../../scripting/kit";
 
 export const lateReplies: Story = {
   name: "late-replies",

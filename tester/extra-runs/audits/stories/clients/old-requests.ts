@@ -1,13 +1,12 @@
 /**
- * Stories (scripted sequences of faults) that deliver the requests of clerks and shard controllers again, long after
- * their first copy.
+ * Stories that deliver the requests of clerks and shard controllers again, long after their first copy.
  *
  * A service opts in with `outlastsFaults`, which is the default if it has a `walk`.
  */
 import { groupBy } from "../../../../base/group-by";
 import type { Message } from "../../../../engine/net/message";
 import { isCopy } from "../../../scripting/deliveries";
-import { goal, HEARTBEAT_MS, ROUND_TRIP_MS, type StoryContext, type Story } from "../kit";
+import { goal, HEARTBEAT_MS, ROUND_TRIP_MS, type ScriptContext, type Story } from "../../../scripting/kit";
 
 /** The maximum number of times that old requests arrive again while operations are pending. */
 const REDELIVERIES_MAX = 8;
@@ -75,12 +74,12 @@ export const echoedRequests: Story = {
   },
 };
 
-function isForLeader({ cluster }: StoryContext, { from, to }: Message): boolean {
+function isForLeader({ cluster }: ScriptContext, { from, to }: Message): boolean {
   return from >= cluster.size && to < cluster.size && cluster.server(to).isLeader;
 }
 
 /** Repeats the latest requests of each method that the current leaders were sent, newest first. */
-async function redeliver(context: StoryContext, count: number): Promise<void> {
+async function redeliver(context: ScriptContext, count: number): Promise<void> {
   const all = context.past.requests().filter((request) => isForLeader(context, request));
   const distinct = new Map(all.map((request) => [`${request.to} ${request.method} ${request.text}`, request]));
   const methods = [...groupBy([...distinct.values()], ({ method }) => method).values()];

@@ -1,14 +1,14 @@
 /**
- * A story (a scripted sequence of faults) about waiters: a service's RPC handlers that wait for their log entry to be
- * applied. It makes them give up, in several ways, just before the entry at their index is applied. In a run with
- * stalls (delays of single threads), a handler is also held on its way out, before it has cleaned up.
+ * A story about waiters: a service's RPC handlers that wait for their log entry to be applied. It makes them give up,
+ * in several ways, just before the entry at their index is applied. In a run with stalls, a handler is also held on its
+ * way out, before it has cleaned up.
  *
  * The server is paused until its handlers' timers are overdue. So they give up at a known instant, whatever their
  * timeout or their rate of polling, and the wait costs nothing.
  */
 import { SETTLE_MS } from "../../../../engine/cluster/bounds";
 import type { Hold } from "../../../../engine/cluster/verbs";
-import { HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type Story, type StoryContext } from "../kit";
+import { HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type Story, type ScriptContext } from "../../../scripting/kit";
 import { extendLog } from "../../../scripting/log-steps";
 import { playStory } from "../story";
 
@@ -24,7 +24,7 @@ const INSTANT_MS = 0.1;
 type WayToLeave = Story["play"];
 
 /** Lets a write and a read wait at the leader. Returns a hold of all later requests, so that no retry replaces them. */
-async function addWaiters({ cluster, servers, workload }: StoryContext, leader: NodeId): Promise<Hold> {
+async function addWaiters({ cluster, servers, workload }: ScriptContext, leader: NodeId): Promise<Hold> {
   await workload.offer(leader, 1);
   await workload.readAt?.(leader);
   await cluster.sleep(ROUND_TRIP_MS);
@@ -35,7 +35,7 @@ async function addWaiters({ cluster, servers, workload }: StoryContext, leader: 
  * Ends the hold on clients' requests, and waits a moment, because a closed hold still catches the messages of its last
  * instant.
  */
-function admitRequests({ cluster }: StoryContext, retries: Hold): Promise<void> {
+function admitRequests({ cluster }: ScriptContext, retries: Hold): Promise<void> {
   retries.close();
   return cluster.waitUpTo(INSTANT_MS, () => false);
 }
@@ -44,7 +44,7 @@ function admitRequests({ cluster }: StoryContext, retries: Hold): Promise<void> 
  * Resumes a server until a handler replies or is stalled. Returns false if this is a round with stalls that has stalled
  * no thread, so that the story isn't worth finishing.
  */
-async function letWaitersLeave(context: StoryContext, server: NodeId, withinMs: number): Promise<boolean> {
+async function letWaitersLeave(context: ScriptContext, server: NodeId, withinMs: number): Promise<boolean> {
   const { cluster, stallInjector } = context;
   const replies = cluster.capture({ from: server, part: "reply", where: ({ to }) => to >= cluster.size });
   stallInjector.setInService(server);
@@ -87,7 +87,7 @@ interface Deposal {
  *
  * @param entries whether the waiters' entries reach the other servers
  */
-async function depose(context: StoryContext, leader: NodeId, entries: "sent" | "lost"): Promise<Deposal> {
+async function depose(context: ScriptContext, leader: NodeId, entries: "sent" | "lost"): Promise<Deposal> {
   const { cluster, rng } = context;
   const rest = rng.shuffle(context.except(leader));
   const lost = cluster.hold(
@@ -144,7 +144,7 @@ export const WAYS_TO_LEAVE: readonly WayToLeave[] = [
  * Makes a server the leader, and demands answers. A service that is stuck on a follower looks correct until that server
  * leads.
  */
-export async function demandServiceOf(context: StoryContext, server: NodeId): Promise<void> {
+export async function demandServiceOf(context: ScriptContext, server: NodeId): Promise<void> {
   const { cluster, workload } = context;
   if (!cluster.server(server).isLeader)
     await context.electFirst(context.majorityWith([server], context.latestLeader()));

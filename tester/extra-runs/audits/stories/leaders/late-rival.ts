@@ -1,12 +1,12 @@
 /**
- * Two stories (scripted sequences of faults) about late messages in elections. The first checks that a vote lasts for
- * its whole term: two candidates run in one term, and the loser's requests arrive late.
+ * Two stories about late messages in elections. The first checks that a vote lasts for its whole term: two candidates
+ * run in one term, and the loser's requests arrive late.
  */
 import type { Hold } from "../../../../engine/cluster/verbs";
 import type { Delivery, RunView } from "../../../../laws/goals/run-view";
 import { lateDeliveries } from "../../../scripting/deliveries";
 import { SAVED_MS } from "../../../../engine/faults/steering";
-import { ELECTION_MS, goal, HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type StoryContext, type Story } from "../kit";
+import { ELECTION_MS, goal, HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type ScriptContext, type Story } from "../../../scripting/kit";
 
 export const lateRival: Story = {
   name: "late-rival",
@@ -97,7 +97,7 @@ function hasLateAnswerAfterRefusal(run: RunView): boolean {
 }
 
 /** Lets a server enter a new term, holds its requests, and pauses it. */
-async function startHeldCampaign(context: StoryContext, id: NodeId, voters: readonly NodeId[]): Promise<Hold> {
+async function startHeldCampaign(context: ScriptContext, id: NodeId, voters: readonly NodeId[]): Promise<Hold> {
   const { cluster } = context;
   const server = cluster.server(id);
   const { term } = server;

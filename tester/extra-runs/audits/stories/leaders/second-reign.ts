@@ -1,8 +1,8 @@
 /**
- * Stories (scripted sequences of faults) that check for state left over from an earlier term. A server is leader or
- * candidate twice, with another leader in between.
+ * Stories that check for state left over from an earlier term. A server is leader or candidate twice, with another
+ * leader in between.
  */
-import { EVENLY, goal, USUALLY, type Goal, type NodeId, type StoryContext, type Story } from "../kit";
+import { EVENLY, goal, USUALLY, type Goal, type NodeId, type ScriptContext, type Story } from "../../../scripting/kit";
 import { HEARTBEAT_MS, ROUND_TRIP_MS } from "../../../scripting/times";
 
 const twoElections = (name: string): Goal => goal(name, (run) => run.all("state").filter((s) => s.isLeader).length > 1);
@@ -49,7 +49,7 @@ export const secondCandidacy: Story = {
 };
 
 /** A leader accepts commands in a minority, loses them to the next leader, and leads again. */
-async function reelect(context: StoryContext, first: NodeId): Promise<void> {
+async function reelect(context: ScriptContext, first: NodeId): Promise<void> {
   const { cluster, rng, servers, majority, workload, stallInjector } = context;
   const minority = [first, ...rng.sample(context.except(first), servers.length - majority - 1)];
   const rest = rng.shuffle(context.except(...minority));
@@ -82,7 +82,7 @@ async function reelect(context: StoryContext, first: NodeId): Promise<void> {
 
 /** Elects a leader among the rest, and connects it to a different majority, which includes the minority's followers. */
 async function replaceLeader(
-  context: StoryContext,
+  context: ScriptContext,
   [first, ...followers]: readonly NodeId[],
   rest: readonly NodeId[],
 ): Promise<{ next: NodeId; nextMajority: NodeId[] }> {

@@ -1,9 +1,9 @@
 /**
- * A story (a scripted sequence of faults) in which a new leader stays idle. It gets its first request only when even a
- * service that polls must have noticed the election.
+ * A story in which a new leader stays idle. It gets its first request only when even a service that polls must have
+ * noticed the election.
  */
 import { SETTLE_MS } from "../../../../engine/cluster/bounds";
-import { HEARTBEAT_MS, type Story } from "../kit";
+import { HEARTBEAT_MS, type Story } from "../../../scripting/kit";
 
 export const wellRestedLeader: Story = {
   name: "well-rested-leader",

@@ -1,12 +1,12 @@
 /**
- * A story (a scripted sequence of faults) that checks that a snapshot doesn't make a log look newer than it is. A
- * server installs a snapshot from a leader of a later term, and gets nothing after it. It then asks for the votes of
- * servers that have more committed entries, but none from that term.
+ * A story that checks that a snapshot doesn't make a log look newer than it is. A server installs a snapshot from a
+ * leader of a later term, and gets nothing after it. It then asks for the votes of servers that have more committed
+ * entries, but none from that term.
  */
 import { isUnsolicited, SAVED_MS } from "../../../../engine/faults/steering";
 import { compact } from "../../../scripting/log-steps";
 import type { RunView } from "../../../../laws/goals/run-view";
-import { ELECTION_MS, goal, HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type StoryContext, type Story } from "../kit";
+import { ELECTION_MS, goal, HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type ScriptContext, type Story } from "../../../scripting/kit";
 
 export const bareSnapshot: Story = {
   name: "bare-snapshot",
@@ -30,7 +30,7 @@ export const bareSnapshot: Story = {
 };
 
 /** Commits entries that no snapshot covers, and lets the follower apply them. Returns the last index. */
-async function commitTail(context: StoryContext, leader: NodeId, follower: NodeId): Promise<number> {
+async function commitTail(context: ScriptContext, leader: NodeId, follower: NodeId): Promise<number> {
   const { cluster } = context;
   const server = cluster.server(leader);
   await context.commit(leader, 2);
@@ -41,7 +41,7 @@ async function commitTail(context: StoryContext, leader: NodeId, follower: NodeI
 }
 
 /** Lets the laggard hear from the sender until it has a new snapshot, and then isolates all servers. */
-async function installOnly(context: StoryContext, laggard: NodeId, sender: NodeId): Promise<void> {
+async function installOnly(context: ScriptContext, laggard: NodeId, sender: NodeId): Promise<void> {
   const { cluster } = context;
   const server = cluster.server(laggard);
   const { restored } = server;
@@ -53,7 +53,7 @@ async function installOnly(context: StoryContext, laggard: NodeId, sender: NodeI
 }
 
 /** Lets only the first member campaign, before and after a restart. If it wins, it gets a command. */
-async function campaignTwice(context: StoryContext, members: readonly NodeId[]): Promise<void> {
+async function campaignTwice(context: ScriptContext, members: readonly NodeId[]): Promise<void> {
   const { cluster } = context;
   const [candidate, ...voters] = members;
   const tryToWin = async (): Promise<boolean> => {

@@ -1,7 +1,4 @@
-/**
- * Stories (scripted sequences of faults) that check that a server is fully functional after it misses many entries and
- * catches up.
- */
+/** Stories that check that a server is fully functional after it misses many entries and catches up. */
 import { SETTLE_MS } from "../../../../engine/cluster/bounds";
 import type { Capture } from "../../../../engine/cluster/verbs";
 import type { RunView } from "../../../../laws/goals/run-view";
@@ -15,9 +12,9 @@ import {
   ROUND_TRIP_MS,
   USUALLY,
   type NodeId,
-  type StoryContext,
+  type ScriptContext,
   type Story,
-} from "../kit";
+} from "../../../scripting/kit";
 
 /** The stories that follow this one in an audit: old client requests arrive again, and then progress is demanded. */
 const OLD_REQUESTS = ["old-requests", "silence"];
@@ -69,7 +66,7 @@ export const halfCaughtUp: Story = {
 };
 
 /** Disconnects a server while the others continue. Returns that server, and the leader of the others. */
-async function playAbsence(context: StoryContext, firstLeader: NodeId): Promise<{ absent: NodeId; leader: NodeId }> {
+async function playAbsence(context: ScriptContext, firstLeader: NodeId): Promise<{ absent: NodeId; leader: NodeId }> {
   const { cluster, rng, workload } = context;
   await workload.readRecentKeys?.();
   const wasBusy = !cluster.hasService && rng.chance(EVENLY);
@@ -95,7 +92,7 @@ async function playAbsence(context: StoryContext, firstLeader: NodeId): Promise<
 /**
  * Gives the leader many commands. Usually drops the last replies, so that the leader can't tell who has the entries.
  */
-async function sendBurst(context: StoryContext, leader: NodeId): Promise<void> {
+async function sendBurst(context: ScriptContext, leader: NodeId): Promise<void> {
   const { cluster, rng, workload, past } = context;
   await cluster.sleep(2 * ROUND_TRIP_MS);
   const losesReplies = rng.chance(USUALLY);
@@ -115,7 +112,7 @@ async function sendBurst(context: StoryContext, leader: NodeId): Promise<void> {
  * Drops only the replies to requests with entries. A leader that sends small batches needs the other replies to
  * proceed.
  */
-async function loseReplies({ cluster }: StoryContext, leader: NodeId, sent: Capture): Promise<void> {
+async function loseReplies({ cluster }: ScriptContext, leader: NodeId, sent: Capture): Promise<void> {
   cluster.heal();
   const replies = cluster.hold({
     to: leader,
@@ -127,7 +124,7 @@ async function loseReplies({ cluster }: StoryContext, leader: NodeId, sent: Capt
 }
 
 /** Makes the connected servers hold a new election. Returns the leader as soon as it is elected. */
-async function electSuccessor(context: StoryContext, leader: NodeId, absent: NodeId): Promise<NodeId> {
+async function electSuccessor(context: ScriptContext, leader: NodeId, absent: NodeId): Promise<NodeId> {
   const { cluster, rng } = context;
   // With PreVote, a reachable leader is never deposed, so include the leader only if it is needed for a majority.
   const followers = rng.shuffle(context.except(absent, leader));

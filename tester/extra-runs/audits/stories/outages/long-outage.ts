@@ -1,12 +1,9 @@
-/**
- * A story (a scripted sequence of faults) that checks recovery from a long outage: one server and the clerks get no
- * replies for up to two minutes.
- */
+/** A story that checks recovery from a long outage: one server and the clerks get no replies for up to two minutes. */
 import { ELECTION_GRACE_MS, LEADER_WITHIN_MS } from "../../../../engine/cluster/bounds";
 import { isTimerEvent } from "../../../../engine/trace/timers";
 import type { EventOf, TraceEvent } from "../../../../engine/trace/event";
 import type { RunView } from "../../../../laws/goals/run-view";
-import { goal, type Story } from "../kit";
+import { goal, type Story } from "../../../scripting/kit";
 
 const OUTAGE_MS = 120_000;
 

@@ -1,10 +1,10 @@
 /**
- * Stories (scripted sequences of faults) for protocols that keep their log only in memory. They check that old messages
- * don't make a restarted server, the witness, forget a commit. It shares that commit only with the leader, which is
- * paused before it can repair anything.
+ * Stories for protocols that keep their log only in memory. They check that old messages don't make a restarted server,
+ * the witness, forget a commit. It shares that commit only with the leader, which is paused before it can repair
+ * anything.
  */
 import { reboot } from "../../../scripting/checks/reboot";
-import { HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type StoryContext, type Story } from "../kit";
+import { HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type ScriptContext, type Story } from "../../../scripting/kit";
 
 const common = {
   family: "old messages",
@@ -49,13 +49,13 @@ export const requestsAfterRestart: Story = {
   },
 };
 
-function restart({ cluster }: StoryContext, id: NodeId): Promise<void> {
+function restart({ cluster }: ScriptContext, id: NodeId): Promise<void> {
   cluster.crash(id);
   return cluster.boot(id);
 }
 
 /** Commits on a bare majority that includes the witness, and then pauses the leader. */
-async function commitWith(context: StoryContext, leader: NodeId, witness: NodeId): Promise<void> {
+async function commitWith(context: ScriptContext, leader: NodeId, witness: NodeId): Promise<void> {
   context.split(context.majorityWith([leader, witness]));
   await context.commit(leader, 2);
   context.cluster.pause(leader);

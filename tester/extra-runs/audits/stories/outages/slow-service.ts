@@ -1,9 +1,9 @@
 /**
- * A story (a scripted sequence of faults) that checks that a slow service is harmless. The service on one server falls
- * behind, and its calls into the replica arrive late.
+ * A story that checks that a slow service is harmless. The service on one server falls behind, and its calls into the
+ * replica arrive late.
  */
 import { leaveBehind } from "../../../scripting/log-steps";
-import { EVENLY, goal, OFTEN, RARELY, SOMETIMES, type NodeId, type StoryContext, type Story } from "../kit";
+import { EVENLY, goal, OFTEN, RARELY, SOMETIMES, type NodeId, type ScriptContext, type Story } from "../../../scripting/kit";
 import { HEARTBEAT_MS, ROUND_TRIP_MS } from "../../../scripting/times";
 
 /**
@@ -41,14 +41,14 @@ export const slowService: Story = {
 };
 
 /** Lets the others continue without the slow server. If they take snapshots, it receives one when it reconnects. */
-async function overtake(context: StoryContext, slow: NodeId): Promise<void> {
+async function overtake(context: ScriptContext, slow: NodeId): Promise<void> {
   const next = await leaveBehind(context, slow);
   context.cluster.heal();
   await context.resumeAfterMessageFrom(slow, next);
 }
 
 /** Starts a new term. The slow server steps down if it was leader, and otherwise may be elected. */
-async function changeLeader(context: StoryContext, slow: NodeId, leader: NodeId): Promise<void> {
+async function changeLeader(context: ScriptContext, slow: NodeId, leader: NodeId): Promise<void> {
   const next = await context.elect(context.majorityWith(slow === leader ? [] : [slow], leader));
   // Read right away, while the new leader's service may still lack writes that another server has acknowledged.
   await context.workload.readAt?.(next);

@@ -1,17 +1,16 @@
 /**
- * A story (a scripted sequence of faults) that checks that a service's snapshot holds the state at its index, and no
- * later one. The leader applies another entry right after the one that fills its log, and crashes as soon as it has
- * saved the snapshot.
+ * A story that checks that a service's snapshot holds the state at its index, and no later one. The leader applies
+ * another entry right after the one that fills its log, and crashes as soon as it has saved the snapshot.
  *
  * If the snapshot wrongly includes that entry, the restarted server executes it twice. That shows only in a service
  * without a table of duplicates or versions.
  */
 import { afterSnapshot } from "../../../../engine/faults/crash-plans";
-import { goal, HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type Story, type StoryContext } from "../kit";
+import { goal, HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type Story, type ScriptContext } from "../../../scripting/kit";
 import { MANY_ENTRIES } from "../../../scripting/log-steps";
 
 /** Lets the leader commit two commands at once. */
-async function commitPair({ cluster, servers, workload }: StoryContext, leader: NodeId): Promise<void> {
+async function commitPair({ cluster, servers, workload }: ScriptContext, leader: NodeId): Promise<void> {
   const server = cluster.server(leader);
   const { applied } = server;
   const answers = cluster.hold({ from: servers, to: leader, part: "answer" });
@@ -23,7 +22,7 @@ async function commitPair({ cluster, servers, workload }: StoryContext, leader: 
 }
 
 /** Fills the leader's log until it has saved a snapshot, so that the next few commands cause none. */
-export function fillUntilSnapshot({ cluster, workload }: StoryContext, leader: NodeId): Promise<void> {
+export function fillUntilSnapshot({ cluster, workload }: ScriptContext, leader: NodeId): Promise<void> {
   const { disk } = cluster.server(leader);
   const before = disk.snapshot;
   return workload.fill(leader, MANY_ENTRIES, () => disk.snapshot !== before);

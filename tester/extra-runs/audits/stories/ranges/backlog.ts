@@ -1,8 +1,8 @@
 /**
- * A story (a scripted sequence of faults) that checks the upper limits in the labs' READMEs: the most commands in one
- * term, and the most that a follower may miss.
+ * A story that checks the upper limits in the labs' READMEs: the most commands in one term, and the most that a
+ * follower may miss.
  */
-import { goal, HEARTBEAT_MS, type NodeId, type StoryContext, type Story } from "../kit";
+import { goal, HEARTBEAT_MS, type NodeId, type ScriptContext, type Story } from "../../../scripting/kit";
 
 /** The number of commands or operations in one term. */
 const COMMANDS = 1_000;
@@ -29,7 +29,7 @@ export const backlog: Story = {
   play: (context, leader) => (context.cluster.hasService ? playOneByOne : playInBursts)(context, leader),
 };
 
-async function playOneByOne(context: StoryContext, leader: NodeId): Promise<void> {
+async function playOneByOne(context: ScriptContext, leader: NodeId): Promise<void> {
   const { cluster, rng, workload } = context;
   const absent = rng.pick(context.except(leader));
   const isEnough = (): boolean => cluster.volume > VOLUME_MAX || !cluster.server(leader).isLeader;
@@ -43,7 +43,7 @@ async function playOneByOne(context: StoryContext, leader: NodeId): Promise<void
 /**
  * Only a minority gets the last burst at first. Its follower later learns in one message that all of it is committed.
  */
-async function playInBursts(context: StoryContext, leader: NodeId): Promise<void> {
+async function playInBursts(context: ScriptContext, leader: NodeId): Promise<void> {
   const { rng, servers, majority } = context;
   const witnesses = rng.sample(context.except(leader), servers.length - majority - 1);
   for (let given = 0; given < COMMANDS - MISSED; given += BURST) await burst(context, leader, BURST);
@@ -57,7 +57,7 @@ async function playInBursts(context: StoryContext, leader: NodeId): Promise<void
 }
 
 /** Loses the leader's requests during the burst. It then has to send as many entries at once as it can. */
-export async function burst({ cluster, workload }: StoryContext, leader: NodeId, count: number): Promise<void> {
+export async function burst({ cluster, workload }: ScriptContext, leader: NodeId, count: number): Promise<void> {
   const lost = cluster.hold({ from: leader });
   for (let i = 0; i < count && cluster.volume < VOLUME_MAX; i++) await workload.offer(leader, 1);
   await cluster.sleep(1);

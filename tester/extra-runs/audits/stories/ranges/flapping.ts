@@ -1,8 +1,5 @@
-/**
- * A story (a scripted sequence of faults) that checks that many short outages of one follower leak nothing, such as a
- * slot in a window of requests.
- */
-import { EVENLY, goal, HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type StoryContext, type Story } from "../kit";
+/** A story that checks that many short outages of one follower leak nothing, such as a slot in a window of requests. */
+import { EVENLY, goal, HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type ScriptContext, type Story } from "../../../scripting/kit";
 
 const OUTAGES = 48;
 
@@ -25,7 +22,7 @@ export const flapping: Story = {
 };
 
 /** Loses the messages in one direction, too briefly to cause an election. Then the follower gets through again. */
-export async function interruptLink(context: StoryContext, leader: NodeId, follower: NodeId): Promise<void> {
+export async function interruptLink(context: ScriptContext, leader: NodeId, follower: NodeId): Promise<void> {
   const { cluster, rng } = context;
   const [from, to] = rng.chance(EVENLY) ? [leader, follower] : [follower, leader];
   const lost = cluster.hold({ from, to });

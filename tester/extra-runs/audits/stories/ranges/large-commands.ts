@@ -1,9 +1,8 @@
 /**
- * A story (a scripted sequence of faults) that checks that the largest commands get through among small ones, and so do
- * the snapshots that hold them.
+ * A story that checks that the largest commands get through among small ones, and so do the snapshots that hold them.
  */
 import { compact } from "../../../scripting/log-steps";
-import { ELECTION_MS, goal, type NodeId, type StoryContext, type Story } from "../kit";
+import { ELECTION_MS, goal, type NodeId, type ScriptContext, type Story } from "../../../scripting/kit";
 
 const LARGE_BYTES = 100_000;
 
@@ -27,7 +26,7 @@ export const largeCommands: Story = {
 };
 
 /** The follower restarts after it has answered a large request, which may be the first piece of a snapshot. */
-async function interruptTransfer(context: StoryContext, leader: NodeId, absent: NodeId): Promise<void> {
+async function interruptTransfer(context: ScriptContext, leader: NodeId, absent: NodeId): Promise<void> {
   const { cluster } = context;
   await compact(context, leader, [leader]);
   const large = cluster.capture({ from: leader, to: absent, where: ({ text }) => text.length > LARGE_BYTES / 100 });

@@ -1,9 +1,9 @@
 /**
- * A story (a scripted sequence of faults) that checks that a service tells many clerks (clients) apart. One misses its
- * reply, and retries after all the others have been served.
+ * A story that checks that a service tells many clerks (clients) apart. One misses its reply, and retries after all the
+ * others have been served.
  */
 import { Operations } from "../../../scripting/operations";
-import { goal, HEARTBEAT_MS, type Story } from "../kit";
+import { goal, HEARTBEAT_MS, type Story } from "../../../scripting/kit";
 
 const CLERKS = 100;
 const AT_ONCE = 20;

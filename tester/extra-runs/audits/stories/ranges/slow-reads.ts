@@ -1,10 +1,10 @@
 /**
- * A story (a scripted sequence of faults) that checks that a read waits until its index is applied. A new leader's
- * service lacks a write that the old leader acknowledged.
+ * A story that checks that a read waits until its index is applied. A new leader's service lacks a write that the old
+ * leader acknowledged.
  */
 import type { RunView } from "../../../../laws/goals/run-view";
 import { SLOW_MS } from "../outages/slow-service";
-import { goal, HEARTBEAT_MS, type Story } from "../kit";
+import { goal, HEARTBEAT_MS, type Story } from "../../../scripting/kit";
 
 export const slowReads: Story = {
   name: "slow-reads",

@@ -1,9 +1,9 @@
 /**
- * A story (a scripted sequence of faults) that checks how the leader of a large cluster counts acknowledgments: its
- * followers get the same entries at different times, in a random order.
+ * A story that checks how the leader of a large cluster counts acknowledgments: its followers get the same entries at
+ * different times, in a random order.
  */
 import { lateDeliveries } from "../../../scripting/deliveries";
-import { goal, ROUND_TRIP_MS, type Story } from "../kit";
+import { goal, ROUND_TRIP_MS, type Story } from "../../../scripting/kit";
 
 const ROUNDS = 24;
 

@@ -1,6 +1,6 @@
 /**
- * Stories (scripted sequences of faults) that look for races in elections. Each stalls (delays) some of a server's
- * threads during an election, and then causes the event that ends those stalls, such as a new term.
+ * Stories that look for races in elections. Each stalls (delays) some of a server's threads during an election, and
+ * then causes the event that ends those stalls, such as a new term.
  *
  * `stallInjector.set(server, ...events)` starts stalling, and each stalled thread waits for a random one of the events.
  * An event that is listed twice is twice as likely. `remove` stops stalling further threads, and returns false if none
@@ -14,9 +14,9 @@ import {
   ROUND_TRIP_MS,
   USUALLY,
   type NodeId,
-  type StoryContext,
+  type ScriptContext,
   type Story,
-} from "../kit";
+} from "../../../scripting/kit";
 
 /** A candidate votes for a rival in the next term. The rival can reach only a bare majority. */
 export const rivals: Story = {
@@ -113,7 +113,7 @@ export const candidateAgain: Story = {
  * then.
  */
 async function insistOnElection(
-  { cluster, stallInjector }: StoryContext,
+  { cluster, stallInjector }: ScriptContext,
   id: NodeId,
   voters: readonly NodeId[],
 ): Promise<void> {

@@ -1,6 +1,6 @@
 /**
- * Stories (scripted sequences of faults) that look for races in replication. Each stalls (delays) some of a server's
- * threads while they handle a command, and then causes the event that ends those stalls, such as a later commit.
+ * Stories that look for races in replication. Each stalls (delays) some of a server's threads while they handle a
+ * command, and then causes the event that ends those stalls, such as a later commit.
  *
  * `stallInjector.set(server, ...events)` starts stalling, and each stalled thread waits for a random one of the events.
  * An event that is listed twice is twice as likely. `remove` stops stalling further threads, and returns false if none
@@ -13,9 +13,9 @@ import {
   ROUND_TRIP_MS,
   SOMETIMES,
   type NodeId,
-  type StoryContext,
+  type ScriptContext,
   type Story,
-} from "../kit";
+} from "../../../scripting/kit";
 
 /** Slightly more than the usual timeouts of a service's handlers. */
 const TIMEOUTS_MS = [1_100, 1_100, 2_100];
@@ -42,7 +42,7 @@ export const traffic: Story = {
  * Stalls the threads that handle one command, each at the first place in its code that no earlier round has tried. They
  * stay stalled until a second command is committed and a service's handlers have timed out.
  */
-async function overtake(context: StoryContext, leader: NodeId, follower: NodeId): Promise<void> {
+async function overtake(context: ScriptContext, leader: NodeId, follower: NodeId): Promise<void> {
   const { cluster, rng, stallInjector } = context;
   stallInjector.setEverywhere([leader, follower]);
   await context.commit(leader, 1);

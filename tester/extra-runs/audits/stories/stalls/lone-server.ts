@@ -5,14 +5,14 @@
 import type { ContinuationAudit } from "../../../../engine/trace/edit";
 import type { TraceEvent } from "../../../../engine/trace/event";
 import type { Race } from "../../../../course/traits";
-import { OPERATION_MS, ROUND_TRIP_MS, type StoryContext } from "../kit";
+import { OPERATION_MS, ROUND_TRIP_MS, type ScriptContext } from "../../../scripting/kit";
 
 /** Returns the audit for a passing run. It starts at the first operation, since it needs no history. */
 export function planRaceAudit(events: readonly TraceEvent[]): ContinuationAudit {
   return { kind: "continuation", n: events.find(({ kind }) => kind === "invoke")!.n, draw: 1, names: ["stalls"] };
 }
 
-export async function stallLoneServer(context: StoryContext, race: Race): Promise<void> {
+export async function stallLoneServer(context: ScriptContext, race: Race): Promise<void> {
   const { cluster, stallInjector } = context;
   await context.endFaults();
   // Let the test's own requests finish. Otherwise they would get the stalls, and their segments would count as tried.

@@ -1,10 +1,10 @@
 /**
- * Stories (scripted sequences of faults) that stall (delay) a service's threads at moments that ordinary traffic
- * doesn't reach. Each plays rounds until it has stalled every segment of code that the threads pass there.
+ * Stories that stall (delay) a service's threads at moments that ordinary traffic doesn't reach. Each plays rounds
+ * until it has stalled every segment of code that the threads pass there.
  */
 import { THREAD } from "../../../../engine/trace/stalls";
 import { demandServiceOf, WAYS_TO_LEAVE } from "../clients/waiters-leave";
-import { HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type Story, type StoryContext } from "../kit";
+import { HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type Story, type ScriptContext } from "../../../scripting/kit";
 import { fillUntilSnapshot, untimelySnapshot } from "../outages/untimely-snapshot";
 import { playStory } from "../story";
 
@@ -41,7 +41,7 @@ export const stallSnapshots: Story = {
 };
 
 /** Repeats a story until a round finds no new place in the code at which to stall a thread. */
-function sweep(context: StoryContext, play: Story["play"]): Promise<void> {
+function sweep(context: ScriptContext, play: Story["play"]): Promise<void> {
   return context.stallInjector.playRounds("exhaustive", () => playStory(context, { play }));
 }
 
@@ -49,7 +49,7 @@ function sweep(context: StoryContext, play: Story["play"]): Promise<void> {
  * Commits one ordinary command, and excludes the code that it runs from stalls, so that the stalls go to the code for
  * snapshots.
  */
-async function spareUsual(context: StoryContext, leader: NodeId): Promise<void> {
+async function spareUsual(context: ScriptContext, leader: NodeId): Promise<void> {
   context.stallInjector.spareUsual(leader);
   await context.commit(leader, 1);
   await context.cluster.sleep(HEARTBEAT_MS);

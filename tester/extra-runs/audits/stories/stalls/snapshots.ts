@@ -1,6 +1,6 @@
 /**
- * Stories (scripted sequences of faults) that look for races around snapshots. Each stalls (delays) some of a server's
- * threads, and then causes the event that ends those stalls, such as a newer snapshot.
+ * Stories that look for races around snapshots. Each stalls (delays) some of a server's threads, and then causes the
+ * event that ends those stalls, such as a newer snapshot.
  *
  * `stallInjector.set(server, ...events)` starts stalling, and each stalled thread waits for a random one of the events.
  * An event that is listed twice is twice as likely. `remove` stops stalling further threads, and returns false if none
@@ -14,9 +14,9 @@ import {
   SOMETIMES,
   USUALLY,
   type NodeId,
-  type StoryContext,
+  type ScriptContext,
   type Story,
-} from "../kit";
+} from "../../../scripting/kit";
 
 /** A server is still applying entries or taking a snapshot when a newer snapshot replaces its log. */
 export const overtakenBySnapshot: Story = {
@@ -85,7 +85,7 @@ export const compaction: Story = {
   },
 };
 
-async function bringBack(context: StoryContext, absent: NodeId, leader: NodeId): Promise<void> {
+async function bringBack(context: ScriptContext, absent: NodeId, leader: NodeId): Promise<void> {
   context.cluster.heal();
   await context.resumeAfterMessageFrom(absent, leader);
   await context.commit(leader, context.rng.int(1, 2));

@@ -1,7 +1,7 @@
 /**
  * Decides which threads a story stalls. A stall delays one thread in a segment, the code between two consecutive
- * scheduling points, while the story (a scripted sequence of faults) changes the cluster around it. The story repeats
- * in rounds, and each round prefers the segments that no earlier one has stalled.
+ * scheduling points, while the story changes the cluster around it. The story repeats in rounds, and each round prefers
+ * the segments that no earlier one has stalled.
  *
  * The model is PCT (Burckhardt et al., 2010), as in Coyote and shuttle: most bugs need only one or two long
  * preemptions, and liveness is judged under a fair schedule. PCT preempts at random points, but most of what Raft does

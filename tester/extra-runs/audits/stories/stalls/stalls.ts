@@ -1,12 +1,12 @@
 /**
- * Checks that a stall, a delay of one thread, does no harm. Each round plays a story (a scripted sequence of faults)
- * that stalls some threads, releases them, and demands that their work finishes.
+ * Checks that a stall, a delay of one thread, does no harm. Each round plays a story that stalls some threads, releases
+ * them, and demands that their work finishes.
  */
 import { THREAD } from "../../../../engine/trace/stalls";
 import { playStory, type Story } from "../story";
 import { stallLoneServer } from "./lone-server";
 import { demandWakeUps } from "./wake-ups";
-import { HEARTBEAT_MS, ROUND_TRIP_MS, type StoryContext } from "../kit";
+import { HEARTBEAT_MS, ROUND_TRIP_MS, type ScriptContext } from "../../../scripting/kit";
 
 /** Whether the server of a round's last stall policy crashes before or after its threads are released. */
 const CRASHES = ["before", "after", "never", "never", "never", "never"] as const;
@@ -30,7 +30,7 @@ export function createStallStories(stories: readonly Story[]): Story[] {
 }
 
 async function stallReplicas(
-  context: StoryContext,
+  context: ScriptContext,
   stories: readonly Story[],
   exhaustive?: "exhaustive",
 ): Promise<void> {
@@ -43,7 +43,7 @@ async function stallReplicas(
 }
 
 /** A service that has applied two commands out of order looks correct until another server replies. */
-async function readOnTwoServers(context: StoryContext): Promise<void> {
+async function readOnTwoServers(context: ScriptContext): Promise<void> {
   const { workload } = context;
   await context.endFaults();
   const leader = await context.waitForLeader();
@@ -52,7 +52,7 @@ async function readOnTwoServers(context: StoryContext): Promise<void> {
   await workload.readAt?.(await context.elect(context.majorityWith([], leader)));
 }
 
-async function playRound(context: StoryContext, story: Story): Promise<void> {
+async function playRound(context: ScriptContext, story: Story): Promise<void> {
   const { cluster, rng, past, traits, stallInjector } = context;
   const crash = traits.survivesCrashes ? rng.pick(CRASHES) : "never";
   const firstEventNumber = past.events.length;

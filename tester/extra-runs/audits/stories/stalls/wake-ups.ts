@@ -1,19 +1,16 @@
-/**
- * Checks for lost wake-ups after all stalls (delays of single threads) have ended: pending work must finish without a
- * new command.
- */
+/** Checks for lost wake-ups after all stalls have ended: pending work must finish without a new command. */
 import { CLERK_STUCK_MS } from "../../../../engine/cluster/bounds";
 import { Demands } from "../../../../engine/cluster/demands";
 import { methodName, formatSeconds, type EventOf, type NodeId, type TraceEvent } from "../../../../engine/trace/event";
 import { demandCatchingUp } from "../../../scripting/checks/silence";
-import type { StoryContext } from "../../../scripting/story-context";
+import type { ScriptContext } from "../../../scripting/script-context";
 import { mustProgress } from "../../../scripting/workload";
 
 /** A handler may recover from a lost wake-up with its own timeout. This allows for a very long one. */
 const HANDLER_WITHIN_MS = 30_000;
 
 /** @param firstEventNumber the number of the round's first event */
-export async function demandWakeUps(context: StoryContext, firstEventNumber: number): Promise<void> {
+export async function demandWakeUps(context: ScriptContext, firstEventNumber: number): Promise<void> {
   const { cluster, servers, workload } = context;
   if (mustProgress(cluster, servers) === undefined) return;
   const last = cluster.taken.at(-1);
@@ -27,7 +24,7 @@ export async function demandWakeUps(context: StoryContext, firstEventNumber: num
  * Requires a server that stays leader to reply to a request that a clerk keeps waiting for. Only the simulator's
  * timeout for RPCs frees such a clerk. In the course's own network, it would wait forever.
  */
-async function demandReplies({ cluster, past, workload }: StoryContext, firstEventNumber: number): Promise<void> {
+async function demandReplies({ cluster, past, workload }: ScriptContext, firstEventNumber: number): Promise<void> {
   const round = past.events.slice(firstEventNumber);
   for (const request of findUnansweredRequests(round, (invoke) => workload.mustComplete?.(invoke) === true)) {
     const { to, call, server: clerk } = request;

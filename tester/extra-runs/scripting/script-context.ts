@@ -1,7 +1,4 @@
-/**
- * The context in which every story (a scripted sequence of faults) plays: one set of replicas, and the actions that
- * several stories share.
- */
+/** The context in which every story plays: one set of replicas, and the actions that several stories share. */
 import type { ClusterEngine } from "../../engine/cluster/cluster";
 import type { Hold } from "../../engine/cluster/verbs";
 import { giveHeadStart } from "../../engine/faults/steering";
@@ -30,7 +27,7 @@ export interface PastRun {
 /** How long a story waits for an election. A timeout doesn't fail the run. */
 const ELECTED_WITHIN_MS = 3 * ELECTION_MS;
 
-export class StoryContext {
+export class ScriptContext {
   readonly rng: Stream;
   readonly voters: Voters;
   readonly workload: Workload;
