@@ -8,6 +8,25 @@ export interface SourcePlace {
   column?: number | undefined;
 }
 
+/** In a deadlock, a thread's innermost frame says what it waits for. Stored traces have these words, so they stay. */
+export const WAIT_WORDS = {
+  send: "waits to send on a channel",
+  reply: "waits for a reply",
+  lock: "waits for a lock",
+  group: "waits for a WaitGroup",
+  receive: "waits to receive from a channel",
+  select: "waits in a select",
+  sleep: "sleeps",
+  condition: "waits for a condition",
+  other: "waits",
+};
+export type WaitKind = keyof typeof WAIT_WORDS;
+
+/** Returns the kind of wait in a deadlocked thread's innermost frame. */
+export function parseWait(frame: string): WaitKind | undefined {
+  return (Object.keys(WAIT_WORDS) as WaitKind[]).find((kind) => frame.includes(` ${WAIT_WORDS[kind]} at `));
+}
+
 export interface StackFrame extends SourcePlace {
   /** The function, if it has a name. */
   name?: string | undefined;

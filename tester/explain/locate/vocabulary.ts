@@ -2,6 +2,9 @@
  * Finds a submission's own names for the parts of Raft's state and messages, so that a failure report can point to the
  * code that uses them. Most programs keep the names of Figure 2. For the others, a replay shows which field plays which
  * part: the term, say, is the field whose value `getState` reports.
+ *
+ * Start at `namesOf`. It tries the usual names first, and otherwise asks the part's entry in `learners`. The private
+ * methods below it are the learners' tools: the first three look at recorded code, and the last three at messages.
  */
 import { groupBy } from "../../base/group-by";
 import type { Probe } from "../../engine/runtime/program";
@@ -78,7 +81,8 @@ export class Vocabulary {
         "term",
         "log",
       ).slice(-1),
-    lastLog: () => this.fieldsOnlyIn((_, i) => i === 0),
+    // The first request of a run asks for votes, and only an AppendEntries has a list.
+    lastLog: () => this.fieldsOnlyIn((_, position) => position === 0),
     previous: () => this.fieldsOnlyIn(hasList),
     entries: () => this.keysWith("send", Array.isArray),
     verdict: () => this.keysWith("answer", (value) => typeof value === "boolean"),
@@ -106,6 +110,11 @@ export class Vocabulary {
 
   has(part: Part, name: string | undefined): boolean {
     return name !== undefined && this.namesOf(part).has(name);
+  }
+
+  /** Drops the fields that play one of some parts. */
+  without(fields: readonly string[], ...parts: Part[]): string[] {
+    return fields.filter((field) => !parts.some((part) => this.has(part, field)));
   }
 
   /** Returns the name of the RPC that a probe's line has in quotes, such as `Raft.RequestVote`, or "". */
@@ -144,11 +153,6 @@ export class Vocabulary {
     return builds.find(({ length }) => length > 0) ?? [];
   }
 
-  /** Drops the fields that play one of some parts. */
-  without(fields: readonly string[], ...parts: Part[]): string[] {
-    return fields.filter((field) => !parts.some((part) => this.has(part, field)));
-  }
-
   /** Samples events of a kind, each with the steps of its turn. It takes one event for each path through the code. */
   private sample<Kind extends TraceEvent["kind"]>(kind: Kind): [EventOf<Kind>, RecordedStep[]][] {
     const { lines, events } = this.run;
@@ -159,13 +163,10 @@ export class Vocabulary {
 
   /** Returns one request or reply between servers of each shape. */
   private messages(kind: "send" | "answer"): Message[] {
-    const texts = this.run.events.flatMap((event) =>
-      event.kind !== kind || Math.max(event.server, event.to) >= this.run.servers
-        ? []
-        : "args" in event
-          ? event.args
-          : event.reply,
-    );
+    const texts = this.run.events.flatMap((event) => {
+      if (event.kind !== kind || Math.max(event.server, event.to) >= this.run.servers) return [];
+      return "args" in event ? event.args : event.reply;
+    });
     // To parse few messages, keep one for each beginning, ignoring numbers.
     const beginnings = new Map(texts.map((text) => [text.slice(0, 60).replace(/\d+/g, ""), text]));
     const messages = [...beginnings.values()].slice(0, 4 * SAMPLE_SIZE).map(parseFields);
@@ -176,7 +177,7 @@ export class Vocabulary {
     return this.messages(kind).flatMap((message) => Object.keys(message).filter((key) => isMatch(message[key])));
   }
 
-  /** Returns the fields that only a kind of request has, except lists. The first request of a run asks for votes. */
+  /** Returns the fields that only a kind of request has, except lists and the term. */
   private fieldsOnlyIn(isMatch: (message: Message, position: number) => boolean): string[] {
     const others = this.messages("send").filter((message, i) => !isMatch(message, i));
     const keys = this.keysWith("send", (value) => !Array.isArray(value));

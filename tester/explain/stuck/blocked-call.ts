@@ -3,7 +3,7 @@
  * as `Raft.Start`, the report names that call and lists it first.
  */
 import { nameOf } from "../../engine/trace/event";
-import { parseFrame } from "../../engine/trace/stack-frame";
+import { parseFrame, parseWait, type WaitKind } from "../../engine/trace/stack-frame";
 import type { Violation } from "../../laws/violation";
 
 /** The functions that the tester calls and waits for, in all editions of the course. */
@@ -13,6 +13,7 @@ const TESTER_CALLS =
 interface Thread {
   /** Its innermost frame, and then the callers. */
   frames: string[];
+  wait: WaitKind | undefined;
   /** The function that the tester called, if this thread is the tester's. */
   call: string | undefined;
 }
@@ -29,7 +30,7 @@ function parseThreads(lines: readonly string[]): Thread[] {
     .map((text) => {
       const frames = text.split("\n");
       const outermost = parseFrame(frames.at(-1))?.name?.split(" ").at(-1) ?? "";
-      return { frames, call: TESTER_CALLS.exec(outermost)?.[0].split(".").at(-1) };
+      return { frames, wait: parseWait(frames[0]), call: TESTER_CALLS.exec(outermost)?.[0].split(".").at(-1) };
     });
 }
 
@@ -43,7 +44,7 @@ export function withBlockedCall(violation: Violation, servers: number): Violatio
   if (!isDeadlock(violation)) return violation;
   const threads = parseThreads(violation.frames);
   const calls = threads.filter(({ call }) => call !== undefined);
-  if (calls.length === 0 || calls.some(({ frames }) => frames[0].includes(" for a lock "))) return violation;
+  if (calls.length === 0 || calls.some(({ wait }) => wait === "lock")) return violation;
   const name = nameOf(violation.servers[0], servers);
   return {
     ...violation,

@@ -1,5 +1,6 @@
 /** Converts the Go runtime's goroutine dumps to failures that cite the student's files and lines. */
 import { THROWN_TEXT_MAX } from "../../engine/runtime/wire";
+import { WAIT_WORDS, type WaitKind } from "../../engine/trace/stack-frame";
 import type { Effect, ThrownHow } from "../../engine/runtime/mailbox";
 
 /** The maximum number of stack frames per goroutine. */
@@ -73,17 +74,17 @@ export function describeCrash(printed: string, how: string, loops: Loops): Effec
   return failure("throw", cause, stackOf(goroutine));
 }
 
-/** Descriptions of why a goroutine is blocked. Reasons that suggest it is the one holding the lock come first. */
-const WAITS: readonly (readonly [RegExp, string])[] = [
-  [/^chan send/, "waits to send on a channel"],
-  [/labrpc\.\(\*ClientEnd\)\.call\(/, "waits for a reply"],
-  [/^sync\.(RW)?Mutex/, "waits for a lock"],
-  [/^sync\.WaitGroup/, "waits for a WaitGroup"],
-  [/^chan receive/, "waits to receive from a channel"],
-  [/^select/, "waits in a select"],
-  [/^sleep/, "sleeps"],
-  [/^sync\.Cond/, "waits for a condition"],
-  [/^/, "waits"],
+/** Recognizes what a goroutine waits for. Waits that suggest it is the one holding the lock come first. */
+const WAITS: readonly (readonly [RegExp, WaitKind])[] = [
+  [/^chan send/, "send"],
+  [/labrpc\.\(\*ClientEnd\)\.call\(/, "reply"],
+  [/^sync\.(RW)?Mutex/, "lock"],
+  [/^sync\.WaitGroup/, "group"],
+  [/^chan receive/, "receive"],
+  [/^select/, "select"],
+  [/^sleep/, "sleep"],
+  [/^sync\.Cond/, "condition"],
+  [/^/, "other"],
 ];
 
 /**
@@ -97,7 +98,7 @@ export function describeDeadlock(printed: string, seconds: number, loops: Loops)
   const waits = goroutines.map(({ status, text, frames }) => {
     const rank = WAITS.findIndex(([pattern]) => pattern.test(`${status}\n${text}`));
     const callers = frames.slice(1).map((frame) => `  called by ${frame}`);
-    return { rank, lines: [`a goroutine ${WAITS[rank][1]} at ${frames[0]}`, ...callers] };
+    return { rank, lines: [`a goroutine ${WAIT_WORDS[WAITS[rank][1]]} at ${frames[0]}`, ...callers] };
   });
   waits.sort((a, b) => a.rank - b.rank || b.lines.length - a.lines.length);
   const lines = [...new Set(waits.map((wait) => wait.lines.join("\n")))].join("\n").split("\n");

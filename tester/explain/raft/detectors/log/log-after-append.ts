@@ -25,10 +25,11 @@ export class LogAfterAppend extends Detector {
   override end(scene: Scene): void {
     const { turn, node, before, world } = scene;
     const append = answeredAppendIn(scene);
-    if (append === undefined || this.successes.lagging.has(node.id) || !isSettledAround(node, append.call)) return;
     const logBefore = before.disk;
     const logAfter = node.disk;
-    if (logBefore === undefined || logAfter === undefined || !mayBeInMemory(logAfter, world.memory.after(turn))) return;
+    if (append === undefined || logBefore === undefined || logAfter === undefined) return;
+    const savesLate = this.successes.lagging.has(node.id) || !isSettledAround(node, append.call);
+    if (savesLate || !mayBeInMemory(logAfter, world.memory.after(turn))) return;
     const { isSuccess } = append;
     if (isSuccess === false) this.checkRefusal(append, logBefore, logAfter);
     const isSaved = firstEffectOf(turn, "save") !== undefined;
@@ -53,8 +54,8 @@ export class LogAfterAppend extends Detector {
   }
 
   /**
-   * Checks the length of the log after a success. The three mistakes are: old entries stay after a conflict, the log
-   * grows beyond what was sent, and entries are removed without a conflict.
+   * Checks the log's last index after a success. After a conflict, the log must end where the request does. Otherwise it
+   * must end where the longer of the old log and the request does.
    */
   private checkLength(append: Answered<AppendRequest>, logBefore: SavedState, logAfter: SavedState): void {
     const { prevLogIndex: prev, entries } = append.request;
@@ -63,13 +64,15 @@ export class LogAfterAppend extends Detector {
     const newEnd = lastIndex(logAfter);
     const from = this.name(append.answer.to);
     const conflict = entries.findIndex(({ term }, i) => (savedEntry(logBefore, prev + 1 + i)?.term ?? term) !== term);
-    if (conflict >= 0 && newEnd > sentEnd && oldEnd > sentEnd) {
+    const hasConflict = conflict >= 0;
+    const hadMore = oldEnd > sentEnd;
+    if (hasConflict && hadMore && newEnd > sentEnd) {
       const text = `overwrites index ${prev + 1 + conflict} with an entry from ${from}, but keeps the entries that followed the old one`;
       this.blame("conflicts-removed", append.answer, text, findingDetails(append, sentEnd + 1));
     } else if (newEnd > Math.max(oldEnd, sentEnd)) {
       const text = `had saved entries up to index ${oldEnd} and receives entries up to index ${sentEnd} from ${from}, but saves a log that ends at index ${newEnd}`;
       this.blame("entries-stored-as-sent", append.answer, text, findingDetails(append, sentEnd + 1));
-    } else if (conflict < 0 && newEnd < oldEnd && oldEnd > sentEnd && sentEnd >= logBefore.base) {
+    } else if (!hasConflict && hadMore && newEnd < oldEnd && sentEnd >= logBefore.base) {
       const text = `truncates its log from index ${oldEnd} to ${newEnd}, although ${from}'s entries up to index ${sentEnd} match its own`;
       this.blame("matching-entries-kept", append.answer, text, findingDetails(append, newEnd + 1));
     }
