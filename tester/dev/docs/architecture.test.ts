@@ -15,19 +15,20 @@ const paths = read("docs/internals/architecture.md")
     [...table.matchAll(/^\| `(\S+)` +\| `(\w+)`/gm)].map(([, file, name]) => ({ file: `tester/${file}`, name })),
   );
 
-test("architecture.md has the paths of the parent, the child and a grade", () => {
-  expect(paths.map(([{ name }]) => name)).toEqual(["test", "serve", "grade"]);
+test("architecture.md has the paths of the parent, the child, a walk and a grade", () => {
+  expect(paths.map(([{ name }]) => name)).toEqual(["test", "serve", "runFollowUps", "grade"]);
 });
 
 test.each(paths.flat())("$file defines $name", ({ file, name }) => {
-  expect(read(file)).toMatch(new RegExp(`(function|class|async) ${name}\\b`));
+  expect(read(file)).toMatch(new RegExp(`(function|class|async|const) ${name}\\b`));
 });
 
 test.each(paths.flatMap((path) => path.slice(1).map((row, i) => ({ ...row, earlier: path.slice(0, i + 1) }))))(
   "an earlier file of its path uses $name",
   ({ file, name, earlier }) => {
     const importers = earlier.filter((row) => imports.get(row.file)!.includes(file));
-    expect(importers.map((row) => read(row.file)).join("\n")).toMatch(new RegExp(`\\b${name}[(.]`));
+    // A function is called, or else it is an item of a list such as `KINDS`.
+    expect(importers.map((row) => read(row.file)).join("\n")).toMatch(new RegExp(`\\b${name}[(.]|= \\[.*\\b${name}\\b`));
   },
 );
 

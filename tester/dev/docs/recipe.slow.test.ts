@@ -93,6 +93,11 @@ const USES: [title: string, args: string[], printed: RegExp][] = [
   ],
   ["the law is broken", ["replay", "2a/lone-server/1", "--impl", "bold"], /Nobody leads term 0/],
   ["the service asks for its files", ["test", "counter-1", "--impl", "idle"], /counter\.ts/],
+  [
+    "the extra run's servers boot late",
+    ["replay", "2a/initial-election/1+b90000", "--impl", REFERENCE, "--log"],
+    /\b[1-8]\d\.\d{3}.* boots/,
+  ],
   ["the fault happens", ["replay", "2b/severed/1", "--impl", "eager", "--log"], /sever S0, S1/],
   ["the method is called", ["replay", "2b/severed/1", "--impl", "eager", "--log"], /campaign\(7\)[^]+\| 8/],
   ["a replica lacks the method", ["replay", "2b/severed/1", "--impl", "idle"], /class Raft has no method campaign/],
