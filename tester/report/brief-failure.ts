@@ -159,7 +159,10 @@ function causeParts(failure: Failure, best: BestSentences, options: BriefOptions
   facts.delete(failure.violation.what);
   const warningPart = (texts: readonly Shown[]) => (rows: number) => leadingPart(texts, width)(rows).map(paint.doubt);
   return {
-    narrative: wholePart(codeContext?.narrative === undefined ? [] : renderNarrativeLines(codeContext.narrative, width), width),
+    narrative: wholePart(
+      codeContext?.narrative === undefined ? [] : renderNarrativeLines(codeContext.narrative, width),
+      width,
+    ),
     rule: wholePart(indentLines([ruleLine(failure, options)]), width),
     origin: sentencesPart(originLines(failure), width),
     earlierLab: wholePart(indentLines([failure.earlierLab ?? line``]), width),

@@ -3,7 +3,7 @@ import { LoadedProgram } from "../engine/runtime/realm";
 import { findScenario } from "../course/registry";
 import type { Inspected } from "../engine/trace/inspected";
 import { firstDifference } from "../engine/trace/trace";
-import type { Candidates } from "./order/first-failure";
+import type { FailuresToChooseFrom } from "./order/first-failure";
 import { handleRequest } from "../extra-runs/handle-request";
 import type { ScenarioResult } from "./result";
 import { runOnce } from "./run-once";
@@ -67,7 +67,7 @@ async function failing(isSameRun: boolean): Promise<{ reported: ScenarioResult[]
   const plan = {
     scenarios: [scenario],
     early: [{ ...scenario, seed: 1 }],
-    chooseFirst: async ({ failure }: Candidates) => failure,
+    chooseFirst: async ({ failure }: FailuresToChooseFrom) => failure,
     seeds: { kind: "count", count: 1 },
     base: 1,
   } as const;

@@ -28,7 +28,9 @@ test.each(paths.flatMap((path) => path.slice(1).map((row, i) => ({ ...row, earli
   ({ file, name, earlier }) => {
     const importers = earlier.filter((row) => imports.get(row.file)!.includes(file));
     // A function is called, or else it is an item of a list such as `KINDS`.
-    expect(importers.map((row) => read(row.file)).join("\n")).toMatch(new RegExp(`\\b${name}[(.]|= \\[.*\\b${name}\\b`));
+    expect(importers.map((row) => read(row.file)).join("\n")).toMatch(
+      new RegExp(`\\b${name}[(.]|= \\[.*\\b${name}\\b`),
+    );
   },
 );
 

@@ -48,9 +48,11 @@ export function locateVoteCount(cursor: RunCursor): Suspect {
   // A new leader sends heartbeats at once, so they show where it won if no field holds its role.
   const victory = cursor.lastInTurn(changes("role")) ?? cursor.first(APPENDS);
   const roles = cursor.probesOf(reads("role"));
-  const isRoleCheck = (all: RecordedStep[]): boolean => all.length <= 2 && all.some(({ probe }) => roles.includes(probe));
+  const isRoleCheck = (all: RecordedStep[]): boolean =>
+    all.length <= 2 && all.some(({ probe }) => roles.includes(probe));
   // A condition of an earlier turn ran before the deciding vote arrived.
-  const guardsOf = (step: RecordedStep | undefined): RecordedStep[] => conditionsOf(run, step).filter((test) => test.turn === turn);
+  const guardsOf = (step: RecordedStep | undefined): RecordedStep[] =>
+    conditionsOf(run, step).filter((test) => test.turn === turn);
   // Skip a condition such as `role === CANDIDATE`, to reach the one that counts the votes.
   return guardsOf(victory).find((test) => !isRoleCheck(readsOf(run, test))) ?? guardsOf(victory).at(0);
 }
@@ -117,7 +119,8 @@ function locateEarlyCommit(cursor: RunCursor): Suspect {
 function locatePreviousCheck(cursor: RunCursor): RecordedStep | undefined {
   const previous = cursor.probesOf(reads("previous"));
   const end = cursor.first(reads("entries"))?.position ?? Infinity;
-  const compares = (test: RecordedStep): boolean => inputsOf(cursor.run, test).some(({ probe }) => previous.includes(probe));
+  const compares = (test: RecordedStep): boolean =>
+    inputsOf(cursor.run, test).some(({ probe }) => previous.includes(probe));
   return cursor.steps(TESTS).findLast((test) => test.position < end && compares(test));
 }
 

@@ -104,7 +104,8 @@ export function writerOf(run: Recording, read: RecordedStep): RecordedStep | und
     const writes =
       assigned.length > 0 ? assigned : run.structure.findProbes(name, (probe) => builtField(probe) === name);
     // An element of an array, or a field of one of many objects, is recognized by its value.
-    const agrees = ({ result }: RecordedStep): boolean => name !== path.at(-1) || result === "" || result === read.result;
+    const agrees = ({ result }: RecordedStep): boolean =>
+      name !== path.at(-1) || result === "" || result === read.result;
     const writer = run.lastBefore(read, writes, agrees);
     if (writer !== undefined) return writer;
   }

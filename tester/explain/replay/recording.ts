@@ -112,7 +112,11 @@ export class Recording {
    * Returns a node's last step before a moment, among those at some probes that pass `fits`. The search ends at the
    * node's boot, or at a turn that may have lost such a step.
    */
-  lastBefore({ turn, position }: Moment, probes: readonly Probe[], fits?: (step: RecordedStep) => boolean): RecordedStep | undefined {
+  lastBefore(
+    { turn, position }: Moment,
+    probes: readonly Probe[],
+    fits?: (step: RecordedStep) => boolean,
+  ): RecordedStep | undefined {
     if (probes.length === 0) return undefined;
     // A turn's `probed` text has a line for each report, starting with the probe's number. Most turns have none of
     // these probes, so search that text before parsing it. A first line such as `?12,14` lists the probes whose reports

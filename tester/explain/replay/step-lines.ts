@@ -112,6 +112,10 @@ export function listBranchLines(
   });
 }
 
-export function listStepLines(run: Recording, steps: readonly RecordedStep[], hasValues?: (step: RecordedStep) => boolean): StepLine[] {
+export function listStepLines(
+  run: Recording,
+  steps: readonly RecordedStep[],
+  hasValues?: (step: RecordedStep) => boolean,
+): StepLine[] {
   return listBranchLines(run, branchesOf(run, steps), steps, hasValues);
 }

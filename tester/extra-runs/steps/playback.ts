@@ -56,9 +56,7 @@ export class Playback {
   }
 
   get isHopeless(): boolean {
-    return (
-      this.guess !== undefined && sumBy(this.ineffectiveTimerSteps, ({ withinMs }) => withinMs) > WASTED_MAX_MS
-    );
+    return this.guess !== undefined && sumBy(this.ineffectiveTimerSteps, ({ withinMs }) => withinMs) > WASTED_MAX_MS;
   }
 
   /** Waits for the final check, or until a guess seems stuck. */

@@ -5,15 +5,7 @@
 import { drawCrash } from "../../engine/faults/crash-plans";
 import { isUnsolicited } from "../../engine/faults/steering";
 import { Configurations } from "../../engine/trace/configurations";
-import {
-  ELECTION_MS,
-  EVENLY,
-  HEARTBEAT_MS,
-  OFTEN,
-  USUALLY,
-  type NodeId,
-  type ScriptContext,
-} from "../scripting/kit";
+import { ELECTION_MS, EVENLY, HEARTBEAT_MS, OFTEN, USUALLY, type NodeId, type ScriptContext } from "../scripting/kit";
 import type { LateMessages } from "./late-messages";
 import type { Mix } from "./mix";
 import type { NetworkProfile } from "../../engine/net/profile";

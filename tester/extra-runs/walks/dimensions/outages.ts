@@ -5,7 +5,11 @@ import { checkAll } from "../check";
 import type { WalkState } from "../moves";
 
 /** Lets an outage last. It ends just after a retry to `away` was lost, which is the worst time for a back-off. */
-async function waitOutOutage({ cluster, past }: ScriptContext, seconds: number, away: readonly NodeId[]): Promise<void> {
+async function waitOutOutage(
+  { cluster, past }: ScriptContext,
+  seconds: number,
+  away: readonly NodeId[],
+): Promise<void> {
   const endsAtMs = cluster.nowMs + seconds * 1_000;
   // Wait for 90% of the outage, or until it has cost too many events.
   await cluster.untilOver(watchEventBudget(past.events), seconds * 900);

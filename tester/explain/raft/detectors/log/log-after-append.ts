@@ -54,8 +54,8 @@ export class LogAfterAppend extends Detector {
   }
 
   /**
-   * Checks the log's last index after a success. After a conflict, the log must end where the request does. Otherwise it
-   * must end where the longer of the old log and the request does.
+   * Checks the log's last index after a success. After a conflict, the log must end where the request does. Otherwise
+   * it must end where the longer of the old log and the request does.
    */
   private checkLength(append: Answered<AppendRequest>, logBefore: SavedState, logAfter: SavedState): void {
     const { prevLogIndex: prev, entries } = append.request;

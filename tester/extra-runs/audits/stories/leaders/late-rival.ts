@@ -6,7 +6,15 @@ import type { Hold } from "../../../../engine/cluster/verbs";
 import type { Delivery, RunView } from "../../../../laws/goals/run-view";
 import { lateDeliveries } from "../../../scripting/deliveries";
 import { SAVED_MS } from "../../../../engine/faults/steering";
-import { ELECTION_MS, goal, HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type ScriptContext, type Story } from "../../../scripting/kit";
+import {
+  ELECTION_MS,
+  goal,
+  HEARTBEAT_MS,
+  ROUND_TRIP_MS,
+  type NodeId,
+  type ScriptContext,
+  type Story,
+} from "../../../scripting/kit";
 
 export const lateRival: Story = {
   name: "late-rival",

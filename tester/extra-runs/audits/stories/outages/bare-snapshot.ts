@@ -6,7 +6,15 @@
 import { isUnsolicited, SAVED_MS } from "../../../../engine/faults/steering";
 import { compact } from "../../../scripting/log-steps";
 import type { RunView } from "../../../../laws/goals/run-view";
-import { ELECTION_MS, goal, HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type ScriptContext, type Story } from "../../../scripting/kit";
+import {
+  ELECTION_MS,
+  goal,
+  HEARTBEAT_MS,
+  ROUND_TRIP_MS,
+  type NodeId,
+  type ScriptContext,
+  type Story,
+} from "../../../scripting/kit";
 
 export const bareSnapshot: Story = {
   name: "bare-snapshot",

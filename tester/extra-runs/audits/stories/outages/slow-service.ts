@@ -3,7 +3,16 @@
  * replica arrive late.
  */
 import { leaveBehind } from "../../../scripting/log-steps";
-import { EVENLY, goal, OFTEN, RARELY, SOMETIMES, type NodeId, type ScriptContext, type Story } from "../../../scripting/kit";
+import {
+  EVENLY,
+  goal,
+  OFTEN,
+  RARELY,
+  SOMETIMES,
+  type NodeId,
+  type ScriptContext,
+  type Story,
+} from "../../../scripting/kit";
 import { HEARTBEAT_MS, ROUND_TRIP_MS } from "../../../scripting/times";
 
 /**

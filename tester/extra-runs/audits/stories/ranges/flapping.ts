@@ -1,5 +1,13 @@
 /** A story that checks that many short outages of one follower leak nothing, such as a slot in a window of requests. */
-import { EVENLY, goal, HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type ScriptContext, type Story } from "../../../scripting/kit";
+import {
+  EVENLY,
+  goal,
+  HEARTBEAT_MS,
+  ROUND_TRIP_MS,
+  type NodeId,
+  type ScriptContext,
+  type Story,
+} from "../../../scripting/kit";
 
 const OUTAGES = 48;
 
