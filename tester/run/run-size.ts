@@ -4,10 +4,7 @@ import type { Trace } from "../engine/trace/trace";
 /** The size of a run, which shrinking tries to reduce. */
 export interface RunSize {
   servers: number;
-  /**
-   * The number of injected faults, servers that never boot, and messages that were randomly lost, duplicated or
-   * delayed.
-   */
+  /** The number of injected faults, and of messages that were randomly lost, duplicated or delayed. */
   faults: number;
   /** The number of `start` calls and clerk operations. */
   commands: number;

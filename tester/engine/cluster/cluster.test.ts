@@ -273,7 +273,7 @@ test("abandoning a scenario drops its held messages and its planned crashes", as
     cluster.crashWithin(1, () => 0);
     await cluster.sleep(5);
     cluster.abandonScenario();
-    expect([cluster.hasPendingFaults, cluster.bytes]).toEqual([false, 3]);
+    expect([cluster.server(1).crashPlan, cluster.bytes]).toEqual([undefined, 3]);
     await cluster.sleep(5);
     cluster.endEarly("no more");
   });

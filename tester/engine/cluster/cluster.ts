@@ -461,11 +461,6 @@ export class ClusterEngine implements Cluster {
     return this.options.edits;
   }
 
-  /** Whether a planned crash or a message hold is still pending. */
-  get hasPendingFaults(): boolean {
-    return this.network.isHolding || this.host.servers.some(({ crashPlan }) => crashPlan !== undefined);
-  }
-
   /**
    * Whether this node has two-way links to a majority of the servers. Only running servers count, including the node
    * itself.

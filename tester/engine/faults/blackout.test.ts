@@ -26,5 +26,5 @@ test.each([
     upMs * 1_000,
     (upMs + downMs) * 1_000,
   ]);
-  expect(lone.cluster.hasPendingFaults).toBe(false);
+  expect(lone.cluster.server(1).crashPlan).toBeUndefined();
 });

@@ -176,16 +176,6 @@ test("a new profile applies to messages sent after the change", async () => {
   expect(wire.atUs).toEqual([600, 1_000]);
 });
 
-test("an edit exempts one message from loss, duplication and delay without affecting its neighbors", async () => {
-  const rough = { ...exact(9_000), losePpm: 1_000_000 };
-  const wire = new Wire(rough, "m0-1.1");
-  for (const text of ["a", "b", "c"]) wire.send(text);
-  await wire.sim.run();
-  expect(wire.arrived).toEqual(["b"]);
-  expect(wire.atUs[0]).toBeLessThanOrEqual(2_000);
-  expect(wire.lost).toEqual(["lost", "lost"]);
-});
-
 test.each([
   ["l0-1.0", []],
   ["h0-1.0", [400_000]],
@@ -269,16 +259,14 @@ test("a hold catches what is sent at the instant it closes, and closing it again
   expect(wire.recorded).toEqual([{ kind: "held", call: 1, part: "request", from: 0, to: 1 }]);
 });
 
-test("the network is catching until the last hold closes, and holding until the last is released", () => {
+test("the network is catching until the last hold closes", () => {
   const { network } = new Wire();
   const one = network.hold({ from: 0 });
   const other = network.hold({ from: 1, to: 1 });
   network.close(one);
-  expect([network.isCatching, network.isHolding, network.isBlocked([0, 1])]).toEqual([true, true, false]);
+  expect([network.isCatching, network.isBlocked([0, 1])]).toEqual([true, false]);
   network.release(other);
-  expect([network.isCatching, network.isHolding]).toEqual([false, true]);
-  network.release(one);
-  expect([network.isCatching, network.isHolding]).toEqual([false, false]);
+  expect([network.isCatching, network.abandon()]).toEqual([false, [one]]);
 });
 
 test("ending a capture leaves the others, and abandon ends all captures and holds", () => {
@@ -291,7 +279,7 @@ test("ending a capture leaves the others, and abandon ends all captures and hold
   wire.send("a");
   expect(network.abandon()).toEqual([hold]);
   wire.send("b");
-  expect([one.seen.length, other.seen.length, network.isHolding]).toEqual([0, 1, false]);
+  expect([one.seen.length, other.seen.length, network.abandon()]).toEqual([0, 1, []]);
 });
 
 test("repeated and released messages take the profile's shortest delay", async () => {

@@ -158,11 +158,6 @@ export class Network {
     return this.holds.some(({ closedAtUs }) => closedAtUs === undefined);
   }
 
-  /** Whether any hold, open or closed, hasn't been released yet. */
-  get isHolding(): boolean {
-    return this.holds.length > 0;
-  }
-
   /**
    * Ends a hold, and delivers its messages in a burst. `order` can reorder them. Messages that it omits are lost, and
    * their RPCs fail immediately.
