@@ -6,22 +6,22 @@
 import { bounds } from "../../../raftlab.config";
 
 /** A healthy majority elects a leader within this time, if no messages are lost. */
-export const LEADER_WITHIN_MS = bounds.leaderWithinMs.is;
+export const LEADER_WITHIN_MS: number = bounds.leaderWithinMs.is;
 
 /**
  * The time limit for an election on a lossy network. It assumes at least one more healthy server than a bare majority.
  */
-export const LEADER_UNDER_LOSS_WITHIN_MS = bounds.leaderUnderLossWithinMs.is;
+export const LEADER_UNDER_LOSS_WITHIN_MS: number = bounds.leaderUnderLossWithinMs.is;
 
 /** A test of many failovers plays at least this many, and tolerates this many that miss the limit for a leader. */
 export const FAILOVERS_MIN = 100;
 export const FAILOVER_MISSES_MAX = 2;
 
 /** A leader gets a command applied within this time, if no messages are lost. */
-export const AGREE_WITHIN_MS = bounds.agreeWithinMs.is;
+export const AGREE_WITHIN_MS: number = bounds.agreeWithinMs.is;
 
 /** The limit for getting a command applied on a lossy network. */
-export const AGREE_UNDER_LOSS_WITHIN_MS = bounds.agreeUnderLossWithinMs.is;
+export const AGREE_UNDER_LOSS_WITHIN_MS: number = bounds.agreeUnderLossWithinMs.is;
 
 /**
  * Extra time for each entry by which a leader may have to move a follower's `nextIndex` back. One entry per heartbeat
@@ -78,7 +78,7 @@ export const REAL_BOOT_MS = 10_000;
  * The maximum number of messages per second that an idle leader may send to each peer (labs/2a/README.md). A follower
  * may respond with requests of its own, so the limit applies to each direction of each link.
  */
-export const QUIET_MESSAGES_A_SECOND = bounds.quietMessagesASecond.is;
+export const QUIET_MESSAGES_A_SECOND: number = bounds.quietMessagesASecond.is;
 
 /**
  * A server must stop sending, saving and applying within this time after `kill()`
