@@ -9,7 +9,7 @@ import { UsageError } from "../base/usage-error";
 import { sayToStderr } from "./say";
 
 /** The releases whose defaults are today's. */
-const HARMLESS = ["0.11", "0.12"];
+const HARMLESS: readonly unknown[] = ["0.11", "0.12"];
 
 const TESTS_OR_PUBLISHES =
   /^(test|rehearse|fixed|search|explore|mutants|grade|grade-one|worker|hunt|dialects|handout|site|bundle)$/;
@@ -19,14 +19,18 @@ function testsOrPublishes(command: Command): boolean {
   return TESTS_OR_PUBLISHES.test(command.name()) && !(command.name() === "grade" && command.args.length === 0);
 }
 
+/** @throws UsageError if the release that `defaults` names had other tests or rules */
+export function requireTodaysDefaults(defaults: unknown): void {
+  if (defaults === undefined || HARMLESS.includes(defaults)) return;
+  throw new UsageError(
+    `${SETTINGS_FILE} asks for the defaults of ${JSON.stringify(defaults)}, but raftlab has only today's tests and rules. ` +
+      "To use those, delete the line with `defaults`. To keep the old ones, pin your earlier raftlab in package.json.",
+  );
+}
+
 /** @throws UsageError if the command would give other results than the release that `defaults` names */
 export function checkDefaultsLine(defaults: unknown, command: Command): void {
-  if (defaults === undefined) return;
-  if (HARMLESS.some((release) => release === defaults))
-    return sayToStderr(line`"defaults" in raftlab.config.ts has no effect, so you can delete that line.`);
-  if (testsOrPublishes(command))
-    throw new UsageError(
-      `${SETTINGS_FILE} asks for the defaults of ${JSON.stringify(defaults)}, but raftlab has only today's tests and rules. ` +
-        "To use those, delete the line with `defaults`. To keep the old ones, pin your earlier raftlab in package.json.",
-    );
+  if (HARMLESS.includes(defaults))
+    sayToStderr(line`"defaults" in raftlab.config.ts has no effect, so you can delete that line.`);
+  if (testsOrPublishes(command)) requireTodaysDefaults(defaults);
 }

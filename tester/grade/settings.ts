@@ -136,9 +136,9 @@ let cachedSettings: Settings | undefined;
 export function courseSettings(zone?: Zone): Settings {
   if (cachedSettings !== undefined) return cachedSettings;
   const built = join(kitRoot(), builtPath("settings.js"));
-  const settings = createRequire(built)(built) as Settings;
-  if (hasChanged({ ...settings }))
-    throw new UsageError(`${SETTINGS_FILE} has changed. Run make build to apply the change.`);
+  // Grades record the settings, and a line that has no effect must not make two gradings differ.
+  const { defaults, ...settings } = createRequire(built)(built) as Settings;
+  if (hasChanged(settings)) throw new UsageError(`${SETTINGS_FILE} has changed. Run make build to apply the change.`);
   // A bundle's settings were validated when it was built. Validating again could fail, as the hidden tests' points may
   // be missing.
   const objection = existsSync(join(kitRoot(), SETTINGS_FILE)) ? objectionToSettings(settings, zone) : undefined;

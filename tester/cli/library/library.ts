@@ -1,5 +1,5 @@
 /** The code behind `run`, `checkHistory` and `gradeClass` of raftlab/kit. run/library.ts documents them. */
-import "../../load-course";
+import { defaultsLine } from "../../load-course";
 import { shownLine } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import {
@@ -20,6 +20,7 @@ import { chooseJobs, JOBS_MAX } from "../../run/jobs";
 import type { ClassOptions, Library, SubmissionGrade } from "../../run/library";
 import { chooseConfinement, SANDBOX_KINDS } from "../../run/sandbox/choose-confinement";
 import { checkDefinition, COUNT, FUNCTION, listField, optional, TEXT, type FieldRule } from "../../course/definition";
+import { requireTodaysDefaults } from "../defaults-line";
 import { parseTimeZone } from "../instructor/grade/options";
 import { checkHistoryQuietly } from "../student/check-history";
 import { runQueued } from "./one-run";
@@ -53,6 +54,7 @@ function gradeOptions(options: ClassOptions): GradeOptions {
 }
 
 async function gradeClass(submissions: string, options: ClassOptions): Promise<SubmissionGrade[]> {
+  requireTodaysDefaults(defaultsLine);
   checkDefinition("the options of gradeClass", options, CLASS_OPTIONS);
   const { onMessage, signal } = options;
   const report = (sentence: string): void => onMessage?.(shownLine(sentence));
