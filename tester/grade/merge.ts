@@ -52,14 +52,17 @@ export function mergeGrades(allShards: readonly ShardGrades[]): Merged | { confl
   const absenteeConflict = absenteeWithSubmission(grades);
   if (absenteeConflict !== undefined) return { conflict: absenteeConflict };
   const absent = mergeAbsentLists(allShards, grades);
-  const scaling = allShards.some(({ unscaled }) => unscaled) && { unscaled: true as const };
+  const flags: Pick<GradesFile, "unscaled" | "hasLegacyNames"> = {
+    ...(allShards.some(({ unscaled }) => unscaled) && { unscaled: true }),
+    ...(allShards.some(({ hasLegacyNames }) => hasLegacyNames) && { hasLegacyNames: true }),
+  };
   if (first.provenance === undefined) {
     const conflict = findTestMismatch([...known.values()]);
-    return conflict === undefined ? { grades, absent, missing: [], ...scaling } : { conflict };
+    return conflict === undefined ? { grades, absent, missing: [], ...flags } : { conflict };
   }
   const { shard, ...provenance } = first.provenance;
   const missing = provenance.submissions.map(({ name }) => name).filter((name) => !known.has(name));
-  return { provenance, grades, absent, ledger: mergeLedgers(allShards), missing, ...scaling };
+  return { provenance, grades, absent, ledger: mergeLedgers(allShards), missing, ...flags };
 }
 
 /** An older shard may have adjusted a student as absent, while another has a --match for her submission. */

@@ -352,6 +352,8 @@ export const gradesFileSchema = z.strictObject({
   unscaled: z.literal(true).optional(),
   /** Set if `students` was inferred from the grades, and knows only this shard's submissions. A regrade ends that. */
   hasInferredStudents: z.literal(true).optional(),
+  /** Set if the roster, the gradebook or the download wasn't in Unicode, so that its names may be misread. */
+  hasLegacyNames: z.literal(true).optional(),
 });
 
 export type GradesFile = z.infer<typeof gradesFileSchema>;

@@ -85,7 +85,7 @@ function adjust(typed: AdjustOptions, baseListener: Listener): number {
   const { choices } = folder.memory;
   const { graded: joined, book } = withGradebook(stored, chooseExportSource(typed, past), choices, log.about("tables"));
   const { adjustments, memory } = collectAdjustments(
-    folder,
+    { ...folder, hasLegacyNames: joined.hasLegacyNames },
     buildClassList(joined, submissionsOfOtherShards(joined)),
     check,
     log.about("tables"),

@@ -74,7 +74,13 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   const list = buildClassList(joined, merged.missing);
   const fromShards = mergeShardAdjustments(shards, list, listener);
   const check = new AssignmentCheck(out, past, partsIn(merged));
-  const adjustmentSource = { out, memory: { ...saved, fitted: past.memory?.fitted }, fromShards, before: past.before };
+  const adjustmentSource = {
+    out,
+    memory: { ...saved, fitted: past.memory?.fitted },
+    fromShards,
+    before: past.before,
+    hasLegacyNames: joined.hasLegacyNames,
+  };
   const { adjustments, memory } = collectAdjustments(adjustmentSource, list, check, listener);
   const graded = withAdjustments(joined, adjustments);
   const { grades } = graded;

@@ -61,7 +61,7 @@ export function withGradebook(
   // Warnings about the folder's saved copy of the export were already shown by the grading that saved it.
   if ("text" in source) return { graded, book };
   for (const caution of cautions) warnOf(caution, listener);
-  return { graded: withDisputes(graded, book), book };
+  return { graded: { ...withDisputes(graded, book), ...(book.isLegacy && { hasLegacyNames: true }) }, book };
 }
 
 /**

@@ -18,6 +18,6 @@ export interface AdjustedGrading extends Grading {
 export function readAdjustments({ ledger, list }: ClassPlan, grading: Grading): Noticed<AdjustedGrading> {
   const { options, newMatches, students, past, check } = grading;
   const memory = withCurrentMatches(grading.memory, newMatches, ledger.submissions);
-  const folder = { out: options.out, memory, students, before: past.before };
+  const folder = { out: options.out, memory, students, before: past.before, hasLegacyNames: ledger.hasLegacyNames };
   return collectNotices("tables", (listener) => ({ ...grading, ...collectAdjustments(folder, list, check, listener) }));
 }

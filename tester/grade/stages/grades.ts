@@ -45,6 +45,7 @@ export function computeGrades(
       grades: attributed.grades,
       ...toStoredLedger(ledger, attributed),
       students,
+      ...(ledger.hasLegacyNames && { hasLegacyNames: true }),
     },
     adjustments,
   );

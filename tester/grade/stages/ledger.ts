@@ -38,6 +38,7 @@ export interface Ledger {
   table: ClassTable | undefined;
   /** The submissions whose penalty depends on a time zone that nobody has stated. */
   zoneDependent?: ReadonlySet<string>;
+  hasLegacyNames?: GradesFile["hasLegacyNames"];
 }
 
 interface LedgerOptions extends Partial<Pick<Grading, "labs" | "book" | "newMatches">> {
@@ -90,6 +91,7 @@ function resolveSubmissions(download: Download, ledgerOptions: LedgerOptions, li
     rows: reopenRows(rows, new Map([...unclaimed.submissions, ...inner.submissions])),
     waiting: new Map([...unclaimed.students, ...inner.students]),
     table,
+    ...(Object.values(legacy).includes(true) && { hasLegacyNames: true }),
   };
 }
 

@@ -64,7 +64,7 @@ export class AdjustmentsTable {
   /**
    * @param parts the graded lab parts, if the column "lab" should be checked
    * @param wasApplied whether the folder has already applied a member's row, which settles what its name means
-   * @param encoding `isLegacy` is set if the file isn't in Unicode
+   * @param encoding `isLegacy` is set if the file isn't in Unicode, and `isClassLegacy` if the class's names weren't
    * @throws TableError
    */
   constructor(
@@ -72,7 +72,7 @@ export class AdjustmentsTable {
     private readonly list: ClassList,
     private readonly parts?: readonly string[],
     private readonly wasApplied: (submission: string, row: Adjustment) => boolean = () => false,
-    private readonly encoding = { isLegacy: false },
+    private readonly encoding: { isLegacy?: boolean; isClassLegacy?: boolean | undefined } = {},
   ) {
     const shifted = new Map<number, RowError>();
     this.table = new Table(source, [SUBMISSION], shifted);
@@ -93,7 +93,12 @@ export class AdjustmentsTable {
       quotedList([...new Set(reasons)].filter((each) => !NO_AMOUNT.test(each))),
     );
     const texts = rows.flatMap((row) => this.studentColumns.map((column) => this.table.peek(row, column)));
-    this.words = new Map(texts.filter(Boolean).map((text) => [text, list.keysOf(text) ?? []]));
+    this.words = new Map(
+      texts.filter(Boolean).flatMap((text) => {
+        const keys = list.keysOf(text);
+        return keys === undefined ? [] : [[text, keys] as const];
+      }),
+    );
     const amounts = this.amounts.filter((column) => isPlainAmount(column) || usedAmountColumns.has(column));
     this.summary = this.table.summary([...this.studentColumns, ...amounts, this.reason, ...this.labs]);
   }
@@ -135,13 +140,24 @@ export class AdjustmentsTable {
       return { text, lookup: this.list.resolveName(text, nameKindOf(column)) };
     });
     const entries = names.flatMap(({ lookup }) => ("entries" in lookup ? lookup.entries : (lookup.among ?? [])));
-    const mayBeMisread = names.some(({ text, lookup }) => "isUnknown" in lookup && !isAscii(text));
-    if (!this.encoding.isLegacy || !mayBeMisread)
-      return { text: message, submissions: entries.map(({ submission }) => submission) };
+    const misreading = this.describeMisreading(
+      names.flatMap(({ text, lookup }) => ("isUnknown" in lookup && text) || []),
+    );
+    const meant = entries.length === 0 && misreading !== undefined ? this.list.entriesBeyondAscii() : entries;
     return {
-      text: `${message}. The file isn't in Unicode, so that name may be misread: save it as “CSV UTF-8”`,
-      submissions: (entries.length > 0 ? entries : this.list.entriesBeyondAscii()).map(({ submission }) => submission),
+      text: misreading === undefined ? message : `${message}. ${misreading}`,
+      submissions: meant.map(({ submission }) => submission),
     };
+  }
+
+  /** Says which input's code page may be why these names match nobody, if any. */
+  private describeMisreading(unknownNames: readonly string[]): string | undefined {
+    const { isLegacy, isClassLegacy } = this.encoding;
+    if (isLegacy && !unknownNames.every(isAscii))
+      return "The file isn't in Unicode, so that name may be misread: save it as “CSV UTF-8”";
+    if (isClassLegacy && unknownNames.length > 0 && this.list.entriesBeyondAscii().length > 0)
+      return "The roster, gradebook or download wasn't in Unicode, so its names may be misread: write a login instead, or save that file in UTF-8 and grade the class again";
+    return undefined;
   }
 
   /** Says whether a row is for a team, or for one member alone. @throws RowError if its name fits both */

@@ -92,7 +92,10 @@ export function readAdjustmentsFile(
   file: string | undefined,
   list: ClassList,
   listener: Listener,
-  folder: { parts?: readonly string[] | undefined; memory?: Memory | undefined; before?: GradesFile | undefined } = {},
+  folder: Pick<Folder, "before" | "hasLegacyNames"> & {
+    parts?: readonly string[] | undefined;
+    memory?: Memory | undefined;
+  } = {},
 ): Pick<AdjustmentsTable, "adjustments" | "words" | "problems"> {
   if (file === undefined || (isFile(file) && statSync(file).size === 0))
     return { adjustments: new Map(), words: new Map(), problems: [] };
@@ -102,7 +105,10 @@ export function readAdjustmentsFile(
     file,
     "table of adjustments",
     (source, encoding) =>
-      new AdjustmentsTable(source, known, folder.parts, (name, row) => applied.has(name, row), encoding),
+      new AdjustmentsTable(source, known, folder.parts, (name, row) => applied.has(name, row), {
+        ...encoding,
+        isClassLegacy: folder.hasLegacyNames,
+      }),
   );
   const count = counted(table.adjustments.size, "grade");
   noteSummary({ ...tableHeading("Adjustments", file, count), details: summary }, listener);
@@ -144,7 +150,7 @@ function hasAdjustments(file: string): boolean {
   }
 }
 
-interface Folder {
+interface Folder extends Pick<GradesFile, "hasLegacyNames"> {
   out: string;
   memory: RememberedOptions;
   /** In a merge, the shards' adjustments, which belong to the grades that they come with. */
@@ -163,7 +169,7 @@ interface Folder {
  * @throws UsageError
  */
 export function collectAdjustments(
-  { out, memory, fromShards, students = [], before }: Folder,
+  { out, memory, fromShards, students = [], before, hasLegacyNames }: Folder,
   list: ClassList,
   check: AssignmentCheck,
   listener: Listener,
@@ -173,7 +179,7 @@ export function collectAdjustments(
     adjustments: fromTable,
     words,
     problems,
-  } = readAdjustmentsFile(file, list, listener, { parts: check.parts, memory, before });
+  } = readAdjustmentsFile(file, list, listener, { parts: check.parts, memory, before, hasLegacyNames });
   check.checkAdjustments(fromTable, `move ${file} out of this one`);
   const inherited = withCurrentSubmissionNames(fromShards ?? memory.carried ?? new Map(), students, list);
   const carried = new Map(inherited.filter(([name]) => !fromTable.has(name)));
