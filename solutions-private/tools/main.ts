@@ -256,7 +256,6 @@ function addTrials(tools: Command): void {
     .option("--seeds <n>", "seeds of each test in a grade (default: the grade tier)")
     .option("--rounds <n>", "the number of measurements per median", whole, 3)
     .option("--wrong <n>", "the number of buggy programs", whole, 20)
-    .addOption(new Option("--class-size <n>").hideHelp())
     .action(exitWith(measureWaiting));
   tools
     .command("bench-groups")

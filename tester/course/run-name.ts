@@ -2,9 +2,8 @@
  * The parts of a token, the text that replays one run of one scenario, such as `2a/initial-election/7`.
  *
  * A run that shrinking or searching has found must replay like any other, so its token carries its edits. For example,
- * `f3` skips the third fault, and `m0-1.17` exempts message 17 from S0 to S1. No character in an edit is special to a
- * shell, even on Windows. The edits are kept as text, because the token, the JSON and the trace must repeat what was
- * typed.
+ * `l0-1.17` loses message 17 from S0 to S1. No character in an edit is special to a shell, even on Windows. The edits
+ * are kept as text, because the token, the JSON and the trace must repeat what was typed.
  */
 export interface RunName {
   /** The protocol that the submission implements. The default is the lab part's protocol. */

@@ -56,6 +56,10 @@ export const RETIRED: ReadonlyMap<string, string> = new Map(
   }).flatMap(([version, names]) => names.split(/\s+/).map((name) => [name, version])),
 );
 
+/** For a passing replay of an audit, whose token doesn't say which version made it. */
+export const OLD_AUDIT_TOKEN_NOTE =
+  "If this token comes from raftlab 0.5 or earlier, it named a different run. Replay it with the version that made it.";
+
 /** The commits of the releases that still play those runs. */
 const COMMITS: Readonly<Partial<Record<string, string>>> = { "0.5": "22279ba5", "0.6": "80e2fd33" };
 

@@ -2,6 +2,7 @@
  * `raftlab replay`: repeats the run that a token names, or a live cluster's recording. It prints the result, can write
  * the run's log, trace or timeline, and can pause a debugger at an event.
  */
+import { OLD_AUDIT_TOKEN_NOTE } from "../../../extra-runs/versions";
 import { filterEdits, parseEdits } from "../../../engine/trace/edit";
 import { traceOf } from "../../../explain/parsed-trace";
 import { withRunReport } from "../../../explain/explain";
@@ -65,14 +66,6 @@ export async function replay(token: string, options: ReplayOptions): Promise<num
   return exitCode;
 }
 
-/**
- * For a passing replay of an audit, an extra run that replays a passing run and then injects faults. Its token doesn't
- * say which version of raftlab made it, so an old token may name a different run.
- */
-const OLD_AUDIT_TOKEN_NOTE = shown(
-  "If this token comes from raftlab 0.5 or earlier, it named a different run. Replay it with the version that made it.",
-);
-
 /** Returns the exit code. */
 function printResult(suite: Rerun, { verbose }: ReplayOptions): number {
   const { shown: run, trace } = suite.scenarios[0] ?? {};
@@ -84,7 +77,7 @@ function printResult(suite: Rerun, { verbose }: ReplayOptions): number {
   printRuns(suite, verbose);
   // A "continuation" edit is an audit that plays scripted sequences of faults.
   if (run?.verdict === "pass" && filterEdits(parseEdits(run.edits), "continuation").length > 0)
-    sayWrapped(OLD_AUDIT_TOKEN_NOTE);
+    sayWrapped(shown(OLD_AUDIT_TOKEN_NOTE));
   return exitCodeOf(suite);
 }
 
