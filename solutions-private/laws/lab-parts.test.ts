@@ -25,14 +25,18 @@ const COUNTER = [
   "a-submit-returns-the-result-of-its-own-request",
 ];
 const IN_TIME = "every-operation-ends-in-time";
+const MAYBE = "err-maybe-means-a-rejected-retry";
+const ACCEPTS = "a-healthy-leader-doesn-t-refuse";
+const RESULT = "a-leader-gives-each-submit-its-result";
+const REPLICATED = [PROMPT, "a-clerk-doesn-t-flood-the-servers", IN_TIME, ACCEPTS, MAYBE];
 
 test.each<[Part[], string[], string[]]>([
-  [["1a"], [...STORE, ONCE], [IN_TIME]],
+  [["1a"], [...STORE, ONCE], [IN_TIME, MAYBE]],
   [["1b"], [HOLDER, FORM, GET_AND_PUT, ONCE], [IN_TIME]],
   [["3a", "3b"], ["linearizable"], []],
-  [["4a"], COUNTER, ["a-leader-gives-each-submit-its-result", "a-deposed-leader-ends-its-submits", PROMPT, IN_TIME]],
-  [["4b"], [...STORE, ONCE, HOLDER, GET_AND_PUT], [PROMPT, "a-clerk-doesn-t-flood-the-servers", IN_TIME]],
-  [["4c"], [...STORE, ONCE, HOLDER, GET_AND_PUT, ...COUNTER], [PROMPT, "a-clerk-doesn-t-flood-the-servers", IN_TIME]],
+  [["4a"], COUNTER, [RESULT, "a-deposed-leader-ends-its-submits", PROMPT, IN_TIME]],
+  [["4b"], [...STORE, ONCE, HOLDER, GET_AND_PUT], REPLICATED],
+  [["4c"], [...STORE, ONCE, HOLDER, GET_AND_PUT, ...COUNTER], [...REPLICATED, RESULT]],
   [
     ["5a", "5b", "5c"],
     [
@@ -45,8 +49,9 @@ test.each<[Part[], string[], string[]]>([
       "shards-move-for-only-one-configuration-of-each-number",
       "a-shard-is-frozen-then-installed-and-only-then-deleted-or-published",
       "a-controller-returns-when-its-change-is-finished",
+      ONCE,
     ],
-    [IN_TIME],
+    [IN_TIME, ACCEPTS],
   ],
 ])("the safety laws and the progress laws of %j", (parts, safety, progress) => {
   for (const laws of parts.map(lawsOf)) {

@@ -56,7 +56,7 @@ test.each([
 
 test("plans with the same seeds but other runs have other hashes", () => {
   const plans = [{}, { count: 4 }, SALTED].map((seeds) => planLabs([TEST], seeds, { credit: "all" })[0]);
-  expect(new Set(plans.map(planHash)).size).toBe(4);
+  expect(new Set(plans.map(planHash)).size).toBe(plans.length);
 });
 
 test("the class report lists a goal only if no run reached it", () => {

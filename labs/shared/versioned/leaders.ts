@@ -11,7 +11,7 @@ const LAG_US = 2_000_000;
  * How long a service may take to notice that its server leads a new term. MIT's tests give a deposed leader as long, so
  * no service that passes them polls more slowly.
  */
-export const NOTICE_MS = SETTLE_MS;
+const NOTICE_MS = SETTLE_MS;
 
 /** One term of one leader. */
 export interface Reign {

@@ -1,4 +1,4 @@
-/** Generates the types of raftlab/kit and raftlab/testing, for editors in a handout, and for checking a course's files. */
+/** Generates the types of raftlab/kit and raftlab/testing, for a handout's editors and a course's type check. */
 import { join, posix } from "node:path";
 import type ts from "typescript";
 import { readText } from "../../base/read-text";

@@ -44,7 +44,8 @@ test("so does an edit to the package that keeps the file's size and time", () =>
   const { kit, hash } = setUp();
   const file = join(kit, "tester/a.ts");
   utimesSync(file, 1, 1);
-  const [before, { ctimeMs }] = [hash(), statSync(file)];
+  const before = hash();
+  const { ctimeMs } = statSync(file);
   while (statSync(file).ctimeMs === ctimeMs) {
     writeFileSync(file, "2");
     utimesSync(file, 1, 1);

@@ -183,4 +183,3 @@ test("replay and shrink default to the last failure and its folder, and only scr
   expect(readFileSync(join(cwd, "run.html"), "utf8")).toContain("raftlab replay 2a/lone-server/1 --impl idle");
   expect((await run("shrink", "--budget", "1")).stdout).toMatch(/make replay TOKEN=2a\/lone-server\/1\S* IMPL=idle/);
 });
-
