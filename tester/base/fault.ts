@@ -1,23 +1,23 @@
 /** The errors that end a command without a verdict, through no fault of the submission. */
 
 /** An error in the kit or the machine, not in the submission. There is no verdict, and the exit code is 3. */
-export class KitFault extends Error {
-  override readonly name: string = "KitFault";
+export class KitError extends Error {
+  override readonly name: string = "KitError";
 }
 
 /**
  * A problem with the machine, such as a full disk. The message is one sentence that says what to do. The exit code is
  * 3.
  */
-export class MachineFault extends KitFault {
-  override readonly name: string = "MachineFault";
+export class MachineError extends KitError {
+  override readonly name: string = "MachineError";
 }
 
 /**
  * The course allows something that the kit doesn't support, so retrying won't help. The message is a full sentence, and
  * suits both a student and an instructor.
  */
-export class KitGap extends KitFault {}
+export class KitGap extends KitError {}
 
 /** The advice that the students' commands print after a {@link KitGap}'s message. */
 export const GAP_ADVICE = "If you can't resolve this, ask your instructor.";

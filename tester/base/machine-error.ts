@@ -66,8 +66,8 @@ const UNNAMED = "the output";
 
 /** Returns one sentence that describes a machine error and says what to do. Returns undefined for any other error. */
 export function describeMachineError(error: unknown): string | undefined {
-  // `instanceof MachineFault` would fail, because each bundle has its own copy of the class.
-  if (error instanceof Error && error.name === "MachineFault") return error.message;
+  // `instanceof MachineError` would fail, because each bundle has its own copy of the class.
+  if (error instanceof Error && error.name === "MachineError") return error.message;
   if (!isSystemError(error)) return undefined;
   const path = error.syscall === "rename" ? error.dest : error.path;
   const at = path ?? UNNAMED;

@@ -27,12 +27,12 @@ export function reportError(error: unknown): number {
 }
 
 /**
- * Returns the stack, or only the message for a KitFault. Compares names because each bundle has its own copy of that
+ * Returns the stack, or only the message for a KitError. Compares names because each bundle has its own copy of that
  * class.
  */
 function describeError(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
-  return error.name === "KitFault" ? error.message : (error.stack ?? error.message);
+  return error.name === "KitError" ? error.message : (error.stack ?? error.message);
 }
 
 /** Error codes for writing to a pipe or terminal that has no reader left. */

@@ -3,7 +3,7 @@ import { zipSync } from "fflate";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { candidateOf, readStagedFiles } from "../grade/candidate/candidates";
+import { stageSubmission, readStagedFiles } from "../grade/candidate/candidates";
 import { readChosenFiles } from "../playground/chosen-files";
 import { kitRoot } from "../base/kit-root";
 import { formatProblem } from "../submission/compiler/problem";
@@ -29,7 +29,7 @@ function importing(path: string): string {
 const WHOLE = `${BEAT}${STARTER}`;
 
 /**
- * Submits these files to the tests (`tested`), the grader (`candidate`) and the playground (`opened`), and returns each
+ * Submits these files to the tests (`tested`), the grader (`staged`) and the playground (`opened`), and returns each
  * result. `impl` is the folder that the tests use.
  */
 async function outcomesOf(files: SubmissionFiles) {
@@ -39,10 +39,10 @@ async function outcomesOf(files: SubmissionFiles) {
     writeFileSync(join(folder, name), contents);
   }
   const impl = resolveSubmission(folder);
-  const candidate = candidateOf("ada", folder, `${folder}-staged`);
+  const staged = stageSubmission("ada", folder, `${folder}-staged`);
   const zip = zipSync(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, Buffer.from(text)])));
   const opened = readChosenFiles([{ name: "ada.zip", bytes: zip }]);
-  return { impl, candidate, opened, tested: await compile(impl, "raft") };
+  return { impl, staged, opened, tested: await compile(impl, "raft") };
 }
 
 const TAKEN: Record<string, SubmissionFiles> = {
@@ -86,15 +86,15 @@ const TAKEN: Record<string, SubmissionFiles> = {
 test.each(Object.keys(TAKEN))(
   "%s: the tester, grader and playground load the same program, with no type errors",
   async (name) => {
-    const { impl, candidate, opened, tested } = await outcomesOf(TAKEN[name]);
+    const { impl, staged, opened, tested } = await outcomesOf(TAKEN[name]);
     expect(tested).toMatchObject({ ok: true, program: { script: expect.stringContaining("4711") } });
-    expect(await compile(candidate.impl, "raft")).toEqual(tested);
+    expect(await compile(staged.impl, "raft")).toEqual(tested);
     expect(await compile(new MemoryTree(opened.files), "raft")).toEqual(tested);
-    expect(readStagedFiles(candidate)).toEqual(takeFiles(new MemoryTree(opened.files)).files);
+    expect(readStagedFiles(staged)).toEqual(takeFiles(new MemoryTree(opened.files)).files);
     const { diagnostics, contract, warnings } = findTypeErrors(impl, "raft", interfaceOf().replica, kitRoot());
     expect([...diagnostics, ...contract].map(formatProblem)).toEqual([]);
     expect(warnings).toHaveLength(name === "another letter case" ? 2 : 0);
-    expect(candidate.notes).toEqual(expect.arrayContaining(warnings.map(({ text }) => text)));
+    expect(staged.notes).toEqual(expect.arrayContaining(warnings.map(({ text }) => text)));
   },
 );
 
@@ -103,10 +103,10 @@ test.each<[SubmissionFiles, string]>([
   [{ "lab/raft.ts": "x".repeat(300_000) }, "raft.ts can't be used: larger than 256 KiB."],
   [{ "raft.ts": "\0" }, "raft.ts can't be used: not a text file."],
 ])("rejection %#: the tester, grader and playground give the same error message", async (files, words) => {
-  const { candidate, opened, tested } = await outcomesOf(files);
-  expect(candidate.problem).toContain(words);
-  expect(tested).toEqual({ ok: false, problems: [{ text: candidate.problem }] });
-  expect(opened).toEqual({ files: {}, notes: [expect.stringContaining(`. ${candidate.problem}`)] });
+  const { staged, opened, tested } = await outcomesOf(files);
+  expect(staged.problem).toContain(words);
+  expect(tested).toEqual({ ok: false, problems: [{ text: staged.problem }] });
+  expect(opened).toEqual({ files: {}, notes: [expect.stringContaining(`. ${staged.problem}`)] });
 });
 
 test("the playground accepts single files in any encoding, and explains why it rejects a file", () => {

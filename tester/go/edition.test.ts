@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { whyNotInEdition } from "../course/editions";
 import type { RoleInterface } from "../engine/runtime/entries";
 import { noteEditions } from "../grade/class/language-notes";
-import type { Candidate } from "../grade/candidate/candidate";
+import type { StagedSubmission } from "../grade/candidate/candidate";
 import { stageFiles } from "../grade/candidate/candidates";
 import { noListener } from "../grade/listener";
 import type { SubmittedFile } from "../submission/file-selection";
@@ -124,12 +124,12 @@ test.each([
 
 test("grade names the submissions whose skeleton differs from that of the class", () => {
   const folder = mkdtempSync(join(tmpdir(), "raftlab-editions-"));
-  const candidates = Object.entries({ ada: CMU, bob: CMU, eve: PRINCETON }).map(([name, text]) => {
+  const stagedSubmissions = Object.entries({ ada: CMU, bob: CMU, eve: PRINCETON }).map(([name, text]) => {
     stageFiles([{ name: "raft/raft.go", text: `package raft\n${text}` }], join(folder, name));
-    return { name, impl: join(folder, name) } as Candidate;
+    return { name, impl: join(folder, name) } as StagedSubmission;
   });
   const notes: string[] = [];
-  noteEditions(candidates, ["2a"], { ...noListener, note: (text) => notes.push(text) });
+  noteEditions(stagedSubmissions, ["2a"], { ...noListener, note: (text) => notes.push(text) });
   rmSync(folder, { recursive: true });
   expect(notes.filter((note) => note.startsWith("Check"))).toEqual([
     "Check that your course allows this skeleton. It is used by eve.",

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { loadSubstituteReplica } from "../grade/class/plan-options";
 import { noteEditions, noteOwnReplicas } from "../grade/class/language-notes";
-import { candidateOf, stageFiles } from "../grade/candidate/candidates";
+import { stageSubmission, stageFiles } from "../grade/candidate/candidates";
 import { noListener } from "../grade/listener";
 import type { GradingPlan } from "../grade/plan";
 import { asSubstitute, isSubstitute } from "../submission/substitute-file";
@@ -34,8 +34,8 @@ function writeFolder(files: Record<string, string>): string {
 const substituteReplicaOf = (path: string) =>
   loadSubstituteReplica(path, { labs: [{ lab: "4b" }] } as unknown as GradingPlan);
 
-function candidate(files: Record<string, string>, courseFolder = writeFolder(COURSE_RAFT)) {
-  return candidateOf(
+function staged(files: Record<string, string>, courseFolder = writeFolder(COURSE_RAFT)) {
+  return stageSubmission(
     "ada",
     writeFolder(files),
     mkdtempSync(join(root, "out-")),
@@ -48,7 +48,7 @@ test.each([
   ["no Raft", {}],
   ["a Raft that doesn't compile", { "src/raft1/raft.go": "<<<<<<< HEAD", "src/raft1/own.go": "package raft" }],
 ])("the course's package takes the place of %s", (_, raft) => {
-  const files = readSubmissionFiles(candidate({ ...SERVICE, ...raft }).impl);
+  const files = readSubmissionFiles(staged({ ...SERVICE, ...raft }).impl);
   expect(files.map(({ name, text }) => [name, isSubstitute(text)])).toEqual([
     ["kvraft1/server.go", false],
     ["raft1/log.go", true],
@@ -57,13 +57,13 @@ test.each([
 });
 
 test("a student can't mark their own Raft as a substitute", () => {
-  const { impl } = candidate({ "raft/raft.go": asSubstitute(asSubstitute(OLDER["raft/raft.go"])) });
+  const { impl } = staged({ "raft/raft.go": asSubstitute(asSubstitute(OLDER["raft/raft.go"])) });
   expect(readSubmissionFiles(impl).map(({ text }) => isSubstitute(text))).toEqual([false]);
 });
 
 test("a submission in another language or edition keeps its own Raft, and the instructor gets a note", () => {
   const typeScript = join(writeFolder({ "raft.ts": "export class Raft {}" }), "raft.ts");
-  const all = [candidate({ "raft.ts": "" }), candidate(OLDER), candidate(SERVICE, typeScript)];
+  const all = [staged({ "raft.ts": "" }), staged(OLDER), staged(SERVICE, typeScript)];
   expect(all.flatMap(({ impl }) => readSubmissionFiles(impl)).filter(({ text }) => isSubstitute(text))).toEqual([]);
   const notes: string[] = [];
   const listener = { ...noListener, note: (text: string) => void notes.push(text) };
@@ -77,7 +77,7 @@ test("a submission in another language or edition keeps its own Raft, and the in
 });
 
 test("compiler errors don't quote the course's Raft, and incompatible code is left ungraded", () => {
-  const files = readSubmissionFiles(candidate(SERVICE).impl);
+  const files = readSubmissionFiles(staged(SERVICE).impl);
   const gapOf = (file: string, text: string) =>
     findGapMessage([{ file, line: 4, text }], { files, isOnLinux: () => false });
   expect(gapOf("raft1/raft.go", "cannot use secret() as bool")).toMatch(/code \(an error at raft1\/raft.go:4\), so/);

@@ -16,7 +16,7 @@ import { groupBy } from "../base/group-by";
 import { sumBy } from "../base/sum";
 import { loadLanguages, type ByLanguage } from "../submission/languages";
 import { protocolOverrideFor } from "./candidate/for-labs";
-import type { Candidate } from "./candidate/candidate";
+import type { StagedSubmission } from "./candidate/candidate";
 
 /** A test, with all seeds that it may run. */
 export interface PlannedTest extends PlannedScenario {
@@ -230,7 +230,7 @@ export function planInEachScope(plan: () => LabPlan[]): LabPlan[] {
  * Raft. Other protocols have no dialects.
  */
 export function planForSubmission(
-  { language, dialect, ...submission }: Pick<Candidate, "language" | "dialect" | "protocol">,
+  { language, dialect, ...submission }: Pick<StagedSubmission, "language" | "dialect" | "protocol">,
   { testsIn, ...shared }: LabPlan,
 ): LabPlan {
   const lab = { ...shared, tests: (language && testsIn?.[language]) ?? shared.tests };

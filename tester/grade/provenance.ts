@@ -4,7 +4,7 @@ import { sha256 } from "../base/platform/sha256";
 import { sumBy } from "../base/sum";
 import * as z from "zod";
 import { LANGUAGES } from "../submission/language-list";
-import type { Candidate } from "./candidate/candidate";
+import type { StagedSubmission } from "./candidate/candidate";
 import { lateRuleSchema, lateInWords } from "./time/deadline";
 import { planHash, type LabPlan, type GradingPlan } from "./plan";
 import type { GraderKit } from "./execute/grader-kit";
@@ -63,7 +63,7 @@ type GradingContext = Pick<Provenance, "late" | "shard" | "settings" | "hunt">;
 
 /** @param all the whole class, even if only one shard is graded here */
 export function buildProvenance(
-  all: readonly Pick<Candidate, "name" | "hash" | "dialect">[],
+  all: readonly Pick<StagedSubmission, "name" | "hash" | "dialect">[],
   { labs, runsAll, salt }: GradingPlan,
   kit: GraderKit,
   { late, shard, settings, hunt }: GradingContext,

@@ -3,7 +3,7 @@
  * the service's errors into messages for the instructor.
  */
 import { ACCESS_TOKEN } from "../base/access-token";
-import { MachineFault } from "../base/fault";
+import { MachineError } from "../base/fault";
 import { UsageError } from "../base/usage-error";
 import { canvas } from "./canvas/canvas";
 import { Connection, Malfunction, Refusal, Unauthorized, Unavailable, type ConnectionOptions } from "./connection";
@@ -38,7 +38,7 @@ export function recognizeAddress(typed: string): { platform: WebPlatform; addres
   );
 }
 
-/** @throws UsageError if the service refuses, and MachineFault if it stays unavailable */
+/** @throws UsageError if the service refuses, and MachineError if it stays unavailable */
 export async function withService<T>(
   typed: string,
   options: SessionOptions,
@@ -58,7 +58,7 @@ export async function withService<T>(
         `${address.host} doesn't accept the token in ${ACCESS_TOKEN}: ${error.message}. With a valid one, the same command resumes. ${advice}`,
       );
     if (error instanceof Unavailable || error instanceof Malfunction)
-      throw new MachineFault(`Gave up, because ${error.message}. The same command resumes the work.`);
+      throw new MachineError(`Gave up, because ${error.message}. The same command resumes the work.`);
     if (error instanceof Refusal)
       throw new UsageError(
         `Can't read ${address.href}: ${error.message}. The token must be that of one of its teachers.`,

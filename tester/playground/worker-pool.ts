@@ -1,7 +1,7 @@
 /** The playground's `Runner`, which uses web workers instead of child processes. */
 import pLimit from "p-limit";
 import type { Program } from "../engine/runtime/program";
-import { GivenUp, KitFault } from "../base/fault";
+import { GivenUp, KitError } from "../base/fault";
 import type { Runner } from "../run/runner";
 import type { RunReply, RunRequest } from "../run/child/child-messages";
 import type { Assets, FromRunner, ToRunner } from "./messages";
@@ -40,7 +40,7 @@ export class WorkerPool implements Runner {
       const worker = this.idle.pop() ?? this.startRunner();
       const answer = await new Promise<FromRunner>((resolve, reject) => {
         worker.onmessage = ({ data }: MessageEvent<FromRunner>) => resolve(data);
-        worker.onerror = ({ message }) => reject(new KitFault(message));
+        worker.onerror = ({ message }) => reject(new KitError(message));
         worker.postMessage({
           kind: "run",
           request: { ...request, protocol: this.program.protocol },
@@ -48,7 +48,7 @@ export class WorkerPool implements Runner {
       });
       (this.isClosed ? spare : this.idle).push(worker);
       if (this.isClosed) throw new GivenUp();
-      if (answer.kind === "fault") throw new KitFault(answer.text);
+      if (answer.kind === "fault") throw new KitError(answer.text);
       return answer.reply;
     });
   }

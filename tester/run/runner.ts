@@ -9,7 +9,7 @@ export interface Runner {
    * Queues a run, and calls `onStart` when it starts.
    *
    * @throws GivenUp if the runner is closed before the run finishes
-   * @throws KitFault if no verdict is possible
+   * @throws KitError if no verdict is possible
    */
   run(request: RunRequest, onStart?: () => void): Promise<RunReply>;
   /** Returns another runner for the same program. It shares this one's concurrency limit, but closes independently. */

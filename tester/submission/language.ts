@@ -82,12 +82,12 @@ export type ToolEnd = { kind: "done" } | { kind: "refused"; printed: string } | 
 export interface ToolRunner {
   /** Whether the code is the user's own, in which case a cached build may be reused. */
   isOwn: boolean;
-  /** @throws KitFault if the tool was aborted, or killed by another process */
+  /** @throws KitError if the tool was aborted, or killed by another process */
   run(tool: Tool): Promise<ToolEnd>;
 }
 
 interface Building {
-  /** Returns the version of this machine's compiler. @throws MachineFault if there is no working compiler */
+  /** Returns the version of this machine's compiler. @throws MachineError if there is no working compiler */
   version(): Promise<string>;
   /** The file in which a course records its compiler's version. */
   versionFile: string;
@@ -95,7 +95,7 @@ interface Building {
   recordedVersion(root?: string): string | undefined;
   /** The dev container feature that installs the compiler. It has the option `version`. */
   containerFeature: string;
-  /** Compiles and type-checks a submission. @throws KitFault if the kit or the machine prevents the build */
+  /** Compiles and type-checks a submission. @throws KitError if the kit or the machine prevents the build */
   build(files: readonly SubmittedFile[], request: BuildRequest, runner: ToolRunner): Promise<Compiled>;
   /** Returns why a program that builds still can't be graded with these tests, or undefined if it can. */
   gapIn(program: Program, tests: readonly TestNeeds[]): string | undefined;

@@ -8,7 +8,7 @@ import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { explain } from "../../../tester/explain/explain";
 import { brokenRules } from "../../../tester/explain/explainers";
 import { buildPlanFromOptions, loadSubstituteReplica } from "../../../tester/grade/class/plan-options";
-import { candidateOf } from "../../../tester/grade/candidate/candidates";
+import { stageSubmission } from "../../../tester/grade/candidate/candidates";
 import { noListener } from "../../../tester/grade/listener";
 import { renderFailure } from "../../../tester/report/failure";
 import { createPaint } from "../../../tester/report/terminal/paint";
@@ -113,7 +113,7 @@ describe("with the course's Raft", () => {
         changes: [inFile("shard-server.ts", find, find + code)],
       });
       writeFileSync(join(own, "raft.ts"), "not written yet");
-      candidateOf("student", own, copy, undefined, loadSubstituteReplica(RAFT, planOf("5a")));
+      stageSubmission("student", own, copy, undefined, loadSubstituteReplica(RAFT, planOf("5a")));
       const compiled = await compile(copy, "sharded");
       if (!compiled.ok) throw new Error(compiled.problems[0].text);
       return failureIn(compiled.program, "5a/one-group", copy);

@@ -1,5 +1,5 @@
 /** Reruns one run of a bank program to record its trace. */
-import { KitFault } from "../../../tester/base/fault";
+import { KitError } from "../../../tester/base/fault";
 import type { Program } from "../../../tester/engine/runtime/program";
 import type { RunReply } from "../../../tester/run/child/child-messages";
 import { ChildRunner } from "../../../tester/run/child/child-runner";
@@ -18,6 +18,6 @@ export async function tracedRun(
   const runner = new ChildRunner(program, "plain", { kit, cpuLimitMs: TRACE_CPU_MS });
   const ending = await runner.run({ lab, scenario, seed, edits, trace: "always" });
   runner.stop();
-  if (ending.kind === "fault") throw new KitFault(ending.text);
+  if (ending.kind === "fault") throw new KitError(ending.text);
   return ending.kind === "reply" ? ending.reply : undefined;
 }

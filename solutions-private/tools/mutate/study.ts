@@ -1,6 +1,6 @@
 /** Runs a sample of a correct program's mutants and stores each result in a journal. */
 import { readFileSync } from "node:fs";
-import { KitFault } from "../../../tester/base/fault";
+import { KitError } from "../../../tester/base/fault";
 import { Journal } from "../../../tester/base/journal";
 import { labPart } from "../../../tester/course/registry";
 import { parseToken } from "../../../tester/course/token";
@@ -145,7 +145,7 @@ export class Study {
     try {
       return { ...blank, ...(await step(this.trialOf(this.subject.with(mutant)))) };
     } catch (error) {
-      if (!(error instanceof KitFault)) throw error;
+      if (!(error instanceof KitError)) throw error;
       return { ...blank, problem: error.message };
     }
   }

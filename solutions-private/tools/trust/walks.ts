@@ -1,5 +1,5 @@
 /** Measures the rate of false verdicts, with many walks on correct programs. */
-import { KitFault } from "../../../tester/base/fault";
+import { KitError } from "../../../tester/base/fault";
 import { sha256 } from "../../../tester/base/platform/sha256";
 import { sumBy } from "../../../tester/base/sum";
 import { labPart } from "../../../tester/course/registry";
@@ -39,7 +39,7 @@ async function walkSeed(part: CorrectPart, program: Program, run: RunName, child
     const token = tokenOf({ ...run, protocol: program.protocol, edits: ending.followUp?.edits ?? "" });
     const cases = casesOf(part, [{ token }]);
     if (ending.kind === "cpu" || ending.kind === "memory") return { walks, audits: 0, charges: cases, warnings: [] };
-    throw new KitFault(`${cases[0]}: ${JSON.stringify(ending)}`);
+    throw new KitError(`${cases[0]}: ${JSON.stringify(ending)}`);
   }
   const { outcome } = ending.reply;
   return {

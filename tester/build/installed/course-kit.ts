@@ -9,7 +9,7 @@ import { hostname } from "node:os";
 import { join } from "node:path";
 import { builtPath, COURSE_NOTES } from "../../base/outputs";
 import { COURSE_KITS } from "../../base/kit-root";
-import { MachineFault } from "../../base/fault";
+import { MachineError } from "../../base/fault";
 import { makeFolder } from "../../base/make-folder";
 import { readJson } from "../../base/read-text";
 import { shownLine } from "../../base/text/shown";
@@ -74,7 +74,7 @@ function runBuild(kit: string, args: readonly string[]): void {
     encoding: "utf8",
   });
   if (error !== undefined) throw error;
-  if (status !== 0) throw new MachineFault(`The course can't be built here: ${stderr.trim() || signal}`);
+  if (status !== 0) throw new MachineError(`The course can't be built here: ${stderr.trim() || signal}`);
   // The result is the last line, after anything that the course's code printed.
   const mistake = JSON.parse(stdout.slice(stdout.lastIndexOf("\n"))) as string | null;
   if (mistake !== null) throw new UsageError(mistake);

@@ -1,6 +1,6 @@
 /** Checks whether saved results are still valid after a submission's files have changed. */
 import pLimit from "p-limit";
-import { KitFault } from "../../base/fault";
+import { KitError } from "../../base/fault";
 import type { Role } from "../../engine/runtime/entries";
 import { hashCompiledProgram } from "../../run/gate/compiled-hash";
 import { gate } from "../../run/gate/gate";
@@ -34,7 +34,7 @@ async function compileAndHash(folder: string, role: Role, protocol: string): Pro
     const gated = await gate(folder, role, UNCONFINED, { protocol });
     return "program" in gated ? hashCompiledProgram(gated.program) : undefined;
   } catch (error) {
-    if (error instanceof KitFault) return undefined;
+    if (error instanceof KitError) return undefined;
     throw error;
   }
 }

@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import fc from "fast-check";
 import { zipSync, type Zippable } from "fflate";
 import { say } from "../../cli/say";
-import { candidateOf, readStagedFiles } from "../../grade/candidate/candidates";
+import { stageSubmission, readStagedFiles } from "../../grade/candidate/candidates";
 import { escapeDeep } from "../../base/text/displayed";
 import { line, shown } from "../../base/text/shown";
 import type { Boundary } from "./boundary";
@@ -67,10 +67,10 @@ export const archives: Boundary<ArchiveCase> = {
     const path = join(folder, isZip ? "ada.zip" : "ada");
     if (isZip) writeFileSync(path, Buffer.from(mangle(zipOf(entries).toString("latin1"), edits), "latin1"));
     else makeTree(path, entries);
-    const candidate = candidateOf("ada", path, join(folder, "staged"));
-    if (candidate.fault !== undefined) throw new Error(candidate.fault);
-    const { notes, problem } = escapeDeep(candidate);
+    const staged = stageSubmission("ada", path, join(folder, "staged"));
+    if (staged.fault !== undefined) throw new Error(staged.fault);
+    const { notes, problem } = escapeDeep(staged);
     for (const each of problem === undefined ? notes : [...notes, problem]) say(each);
-    for (const file of readStagedFiles(candidate)) say(line`${shown(file.name)}: ${shown(file.text)}`);
+    for (const file of readStagedFiles(staged)) say(line`${shown(file.name)}: ${shown(file.text)}`);
   },
 };

@@ -70,8 +70,8 @@ async function judgeIn<Case>(folder: string, boundary: Boundary<Case>, input: Ca
     try {
       await boundary.judge(input, folder);
     } catch (error) {
-      // A MachineFault, such as a modified file of the kit, is expected and has its own helpful message.
-      isFault = reportError(error) === EXIT.testerError && (error as Error).name !== "MachineFault";
+      // A MachineError, such as a modified file of the kit, is expected and has its own helpful message.
+      isFault = reportError(error) === EXIT.testerError && (error as Error).name !== "MachineError";
     }
   });
   const [controlSequence] = findControlSequences(output);

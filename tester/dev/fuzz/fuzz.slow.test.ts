@@ -6,7 +6,7 @@ import { readCorpus } from "./corpus";
 import { mangle, type TextEdit } from "./mangle";
 import { say } from "../../cli/say";
 import { UsageError } from "../../base/usage-error";
-import { MachineFault } from "../../base/fault";
+import { MachineError } from "../../base/fault";
 import { shown } from "../../base/text/shown";
 
 test.each(readCorpus().map((kept) => [kept.file, kept] as const))("%s causes no internal error", async (_, kept) => {
@@ -29,7 +29,7 @@ test.each<[string, () => void, RegExp | undefined]>([
   [
     "refuses a file of its own in a sentence",
     () => {
-      throw new MachineFault("mend it.");
+      throw new MachineError("mend it.");
     },
     undefined,
   ],

@@ -3,7 +3,7 @@ import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
 import { print } from "../../cli/say";
-import { candidateOf } from "../../grade/candidate/candidates";
+import { stageSubmission } from "../../grade/candidate/candidates";
 import { kitRoot } from "../../base/kit-root";
 import { shown } from "../../base/text/shown";
 import { createPaint } from "../../report/terminal/paint";
@@ -45,7 +45,7 @@ function stageCorrupted({ base, file, edits, encoding, mark }: SubmissionCase, f
   const path = join(submitted, file);
   const text = existsSync(path) ? readFileSync(path, "utf8") : "";
   writeFileSync(path, Buffer.from(mark + mangle(text, edits), encoding));
-  const { problem, fault } = candidateOf("ada", submitted, impl);
+  const { problem, fault } = stageSubmission("ada", submitted, impl);
   if (fault !== undefined) throw new Error(fault);
   if (problem === undefined) return impl;
   print(shown(problem));

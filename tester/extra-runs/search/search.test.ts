@@ -1,4 +1,4 @@
-import { GivenUp, KitFault } from "../../base/fault";
+import { GivenUp, KitError } from "../../base/fault";
 import { SearchBudget } from "./budget";
 import { search, type SearchPlan, type Strategy } from "./search";
 
@@ -42,7 +42,7 @@ test("a canceled run ends the search, but the rest of its batch is processed and
   expect(await searchWith({ run: failingAt(6, new GivenUp()) })).toMatchObject({ isComplete: false });
 });
 
-test("a KitFault ends the search", async () => {
-  const run = failingAt(1, new KitFault("the scenario threw"));
+test("a KitError ends the search", async () => {
+  const run = failingAt(1, new KitError("the scenario threw"));
   await expect(searchWith({ run })).rejects.toThrow("the scenario threw");
 });

@@ -7,7 +7,7 @@
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { MachineFault } from "../../base/fault";
+import { MachineError } from "../../base/fault";
 import type { InstrumentedPoint } from "../wasm/points";
 import type { GoProbe } from "../wasm/program";
 import type { Branch } from "../../engine/runtime/program";
@@ -91,14 +91,14 @@ export function rewrite(
   );
 }
 
-/** @throws MachineFault if the adapter fails. It tolerates errors in the code, so the cause may be a full disk. */
+/** @throws MachineError if the adapter fails. It tolerates errors in the code, so the cause may be a full disk. */
 async function callAdapter<Answer>(command: string, request: object, site: BuildSite): Promise<Answer> {
   const [from, to] = ["request.json", "answer.json"].map((name) => join(site.scratch, name));
   writeFileSync(from, JSON.stringify(request));
   const failure = await runTool(site, await ensureAdapter(site.go), [command, from, to]);
   if (failure === undefined) return JSON.parse(readFileSync(to, "utf8")) as Answer;
   const [reason] = failure.trim().split("\n");
-  throw new MachineFault(
+  throw new MachineError(
     `raftlab couldn't read this Go code (${reason}), so there is no grade yet. If it fails again, tell your instructor.`,
   );
 }

@@ -9,7 +9,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
 import { inScratchFolder } from "../../base/platform/scratch-folder";
-import { KitGap, MachineFault } from "../../base/fault";
+import { KitGap, MachineError } from "../../base/fault";
 import { withClockNotes } from "../wasm/clock-notes";
 import { withDirectJumps } from "../wasm/direct-jumps";
 import type { GoProgram } from "../wasm/program";
@@ -67,7 +67,7 @@ let latest: { inputs: string; compiled: Compiled } | undefined;
 
 /**
  * @throws KitGap if the kit doesn't support something that the student's course allows
- * @throws KitFault if Go is missing, or the machine prevents the build
+ * @throws KitError if Go is missing, or the machine prevents the build
  */
 export async function buildGo(
   submittedFiles: readonly SubmittedFile[],
@@ -235,7 +235,7 @@ function identityOf(plan: GoPlan): { files: string[]; hash: string } {
 /**
  * Returns the module, or the problems of the first package that fails to compile.
  *
- * @throws KitFault if the errors may not be the student's: the code may need a newer Go, or the kit lacks or broke
+ * @throws KitError if the errors may not be the student's: the code may need a newer Go, or the kit lacks or broke
  *   something
  */
 async function compileAndLink(
@@ -376,7 +376,7 @@ async function linkAndVet(
   return { bytes: withDirectJumps(bytes), lint };
 }
 
-/** @throws MachineFault if the linker rejects code that compiled */
+/** @throws MachineError if the linker rejects code that compiled */
 async function linkModule({ language = Infinity, packages }: GoPlan, site: BuildSite): Promise<Buffer> {
   const [list, module] = ["packages", "module.wasm"].map((name) => join(site.scratch, name));
   const hasOldTimers = language < NEW_TIMERS_MINOR && site.go.minor < OLD_TIMERS_REMOVED_MINOR;
@@ -387,7 +387,7 @@ async function linkModule({ language = Infinity, packages }: GoPlan, site: Build
   if (failure === undefined) return readFileSync(module);
   // The cause may be a full disk, so another attempt may help.
   const [reason] = failure.trim().split("\n");
-  throw new MachineFault(
+  throw new MachineError(
     `The Go linker failed (${reason}), so there is no grade yet. If it fails again, tell your instructor.`,
   );
 }

@@ -10,7 +10,7 @@ import { existsSync, readdirSync } from "node:fs";
 import { join, posix } from "node:path";
 import { distance } from "fastest-levenshtein";
 import { isFolder } from "../../base/disk";
-import { KitGap, MachineFault, type KitFault } from "../../base/fault";
+import { KitGap, MachineError, type KitError } from "../../base/fault";
 import type { Problem } from "../../submission/compiler/problem";
 import type { SubmittedFile } from "../../submission/file-selection";
 import type { Use } from "../plan";
@@ -114,11 +114,11 @@ export function missingFeatureError(
   { file, line, name }: Use,
   { version, minor }: Pick<Toolchain, "version" | "minor">,
   course: string | undefined,
-): KitFault {
+): KitError {
   const lacks = (go: string): string => `${file}:${line} uses ${name}, which ${go} doesn't have, so there is no grade`;
   const installed = `this machine's ${version}`;
   if (Number(course?.split(".")[1]) > minor)
-    return new MachineFault(`${lacks(installed)} yet. Install the course's Go ${course}, and run the command again.`);
+    return new MachineError(`${lacks(installed)} yet. Install the course's Go ${course}, and run the command again.`);
   return new KitGap(
     `${lacks(course === undefined ? installed : `the course's Go ${course}`)}. The code must avoid this feature.`,
   );

@@ -11,7 +11,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { BUILT } from "../../base/outputs";
 import { kitRoot, projectRoot } from "../../base/kit-root";
-import { MachineFault } from "../../base/fault";
+import { MachineError } from "../../base/fault";
 import { checksumOf } from "../../submission/compiler/checksum";
 import { MINOR_MIN } from "../constraints";
 import { recordedVersion } from "../recorded-version";
@@ -64,14 +64,14 @@ async function go(args: readonly string[], settings: NodeJS.ProcessEnv, progress
     return (await running).stdout;
   } catch (error) {
     const { code, stderr = "", message } = error as NodeJS.ErrnoException & { stderr?: string };
-    if (code === "ENOENT") throw new MachineFault(`Code in Go needs the go command: ${installAdvice()}.`);
+    if (code === "ENOENT") throw new MachineError(`Code in Go needs the go command: ${installAdvice()}.`);
     const { GOTOOLCHAIN: pin = LOCAL } = settings;
     const reason = (withoutPackageLines(stderr) || message)
       .trim()
       .split("\n")
       .at(pin === LOCAL ? 0 : -1);
-    if (pin === LOCAL) throw new MachineFault(`Go doesn't work here (${reason}): ${installAdvice()}.`);
-    throw new MachineFault(
+    if (pin === LOCAL) throw new MachineError(`Go doesn't work here (${reason}): ${installAdvice()}.`);
+    throw new MachineError(
       `GOTOOLCHAIN selects ${pin}, which doesn't work here (${reason}). raftlab never downloads Go. Run go version to download it, or set GOTOOLCHAIN=local.`,
     );
   } finally {
@@ -99,16 +99,16 @@ function settingsOf({ pin, cache }: Toolchain): NodeJS.ProcessEnv {
 
 let cachedToolchain: Toolchain | undefined;
 
-/** @throws MachineFault if Go is missing or too old, or if this copy of the kit lacks its Go files */
+/** @throws MachineError if Go is missing or too old, or if this copy of the kit lacks its Go files */
 export async function toolchain(): Promise<Toolchain> {
   if (cachedToolchain !== undefined) return cachedToolchain;
   if (!existsSync(join(kitRoot(), GO_INSIDE)))
-    throw new MachineFault("The autograder can't build Go, because it was bundled without --go.");
+    throw new MachineError("The autograder can't build Go, because it was bundled without --go.");
   const pin = await readPinnedRelease();
   const printed = await go(["env", "GOVERSION", "GOROOT", "GOTOOLDIR", "GOCACHE"], { ...SETTINGS, GOTOOLCHAIN: pin });
   const [version, root, tools, cache] = printed.split(/\r?\n/);
   const minor = minorOf(version);
-  if (minor < MINOR_MIN) throw new MachineFault(`This machine's version of Go is too old: ${installAdvice()}.`);
+  if (minor < MINOR_MIN) throw new MachineError(`This machine's version of Go is too old: ${installAdvice()}.`);
   // Go has no cache for a user without a home directory.
   const own = cache === "off" ? join(projectRoot(), BUILT, "go", "cache") : cache;
   cachedToolchain = { version, minor, pin, root, tools: realpathSync(tools), cache: own };

@@ -4,7 +4,7 @@
  */
 import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { KitFault } from "../../base/fault";
+import { KitError } from "../../base/fault";
 import type { Problem } from "../../submission/compiler/problem";
 import { isSubstitute } from "../../submission/substitute-file";
 import { KV_FOLDER, SERVICE_FOLDERS } from "../packages";
@@ -62,7 +62,7 @@ export async function vet(
   try {
     return await vetOwnPackages(plan, rewritten, compiled, site);
   } catch (error) {
-    if (error instanceof OverLimit || error instanceof KitFault) return undefined;
+    if (error instanceof OverLimit || error instanceof KitError) return undefined;
     throw error;
   }
 }

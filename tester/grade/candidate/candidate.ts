@@ -1,7 +1,4 @@
-/**
- * A candidate is a student's submission whose files have been copied to the grader's own folder, ready to be tested. It
- * also records anything that prevents the tests from running.
- */
+/** A submission whose files have been copied to the grader's own folder, and anything that prevents its tests. */
 import type { ByLanguage } from "../../submission/languages";
 import type { LanguageId } from "../../submission/language-list";
 
@@ -13,7 +10,7 @@ export const OPEN_KINDS = ["unreadable", "files", "attempts", "author"] as const
 export type OpenKind = (typeof OPEN_KINDS)[number];
 
 /** A submission that is ready to run. If it isn't in TypeScript, it includes its compiler's version. */
-export interface Candidate extends ByLanguage<string> {
+export interface StagedSubmission extends ByLanguage<string> {
   name: string;
   /** The SHA-256 of the graded files, in hex. */
   hash: string;

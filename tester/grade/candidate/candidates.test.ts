@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { candidateOf } from "./candidates";
+import { stageSubmission } from "./candidates";
 import { onLinux } from "../../base/platform/systems.fixture";
 
 let folder: string;
@@ -23,19 +23,19 @@ test.each(OBSTACLES)("%s blocking the copy causes a fault for this submission on
   writeFileSync(join(folder, "raft.ts"), "export {};\n");
   const impl = join(folder, "ada");
   obstruct(impl);
-  const candidate = candidateOf("ada", folder, impl);
-  expect(String(candidate.fault)).toMatch(fault);
-  expect(candidate.problem).toBeUndefined();
+  const staged = stageSubmission("ada", folder, impl);
+  expect(String(staged.fault)).toMatch(fault);
+  expect(staged.problem).toBeUndefined();
 });
 
 onLinux("if a folder vanishes while being written, the next run grades the submission again", () => {
   writeFileSync(join(folder, "raft.ts"), "export {};\n");
   // Creating a folder under /proc fails as if it had been removed immediately.
-  expect(candidateOf("ada", folder, "/proc/ada").fault).toMatch(/^The grader's own copy .* copy and regrade it/);
+  expect(stageSubmission("ada", folder, "/proc/ada").fault).toMatch(/^The grader's own copy .* copy and regrade it/);
 });
 
 test("a grade in Go says which changes to the course's files have no effect", () => {
-  const notes = (): string => candidateOf("ada", folder, join(folder, ".ada")).notes.join(" ");
+  const notes = (): string => stageSubmission("ada", folder, join(folder, ".ada")).notes.join(" ");
   writeFileSync(join(folder, "raft.go"), "package raft\n");
   expect(notes()).toMatch(/own labrpc and labgob, so changes to those have no effect/);
   writeFileSync(join(folder, "persister.go"), "package raft\n");
@@ -60,12 +60,12 @@ test.each([
     mkdirSync(dirname(join(folder, file)), { recursive: true });
     writeFileSync(join(folder, file), "package raft\n");
   }
-  expect(candidateOf("ada", folder, join(folder, ".ada")).folder).toBe(own);
+  expect(stageSubmission("ada", folder, join(folder, ".ada")).folder).toBe(own);
 });
 
 test("a thousand logs beside src/ have no effect on a Go submission", () => {
   mkdirSync(join(folder, "src/raft"), { recursive: true });
   writeFileSync(join(folder, "src/raft/raft.go"), "package raft\n");
   for (let i = 0; i <= 1_000; i++) writeFileSync(join(folder, `${i}.log`), "");
-  expect(candidateOf("ada", folder, join(folder, ".ada")).language).toBe("go");
+  expect(stageSubmission("ada", folder, join(folder, ".ada")).language).toBe("go");
 });

@@ -1,6 +1,5 @@
 /**
- * Stages submissions: copies the files that count into a folder of the grader's own, where the tests run them. A staged
- * submission is called a candidate.
+ * Stages submissions: copies the files that count into a folder of the grader's own, where the tests run them.
  */
 import { rmSync, writeFileSync } from "node:fs";
 import { join, dirname } from "node:path";
@@ -13,7 +12,7 @@ import { changedFilesFault, fileNamesUnder, verifyChecksum } from "../../run/gat
 import { withoutPastedMarker, type SubstituteReplica } from "../../submission/substitute-file";
 import { languageOfFiles } from "../../submission/languages";
 import { folderName } from "./folder-name";
-import type { Candidate } from "./candidate";
+import type { StagedSubmission } from "./candidate";
 import { collectForLabs } from "./for-labs";
 import { hashOf, objectionToSoleUpload, type SubmittedFile, type UploadPath } from "./submission";
 
@@ -22,39 +21,39 @@ import { hashOf, objectionToSoleUpload, type SubmittedFile, type UploadPath } fr
  */
 const OUT_OF_SPACE_CODES = ["ENOSPC", "EDQUOT", "EFBIG"];
 
-/** Empties `staging`, copies each submission's graded files into its own folder there, and returns the candidates. */
-export function stageCandidates(
-  submissions: readonly (Pick<Candidate, "name" | "open" | "openKind"> & { path: UploadPath })[],
+/** Empties `staging`, and copies each submission's graded files into its own folder there. */
+export function stageSubmissions(
+  submissions: readonly (Pick<StagedSubmission, "name" | "open" | "openKind"> & { path: UploadPath })[],
   staging: string,
   labs?: readonly string[],
   substitute?: SubstituteReplica,
-): Candidate[] {
+): StagedSubmission[] {
   rmSync(staging, { recursive: true, force: true });
   return submissions.map(({ name, path, open, openKind }) => {
-    const candidate = candidateOf(name, path, join(staging, folderName(name)), labs, substitute, OUT_OF_SPACE_CODES);
+    const staged = stageSubmission(name, path, join(staging, folderName(name)), labs, substitute, OUT_OF_SPACE_CODES);
     // The reason in `open` may name other students, so the student is told only what is wrong with the upload itself.
     const objection =
       (openKind === "unreadable" || openKind === "files") && objectionToSoleUpload(collectForLabs(path, labs));
-    return { ...candidate, open, openKind, objection: objection || undefined };
+    return { ...staged, open, openKind, objection: objection || undefined };
   });
 }
 
 const IGNORED_MAX = 50;
 
 /**
- * Copies the files that these lab parts need from a folder or a zip into `impl`, and returns the candidate.
+ * Copies the files that these lab parts need from a folder or a zip into `impl`.
  *
  * @param substitute the course's own replica, which replaces the student's
- * @param fatalCodes the codes of the copy errors to throw. Any other system error becomes the candidate's `fault`.
+ * @param fatalCodes the codes of the copy errors to throw. Any other system error becomes the submission's `fault`.
  */
-export function candidateOf(
+export function stageSubmission(
   name: string,
   path: UploadPath,
   impl: string,
   labs?: readonly string[],
   substitute?: SubstituteReplica,
   fatalCodes: readonly string[] = [],
-): Candidate {
+): StagedSubmission {
   const { files: own, ignored, notes, problem, fault, ownFolder, spareNote, ...found } = collectForLabs(path, labs);
   const { files, replicaNotes, keepsOwnReplica } = withSubstituteReplica(
     languageOfFiles(own)?.hasThreads ? own.map(withoutPastedMarker) : own,
@@ -125,8 +124,8 @@ function tryStageFiles(
   }
 }
 
-/** Reads back the files that {@link stageFiles} wrote. @throws KitFault if they are missing or have changed */
-export function readStagedFiles({ impl, hash }: Pick<Candidate, "impl" | "hash">): SubmittedFile[] {
+/** Reads back the files that {@link stageFiles} wrote. @throws KitError if they are missing or have changed */
+export function readStagedFiles({ impl, hash }: Pick<StagedSubmission, "impl" | "hash">): SubmittedFile[] {
   verifyChecksum(impl, hash);
   return fileNamesUnder(impl).map((name) => ({ name, text: readText(impl, name) }));
 }

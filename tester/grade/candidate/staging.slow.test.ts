@@ -8,11 +8,11 @@ import type { Sandbox } from "../../run/sandbox/sandbox";
 import { findStrictSandbox } from "../../run/sandbox/self-test";
 import { toyRaft } from "../../run/toy.fixture";
 import { sampleOf } from "../../dev/sample.fixture";
-import type { Candidate } from "./candidate";
+import type { StagedSubmission } from "./candidate";
 import { LocalExecutor } from "../execute/local";
 import { planLabs } from "../plan";
 import type { LabGrade } from "../result";
-import { candidateOf, stageCandidates } from "./candidates";
+import { stageSubmission, stageSubmissions } from "./candidates";
 import { ControlRuns } from "../execute/control";
 import { onUnix } from "../../base/platform/systems.fixture";
 
@@ -43,13 +43,13 @@ const [LAB] = planLabs(
   { count: 1 },
   { credit: "all" },
 );
-const stageCandidate = (): Candidate => stageCandidates([{ name: "ada", path: handedIn }], staging)[0];
+const stageCandidate = (): StagedSubmission => stageSubmissions([{ name: "ada", path: handedIn }], staging)[0];
 
-async function gradeInSandbox(candidate: Candidate, sandbox: Sandbox): Promise<LabGrade> {
+async function gradeInSandbox(staged: StagedSubmission, sandbox: Sandbox): Promise<LabGrade> {
   const confinement = { sandbox, limits: limitsOf(MEMORY_LIMIT_MB) };
   const signal = new AbortController().signal;
   const executor = new LocalExecutor({ jobs: 1, timeoutMs: 600_000, confinement, signal });
-  const done = await executor.execute(candidate, LAB);
+  const done = await executor.execute(staged, LAB);
   executor.close();
   return done!.result;
 }
@@ -105,9 +105,9 @@ describe.each(SANDBOXES)("sandbox $kind", (sandbox) => {
   onUnix.each(sandbox.kind === "none" ? harmful : sampleOf(harmful, ONE_IN))(
     "%s: reported as a fault",
     async (_, happen) => {
-      const candidate = stageCandidate();
-      happen(candidate.impl);
-      const result = await gradeInSandbox(candidate, sandbox);
+      const staged = stageCandidate();
+      happen(staged.impl);
+      const result = await gradeInSandbox(staged, sandbox);
       expect(result).toMatchObject({ status: "fault", earned: 0, tests: [] });
       expect(result.because).toMatch(
         /^The grader's own copy of the submission changed during grading \(.*\)\. Run the same/,
@@ -125,9 +125,9 @@ describe.each(SANDBOXES)("sandbox $kind", (sandbox) => {
   });
 
   test("the folder vanishes while it is being read", async () => {
-    const candidate = stageCandidate();
-    const grading = gradeInSandbox(candidate, sandbox);
-    setTimeout(() => rmSync(candidate.impl, { recursive: true, force: true }), 150);
+    const staged = stageCandidate();
+    const grading = gradeInSandbox(staged, sandbox);
+    setTimeout(() => rmSync(staged.impl, { recursive: true, force: true }), 150);
     expect((await grading).status).toMatch(/^(fault|graded)$/);
   });
 });
@@ -136,9 +136,9 @@ test("the executor doesn't cache a fault, and tries again", async () => {
   const confinement = { sandbox: { kind: "none" }, limits: limitsOf(MEMORY_LIMIT_MB) } as const;
   const { signal } = new AbortController();
   const executor = new LocalExecutor({ jobs: 1, timeoutMs: 600_000, confinement, signal });
-  const candidate = stageCandidate();
-  rmSync(candidate.impl, { recursive: true });
-  expect((await executor.execute(candidate, LAB))!.result.status).toBe("fault");
+  const staged = stageCandidate();
+  rmSync(staged.impl, { recursive: true });
+  expect((await executor.execute(staged, LAB))!.result.status).toBe("fault");
   expect((await executor.execute(stageCandidate(), LAB))!.result.status).toBe("graded");
   executor.close();
 });
@@ -184,7 +184,7 @@ onUnix.each(HOSTILE)("submitted: %s: a rejection, not a fault", async (_what, wr
   const path = join(folder, "class", "mallory");
   mkdirSync(path);
   write(path);
-  const candidate = candidateOf("mallory", path, join(staging, "mallory"));
-  expect(candidate.fault).toBeUndefined();
-  expect(await gradeInSandbox(candidate, SANDBOXES.at(-1)!)).toMatchObject({ status: "rejected", earned: 0 });
+  const staged = stageSubmission("mallory", path, join(staging, "mallory"));
+  expect(staged.fault).toBeUndefined();
+  expect(await gradeInSandbox(staged, SANDBOXES.at(-1)!)).toMatchObject({ status: "rejected", earned: 0 });
 });

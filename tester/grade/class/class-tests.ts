@@ -15,7 +15,7 @@ import {
   sampleOf,
   verifyByRegrading,
 } from "../execute/grader";
-import type { Candidate } from "../candidate/candidate";
+import type { StagedSubmission } from "../candidate/candidate";
 import { graderKit, type GraderKit } from "../execute/grader-kit";
 import { GradeJournal } from "../execute/journal";
 import { planForSubmission, type GradingPlan } from "../plan";
@@ -47,12 +47,15 @@ export interface ExecutorContext {
 
 type Executor = Pick<GraderContext, "atOnce" | "execute"> & { close(): Promise<void> };
 
-async function openExecutor(candidates: readonly Candidate[], context: ExecutorContext): Promise<Executor> {
+async function openExecutor(
+  stagedSubmissions: readonly StagedSubmission[],
+  context: ExecutorContext,
+): Promise<Executor> {
   const { options, confinement, signal } = context;
   const { queue, jobs: atOnce, timeoutMs } = options;
-  if (queue !== undefined) return openQueueExecutor(queue, graderKit(candidates), context);
+  if (queue !== undefined) return openQueueExecutor(queue, graderKit(stagedSubmissions), context);
   // In a small class, each submission gets several child processes, so that no core is idle.
-  const jobs = Math.max(1, Math.floor(atOnce / candidates.length));
+  const jobs = Math.max(1, Math.floor(atOnce / stagedSubmissions.length));
   const local = new LocalExecutor({ jobs, timeoutMs, confinement, signal });
   return { atOnce, execute: local.execute.bind(local), close: async () => local.close() };
 }
@@ -67,9 +70,9 @@ async function openQueueExecutor(
   const queue = await QueueExecutor.open(address, kit, signal, listener.note, progressTimeoutFor(timeoutMs));
   // Collecting a result removes it, so two graders must not share a job. Job keys therefore include the hostname and
   // folder.
-  const execute: GraderContext["execute"] = (candidate, lab, earlier) => {
-    const key = [hostname(), resolve(out), candidate.name, candidate.hash, groundHashOf(kit, lab, candidate)];
-    return queue.execute(candidate, lab, key.join("\n"), earlier);
+  const execute: GraderContext["execute"] = (staged, lab, earlier) => {
+    const key = [hostname(), resolve(out), staged.name, staged.hash, groundHashOf(kit, lab, staged)];
+    return queue.execute(staged, lab, key.join("\n"), earlier);
   };
   // Queue all jobs at once. The workers decide how many run in parallel.
   return { atOnce: Infinity, execute, close: () => queue.close() };
@@ -77,51 +80,54 @@ async function openQueueExecutor(
 
 /** Returns the grades before late penalties and adjustments, or undefined if the command was interrupted. */
 export async function testClass(
-  candidates: readonly Candidate[],
+  stagedSubmissions: readonly StagedSubmission[],
   plan: GradingPlan,
   regradeOptions: RegradeOptions,
   executorContext: ExecutorContext,
 ): Promise<Grade[] | undefined> {
   const { signal, listener } = executorContext;
-  const context = prepareGraderContext(candidates, plan, executorContext.options.out, regradeOptions);
-  const executor = await openExecutor(candidates, executorContext);
-  const totalParts = candidates.filter(({ open }) => open === undefined).length * plan.labs.length;
+  const context = prepareGraderContext(stagedSubmissions, plan, executorContext.options.out, regradeOptions);
+  const executor = await openExecutor(stagedSubmissions, executorContext);
+  const totalParts = stagedSubmissions.filter(({ open }) => open === undefined).length * plan.labs.length;
   const progress = listener.progress("lab parts");
   let count = 0;
   const done: GraderContext["done"] = (unit, isOld) => {
     progress.update(++count, totalParts);
     if (!isOld) listener.graded(unit, count, totalParts);
   };
-  const reusableCount = countReusableParts(candidates, plan, context);
+  const reusableCount = countReusableParts(stagedSubmissions, plan, context);
   if (reusableCount > 0)
     listener.note(`${reusableCount} of ${totalParts} lab parts were already graded. Continuing from there.`);
-  const graded = await gradeWithPreviews(candidates, plan, { ...context, ...executor, signal, done }, listener).finally(
-    () => {
-      progress.clear();
-      return executor.close();
-    },
-  );
+  const graded = await gradeWithPreviews(
+    stagedSubmissions,
+    plan,
+    { ...context, ...executor, signal, done },
+    listener,
+  ).finally(() => {
+    progress.clear();
+    return executor.close();
+  });
   const grades = graded.filter((each) => each !== undefined);
-  if (grades.length === candidates.length) return grades;
+  if (grades.length === stagedSubmissions.length) return grades;
   listener.note(
-    `Stopped after ${grades.length} of ${candidates.length} submissions. Run the same command to continue.`,
+    `Stopped after ${grades.length} of ${stagedSubmissions.length} submissions. Run the same command to continue.`,
   );
   return undefined;
 }
 
 async function gradeWithPreviews(
-  candidates: readonly Candidate[],
+  stagedSubmissions: readonly StagedSubmission[],
   plan: GradingPlan,
   context: GraderContext,
   listener: Listener,
 ): Promise<readonly (Grade | undefined)[]> {
-  const grades = await gradeAll(candidates, plan, context);
+  const grades = await gradeAll(stagedSubmissions, plan, context);
   if (plan.preview === undefined || !grades.every((each) => each !== undefined)) return grades;
   const progress = listener.progress("previews");
-  const total = candidates.filter(({ open }) => open === undefined).length * plan.preview.length;
+  const total = stagedSubmissions.filter(({ open }) => open === undefined).length * plan.preview.length;
   let count = 0;
   const done = (): void => progress.update(++count, total);
-  return withPreviews(grades, candidates, plan, { ...context, done }).finally(() => progress.clear());
+  return withPreviews(grades, stagedSubmissions, plan, { ...context, done }).finally(() => progress.clear());
 }
 
 /**
@@ -130,17 +136,17 @@ async function gradeWithPreviews(
  * `counts` says whether a saved result may be reused.
  */
 function prepareGraderContext(
-  candidates: readonly Candidate[],
+  stagedSubmissions: readonly StagedSubmission[],
   plan: GradingPlan,
   out: string,
   regradeOptions: RegradeOptions,
 ): Pick<GraderContext, "kit" | "journal" | "counts"> {
   const kit = graderKit();
   const labs = [...plan.labs, ...(plan.preview ?? [])];
-  const planned = candidates.flatMap((candidate) =>
-    labs.map((lab) => ({ candidate, lab: planForSubmission(candidate, lab) })),
+  const planned = stagedSubmissions.flatMap((staged) =>
+    labs.map((lab) => ({ staged, lab: planForSubmission(staged, lab) })),
   );
-  const plans = new Map(planned.map(({ candidate, lab }) => [groundHashOf(kit, lab, candidate), lab]));
+  const plans = new Map(planned.map(({ staged, lab }) => [groundHashOf(kit, lab, staged), lab]));
   const ground = { plans, labs: labNames() };
   const journal = new GradeJournal(join(out, JOURNAL_FILE), ground);
   if (regradeOptions.compare !== undefined && journal.size === 0)
@@ -164,14 +170,14 @@ function shouldRegrade(name: string, lab: LabGrade, { force = false, failed = fa
  * @returns whether the regrading finished and every result matched
  */
 export async function verifySample(
-  { candidates, tested }: { candidates: readonly Candidate[]; tested: readonly Grade[] },
+  { stagedSubmissions, tested }: { stagedSubmissions: readonly StagedSubmission[]; tested: readonly Grade[] },
   plan: GradingPlan,
   size: number,
   executorContext: ExecutorContext,
 ): Promise<boolean> {
   const { signal, listener } = executorContext;
 
-  const sample = sampleOf(candidates, size);
+  const sample = sampleOf(stagedSubmissions, size);
   const executor = await openExecutor(sample, {
     ...executorContext,
     options: { ...executorContext.options, queue: undefined },

@@ -4,7 +4,7 @@
  * The dialects are listed on the roster, because people can edit a roster and the grader then needs no second list.
  */
 import { defaultProtocol } from "../../course/registry";
-import type { Candidate } from "../candidate/candidate";
+import type { StagedSubmission } from "../candidate/candidate";
 import type { HandedIn } from "../intake/handed-in";
 import type { Enrollment } from "../roster/roster";
 import { Teams } from "../students/teams";
@@ -31,19 +31,19 @@ function describeUnknownDialect(name: string): string {
  * @param handedIn the same submissions, with what the platform says about their authors
  */
 export function withDialects(
-  candidates: readonly Candidate[],
+  stagedSubmissions: readonly StagedSubmission[],
   roster: Enrollment | undefined,
   handedIn: readonly HandedIn[] = [],
-): readonly Candidate[] {
-  if (roster === undefined) return candidates;
+): readonly StagedSubmission[] {
+  if (roster === undefined) return stagedSubmissions;
   const authorInfo = indexBy(handedIn, "name");
   const teams = new Teams(roster, handedIn);
-  return candidates.map((candidate) => {
+  return stagedSubmissions.map((staged) => {
     const name = teams
-      .ownershipOf(authorInfo.get(candidate.name) ?? candidate)
+      .ownershipOf(authorInfo.get(staged.name) ?? staged)
       .owners.find(({ dialect }) => dialect !== "")?.dialect;
-    if (name === undefined || (name === "raft" && defaultProtocol() === "raft")) return candidate;
-    if (name === "raft" || all.some((each) => each.name === name)) return { ...candidate, dialect: name };
-    return { ...candidate, open: `${describeUnknownDialect(name)} Correct the roster.` };
+    if (name === undefined || (name === "raft" && defaultProtocol() === "raft")) return staged;
+    if (name === "raft" || all.some((each) => each.name === name)) return { ...staged, dialect: name };
+    return { ...staged, open: `${describeUnknownDialect(name)} Correct the roster.` };
   });
 }

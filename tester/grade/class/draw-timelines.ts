@@ -5,7 +5,7 @@
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { counted } from "../../base/text/counted";
-import { KitFault } from "../../base/fault";
+import { KitError } from "../../base/fault";
 import { describeMachineError } from "../../base/machine-error";
 import { sumBy } from "../../base/sum";
 import { writeWholeFile } from "../../base/whole-file";
@@ -143,7 +143,7 @@ async function makeTimeline(timeline: PlannedTimeline, context: ProgramContext):
     writeWholeFile(join(context.out, file), `${page}${keyLine(timeline.key)}`);
     return "made";
   } catch (error) {
-    const fault = error instanceof KitFault ? error.message : describeMachineError(error);
+    const fault = error instanceof KitError ? error.message : describeMachineError(error);
     if (fault === undefined) throw error;
     return { fault };
   }
@@ -181,7 +181,7 @@ async function renderTimelinePage(timeline: PlannedTimeline, context: ProgramCon
     signal,
   };
   const { scenarios, fault } = await runSuite(options, {}, warm);
-  if (fault !== undefined) throw new KitFault(fault);
+  if (fault !== undefined) throw new KitError(fault);
   const [result] = scenarios;
   // `shown` is the run that the result reports. It must fail with the same message as the graded run did.
   if (result?.shown?.violation?.what !== failure!.violation.what) return undefined;

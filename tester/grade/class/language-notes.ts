@@ -9,7 +9,7 @@ import { isInEdition } from "../../course/editions";
 import { readSubmissionFiles } from "../../submission/sources";
 import { languageOfFiles, loadLanguages, type ByLanguage } from "../../submission/languages";
 import { describeVersionMismatch } from "../../submission/course-version";
-import type { Candidate } from "../candidate/candidate";
+import type { StagedSubmission } from "../candidate/candidate";
 import { type Listener, reportList, noteLines } from "../listener";
 
 function upperCaseList(labs: readonly string[]): string {
@@ -17,8 +17,12 @@ function upperCaseList(labs: readonly string[]): string {
 }
 
 /** Reports which course and year the submissions were written for, and which lab parts can be graded for each. */
-export function noteEditions(candidates: readonly Candidate[], labs: readonly string[], listener: Listener): void {
-  const notes = candidates.flatMap(({ name, impl }) => {
+export function noteEditions(
+  stagedSubmissions: readonly StagedSubmission[],
+  labs: readonly string[],
+  listener: Listener,
+): void {
+  const notes = stagedSubmissions.flatMap(({ name, impl }) => {
     const files = readSubmissionFiles(impl);
     const language = languageOfFiles(files);
     if (language === undefined) return [];
@@ -49,8 +53,8 @@ export function noteCompilerMismatches(used: ByLanguage<string>, listener: Liste
 }
 
 /** Reports the submissions that can't use the Raft from `--replica`. */
-export function noteOwnReplicas(candidates: readonly Candidate[], listener: Listener): void {
-  const names = candidates.filter(({ keepsOwnReplica }) => keepsOwnReplica).map(({ name }) => name);
+export function noteOwnReplicas(stagedSubmissions: readonly StagedSubmission[], listener: Listener): void {
+  const names = stagedSubmissions.filter(({ keepsOwnReplica }) => keepsOwnReplica).map(({ name }) => name);
   reportList(
     listener.note,
     "These submissions use their own replica, because their protocol, language or edition doesn't match --replica",

@@ -39,7 +39,7 @@ const STALE_EXPORT_WARNING =
   "No export was read, so an import may undo later changes on the platform. To check, export it again and add --gradebook FILE.";
 const NO_GRADEBOOK_HINT = "To get a file to import, export the gradebook again and add --gradebook FILE.";
 
-/** @returns the exit code @throws UsageError, MachineFault */
+/** @returns the exit code @throws UsageError, MachineError */
 export function adjustClass(typed: AdjustOptions, listener: Listener): number {
   checkOptions(typed);
   const lockedFolder = new LockedFolder(typed.out, listener);

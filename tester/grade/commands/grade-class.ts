@@ -49,7 +49,7 @@ interface GradedClass {
  *
  * @param signal stops the grading; finished lab parts stay in the journal
  * @throws UsageError for bad input, before anything is graded
- * @throws MachineFault if the machine can't grade
+ * @throws MachineError if the machine can't grade
  */
 export async function gradeClass(
   folder: string,

@@ -6,12 +6,12 @@ import { basename, join, resolve } from "node:path";
 import { labWithoutHiddenTests } from "../hidden";
 import { Draft } from "../execute/draft";
 import { gradeAll, withPreviews, type GraderContext } from "../execute/grader";
-import type { Candidate } from "../candidate/candidate";
+import type { StagedSubmission } from "../candidate/candidate";
 import { GradeJournal } from "../execute/journal";
 import { LocalExecutor } from "../execute/local";
 import { planForSubmission, type GradingPlan } from "../plan";
 import { type Grade, type LabGrade, exitCodeOf } from "../result";
-import { candidateOf } from "../candidate/candidates";
+import { stageSubmission } from "../candidate/candidates";
 import { faultGrade, type UnitConditions } from "../execute/unit";
 import { inScratchFolder } from "../../base/platform/scratch-folder";
 import { describeMachineError } from "../../base/machine-error";
@@ -63,16 +63,16 @@ export async function gradeOne(
   noteLines(confined.notice, listener);
   return inScratchFolder(async (scratch) => {
     const labs = labsIn(plan.labs);
-    const staged = candidateOf(options.name ?? nameOf(path), path, join(scratch, "submission"), labs, substitute);
+    const copied = stageSubmission(options.name ?? nameOf(path), path, join(scratch, "submission"), labs, substitute);
     const objection = objectionToUpload(path, labs);
     const open = objection && `${objection} ${RESUBMIT}`;
     if (open !== undefined) listener.note(open);
     // The student reads the result directly, without an instructor, so any file that can say "no grade" also says why.
-    const candidate = open === undefined ? staged : { ...staged, open, notes: [open, ...staged.notes] };
-    const candidatePlan = { ...plan, labs: plan.labs.map((lab) => planForSubmission(candidate, lab)) };
+    const staged = open === undefined ? copied : { ...copied, open, notes: [open, ...copied.notes] };
+    const ownPlan = { ...plan, labs: plan.labs.map((lab) => planForSubmission(staged, lab)) };
     const session = new SingleGrading(
-      candidate,
-      candidatePlan,
+      staged,
+      ownPlan,
       (grade) => files.write(addWeightsAndLateness(grade)),
       scratch,
       listener,
@@ -96,7 +96,7 @@ class SingleGrading {
   private draft: Draft | undefined;
 
   constructor(
-    private readonly candidate: Candidate,
+    private readonly staged: StagedSubmission,
     private readonly plan: GradingPlan,
     private readonly publish: (draft: Grade) => void,
     private readonly scratch: string,
@@ -107,13 +107,13 @@ class SingleGrading {
   async grade(options: GradeOneOptions, stop: AbortSignal): Promise<Grade> {
     const signal = AbortSignal.any([stop, this.writeFailure.signal]);
     const local = new LocalExecutor(this.buildConditions(options, signal));
-    const draft = new Draft(this.candidate, this.plan);
+    const draft = new Draft(this.staged, this.plan);
     this.draft = draft;
     try {
       this.publish(draft.grade());
       return await this.runTests(draft, local, signal);
     } catch (error) {
-      const fault = this.reportMachineFault(error);
+      const fault = this.reportMachineError(error);
       return { ...draft.grade(), labs: this.plan.labs.map((lab) => faultGrade(lab, fault)) };
     } finally {
       local.close();
@@ -122,7 +122,7 @@ class SingleGrading {
 
   /** The preview and the counterexamples come last. If they fail or run out of time, the grade stands. */
   private async runTests(draft: Draft, local: LocalExecutor, signal: AbortSignal): Promise<Grade> {
-    const { candidate, plan } = this;
+    const { staged, plan } = this;
     let finishedCount = 0;
     const context: GraderContext = {
       kit: graderKit(),
@@ -144,22 +144,22 @@ class SingleGrading {
         this.publishDraft();
       },
     };
-    const [grade = draft.grade()] = await gradeAll([candidate], plan, context);
+    const [grade = draft.grade()] = await gradeAll([staged], plan, context);
     this.draft = undefined;
     this.publish(grade);
-    const [withPreview = grade] = await withPreviews([grade], [candidate], plan, context).catch((error: unknown) => {
-      this.reportMachineFault(error);
+    const [withPreview = grade] = await withPreviews([grade], [staged], plan, context).catch((error: unknown) => {
+      this.reportMachineError(error);
       return [];
     });
     if (withPreview !== grade) this.publish(withPreview);
     const labs: LabGrade[] = [];
     for (const [i, lab] of plan.labs.entries())
-      labs.push(await local.withCounterexample(candidate, lab, withPreview.labs[i]));
+      labs.push(await local.withCounterexample(staged, lab, withPreview.labs[i]));
     return { ...withPreview, labs };
   }
 
   /** Reports and returns the sentence for an error of the machine. Rethrows any other error. */
-  private reportMachineFault(error: unknown): string {
+  private reportMachineError(error: unknown): string {
     const fault = describeMachineError(error);
     if (fault === undefined) throw error;
     noteLines(`raftlab: ${fault}`, this.listener);

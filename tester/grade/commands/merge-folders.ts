@@ -54,8 +54,8 @@ export interface MergeOptions {
 export function mergeFolders(folders: readonly string[], options: MergeOptions, baseListener: Listener): number {
   const { out, env = {}, showHiddenRuns: showHidden = false } = options;
   const revision = revisionOf(out);
-  const past = readEarlierGrading(out, noListener);
-  const log = new NoticeLog(baseListener, past.memory?.remarks);
+  const earlierOutput = readEarlierGrading(out, noListener);
+  const log = new NoticeLog(baseListener, earlierOutput.memory?.remarks);
   const listener = log.about("outcome");
   const shardGrades = readShardGrades(folders, options);
   // Sections each know only their own submissions. Rewrite them as shards of one class, so that the rest can treat both
@@ -68,21 +68,26 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
     const shard = { folder, ...readEarlierGrading(folder, listener) };
     return sections === undefined ? shard : asSection(shard, sections[i]);
   });
-  const saved = mergeSavedOptions(shards);
-  const stored = withStudents(merged, shards, past.before, saved.choices);
-  const { graded: joined, book } = withGradebook(stored, { file: saved.choices.gradebook }, saved.choices, listener);
-  const list = buildClassList(joined, merged.missing);
+  const shardOptions = mergeSavedOptions(shards);
+  const withTable = withStudents(merged, shards, earlierOutput.before, shardOptions.choices);
+  const { graded: unadjusted, book } = withGradebook(
+    withTable,
+    { file: shardOptions.choices.gradebook },
+    shardOptions.choices,
+    listener,
+  );
+  const list = buildClassList(unadjusted, merged.missing);
   const fromShards = mergeShardAdjustments(shards, list, listener);
-  const check = new AssignmentCheck(out, past, partsIn(merged));
+  const check = new AssignmentCheck(out, earlierOutput, partsIn(merged));
   const adjustmentSource = {
     out,
-    memory: { ...saved, fitted: past.memory?.fitted },
+    memory: { ...shardOptions, fitted: earlierOutput.memory?.fitted },
     fromShards,
-    before: past.before,
-    hasLegacyNames: joined.hasLegacyNames,
+    before: earlierOutput.before,
+    hasLegacyNames: unadjusted.hasLegacyNames,
   };
   const { adjustments, memory } = collectAdjustments(adjustmentSource, list, check, listener);
-  const graded = withAdjustments(joined, adjustments);
+  const graded = withAdjustments(unadjusted, adjustments);
   const { grades } = graded;
   // Identify the timelines by the kit that graded the shards, because `merge` may be running a different version.
   const timelines = possibleTimelines(grades, merged.provenance?.kit ?? graderKit(), showHidden);

@@ -19,7 +19,7 @@ import { gate } from "../../run/gate/gate";
 import { GATE_CPU_LIMIT_MS } from "../../run/gate/gate-child";
 import { isEndedFromOutside, isTimedOut } from "../../run/child/runaway";
 import type { Problem, ScenarioResult } from "../../run/result";
-import { KitFault, MachineFault } from "../../base/fault";
+import { KitError, MachineError } from "../../base/fault";
 import { kitRoot } from "../../base/kit-root";
 import { makeFolder } from "../../base/make-folder";
 import { roleInterface } from "../../course/roles";
@@ -74,7 +74,7 @@ export async function runControl(conditions: ControlConditions): Promise<string 
   } catch (error) {
     if (conditions.signal.aborted) return undefined;
     if (error instanceof ControlFailure) return error.message;
-    if (error instanceof KitFault) return `crashed (${summarizeError(error.message)})`;
+    if (error instanceof KitError) return `crashed (${summarizeError(error.message)})`;
     throw error;
   } finally {
     rmSync(scratch, { recursive: true, force: true, maxRetries: 3 });
@@ -181,13 +181,13 @@ export class ControlRuns {
     private readonly control = runControl,
   ) {}
 
-  /** Resolves once the first control run has passed. @throws MachineFault if any control run has failed */
+  /** Resolves once the first control run has passed. @throws MachineError if any control run has failed */
   async check(staging: string): Promise<void> {
     await (this.first ??= this.recheck("none", staging));
     if (this.fault !== undefined) throw this.fault;
   }
 
-  /** Resolves once the machine has passed a control run that started after this call. @throws MachineFault */
+  /** Resolves once the machine has passed a control run that started after this call. @throws MachineError */
   recheck(reason: ControlReason, staging: string): Promise<void> {
     const next = this.waiting.get(reason) ?? this.oneAtATime(() => this.run(reason, staging));
     this.waiting.set(reason, next);
@@ -201,7 +201,7 @@ export class ControlRuns {
     const failure = await this.control({ confinement, signal, staging, language, isAboutTime: reason === "time" });
     if (failure === undefined) return;
     const advice = "run npx raftlab doctor, and then run the same command again";
-    this.fault = new MachineFault(`No grades were given, because a correct control program ${failure}: ${advice}.`);
+    this.fault = new MachineError(`No grades were given, because a correct control program ${failure}: ${advice}.`);
     throw this.fault;
   }
 }

@@ -1,7 +1,7 @@
 /**
  * A submission's partial grade, which `grade-one` writes out after each test in case the platform kills the process.
  */
-import type { Candidate } from "../candidate/candidate";
+import type { StagedSubmission } from "../candidate/candidate";
 import type { GradingPlan } from "../plan";
 import type { Grade, LabGrade, TestGrade } from "../result";
 import { gradeSoFar } from "./unit";
@@ -12,7 +12,7 @@ export class Draft {
   private readonly tests = new Map<string, TestGrade[]>();
 
   constructor(
-    private readonly candidate: Candidate,
+    private readonly staged: StagedSubmission,
     private readonly plan: GradingPlan,
   ) {}
 
@@ -26,7 +26,7 @@ export class Draft {
   }
 
   grade(): Grade {
-    const { name: submission, hash: submissionHash, folder, notes } = this.candidate;
+    const { name: submission, hash: submissionHash, folder, notes } = this.staged;
     const labs = this.plan.labs.map((lab) => this.labs.get(lab.lab) ?? gradeSoFar(lab, this.tests.get(lab.lab) ?? []));
     return { submission, submissionHash, folder, notes, labs };
   }

@@ -23,7 +23,7 @@ import type { Runner } from "../../run/runner";
 import type { RunOutcome } from "../../run/outcome";
 import type { ScenarioResult, SuiteResult } from "../../run/result";
 import { cutShown, paragraph, shown } from "../../base/text/shown";
-import { GivenUp, KitFault } from "../../base/fault";
+import { GivenUp, KitError } from "../../base/fault";
 import { groupBy } from "../../base/group-by";
 import type { TestGrade } from "../result";
 import { once } from "node:events";
@@ -131,7 +131,7 @@ async function withTrace(result: ScenarioResult, runner: Runner): Promise<Scenar
       ? { ...result, shown: { ...result.shown! }, trace, traceExceeds, beginning }
       : result;
   } catch (error) {
-    if (error instanceof GivenUp || error instanceof KitFault) return result;
+    if (error instanceof GivenUp || error instanceof KitError) return result;
     throw error;
   }
 }

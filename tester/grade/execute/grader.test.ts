@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gradeAll, type GraderContext } from "./grader";
-import { type Candidate } from "../candidate/candidate";
+import { type StagedSubmission } from "../candidate/candidate";
 import { GradeJournal } from "./journal";
 import { planLabs, type GradingPlan } from "../plan";
 import { isGraded, untaken } from "../result";
@@ -15,7 +15,7 @@ afterEach(() => rmSync(folder, { recursive: true }));
 
 const scenario = (lab: string) => ({ lab, name: "one", title: "one", points: 20 });
 const PLAN: GradingPlan = { labs: planLabs([scenario("2a"), scenario("2b")], {}, { credit: "all" }), runsAll: false };
-const candidate = (name: string, hash = "h1"): Candidate => ({ name, hash, impl: "", notes: [] });
+const staged = (name: string, hash = "h1"): StagedSubmission => ({ name, hash, impl: "", notes: [] });
 const KIT = { version: "1", hash: "k1", nodeMajor: 20 };
 
 /** Returns a fake grader that runs nothing and records its calls. */
@@ -39,24 +39,24 @@ function context(changes: Partial<GraderContext> = {}): GraderContext & { asked:
 
 test("grades every lab of every submission once, and regrades nothing on a second run", async () => {
   const first = context();
-  const grades = await gradeAll([candidate("ada"), candidate("bob")], PLAN, first);
+  const grades = await gradeAll([staged("ada"), staged("bob")], PLAN, first);
   expect(first.asked.sort()).toEqual(["ada 2a", "ada 2b", "bob 2a", "bob 2b"]);
   const second = context();
-  expect(await gradeAll([candidate("ada"), candidate("bob")], PLAN, second)).toEqual(grades);
+  expect(await gradeAll([staged("ada"), staged("bob")], PLAN, second)).toEqual(grades);
   expect(second.asked).toEqual([]);
 });
 
 test("a submission, kit or plan that changed is graded again", async () => {
-  await gradeAll([candidate("ada")], PLAN, context());
+  await gradeAll([staged("ada")], PLAN, context());
   const changed = context();
-  await gradeAll([candidate("ada", "h2")], PLAN, changed);
+  await gradeAll([staged("ada", "h2")], PLAN, changed);
   expect(changed.asked).toEqual(["ada 2a", "ada 2b"]);
   const newer = context({ kit: { ...KIT, hash: "k2" } });
-  await gradeAll([candidate("ada")], PLAN, newer);
+  await gradeAll([staged("ada")], PLAN, newer);
   expect(newer.asked).toEqual(["ada 2a", "ada 2b"]);
   const salted = context();
   await gradeAll(
-    [candidate("ada")],
+    [staged("ada")],
     { ...PLAN, labs: planLabs([scenario("2a")], { key: Buffer.from("x") }, { credit: "all" }) },
     salted,
   );
@@ -64,7 +64,7 @@ test("a submission, kit or plan that changed is graded again", async () => {
 });
 
 test("a different Go version regrades only the Go submissions", async () => {
-  const classWith = (go: string) => [candidate("ada"), { ...candidate("gopher"), go }];
+  const classWith = (go: string) => [staged("ada"), { ...staged("gopher"), go }];
   await gradeAll(classWith("go1.25.1"), PLAN, context());
   const newer = context();
   await gradeAll(classWith("go1.26.3"), PLAN, newer);
@@ -78,7 +78,7 @@ test("a lab whose prerequisite failed is skipped, with the reason", async () => 
       cost: { cpuMs: 1, wallMs: 1, attempts: 1 },
     }),
   });
-  const [grade] = await gradeAll([candidate("ada")], PLAN, failing);
+  const [grade] = await gradeAll([staged("ada")], PLAN, failing);
   expect(grade!.labs[1]).toMatchObject({
     status: "not-run",
     because: "Lab 2A failed, and this lab part depends on it.",
@@ -97,9 +97,9 @@ test("aborted work gets no grade, and finished work is kept", async () => {
       return execute(...args);
     },
   };
-  expect(await gradeAll([candidate("ada")], PLAN, stopping)).toEqual([undefined]);
+  expect(await gradeAll([staged("ada")], PLAN, stopping)).toEqual([undefined]);
   const again = context();
-  await gradeAll([candidate("ada")], PLAN, again);
+  await gradeAll([staged("ada")], PLAN, again);
   expect(again.asked).toEqual(["ada 2b"]);
 });
 
@@ -110,7 +110,7 @@ test("a grader fault doesn't count as a grade", async () => {
       cost: { cpuMs: 0, wallMs: 0, attempts: 3 },
     }),
   });
-  const [grade] = await gradeAll([candidate("ada")], PLAN, faulty);
+  const [grade] = await gradeAll([staged("ada")], PLAN, faulty);
   expect(isGraded(grade!)).toBe(false);
 });
 
@@ -121,7 +121,7 @@ test("a lab whose prerequisite has a grader fault also gets a fault, and no poin
       cost: { cpuMs: 0, wallMs: 0, attempts: 3 },
     }),
   });
-  const [grade] = await gradeAll([candidate("ada")], PLAN, faulty);
+  const [grade] = await gradeAll([staged("ada")], PLAN, faulty);
   expect(grade!.labs[1]).toMatchObject({
     status: "fault",
     because: "Lab 2A has no grade, and this lab part depends on it.",
@@ -136,18 +136,18 @@ test("a lab part that depends on an unsupported one is unsupported too, so nobod
       cost: { cpuMs: 0, wallMs: 0, attempts: 1 },
     }),
   });
-  const [grade] = await gradeAll([candidate("ada")], PLAN, unsupported);
+  const [grade] = await gradeAll([staged("ada")], PLAN, unsupported);
   expect(untaken(grade!)).toEqual(["2A", "2B"]);
 });
 
 test("a grade stays valid if only the copy of its files is missing", async () => {
-  const [before] = await gradeAll([candidate("ada")], PLAN, context());
-  const [after] = await gradeAll([{ ...candidate("ada"), fault: "The disk is full." }], PLAN, context());
+  const [before] = await gradeAll([staged("ada")], PLAN, context());
+  const [after] = await gradeAll([{ ...staged("ada"), fault: "The disk is full." }], PLAN, context());
   expect(after).toEqual(before);
 });
 
 test("a read error on the machine is journaled as a fault and retried, regardless of earlier grades", async () => {
-  const nothing = { ...candidate("ada", "empty"), problem: "There is no raft.ts in it." };
+  const nothing = { ...staged("ada", "empty"), problem: "There is no raft.ts in it." };
   const rejecting = context({
     execute: async (_, { lab }) => ({
       result: labWith([], { lab, status: "rejected", points: 20, because: "There is no raft.ts in it." }),
@@ -166,9 +166,9 @@ test("a read error on the machine is journaled as a fault and retried, regardles
 });
 
 test("a kit in which one lab part has changed grades only that part again", async () => {
-  await gradeAll([candidate("ada")], PLAN, context({ kit: { ...KIT, labs: { "2a": "a1", "2b": "b1" } } }));
+  await gradeAll([staged("ada")], PLAN, context({ kit: { ...KIT, labs: { "2a": "a1", "2b": "b1" } } }));
   const changed = context({ kit: { ...KIT, hash: "k2", labs: { "2a": "a1", "2b": "b2" } } });
-  await gradeAll([candidate("ada")], PLAN, changed);
+  await gradeAll([staged("ada")], PLAN, changed);
   expect(changed.asked).toEqual(["ada 2b"]);
 });
 
@@ -190,7 +190,7 @@ test("a kit with changed hints reruns only the failing runs, once, and updates o
       const results = tests.map(({ name }) => (name === "two" ? failed(words) : testWith({ scenario: name })));
       return { result: labWith(results, { lab: "2a" }), cost: { cpuMs: 1, wallMs: 1, attempts: 1 } };
     };
-    return gradeAll([candidate("ada")], plan, context({ kit: { ...KIT, explanations: words }, execute }));
+    return gradeAll([staged("ada")], plan, context({ kit: { ...KIT, explanations: words }, execute }));
   };
   const before = await gradeWith("old words");
   const after = await gradeWith("new words");
@@ -208,7 +208,7 @@ test("an executor gets earlier results with the same seeds, and with --force onl
       return { result: labWith([testWith()], { lab }), cost: { cpuMs: 1, wallMs: 1, attempts: 1 }, program };
     };
     await gradeAll(
-      names.map((name) => candidate(name, name + hash)),
+      names.map((name) => staged(name, name + hash)),
       plan,
       context({ execute, atOnce: 1, ...changes }),
     );

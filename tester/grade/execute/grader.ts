@@ -1,6 +1,6 @@
 /**
  * The grading loop: grades each submission's lab parts in order, and reuses results from the journal, the file of
- * finished lab parts. A `Candidate` is a submission that is ready to run, and a `Unit` is one line of the journal. A
+ * finished lab parts. A `Unit` is one line of the journal. A
  * fault is an error of the machine or the kit, which gives no grade instead of 0 points. `verifyByRegrading` grades a
  * sample again without the journal.
  */
@@ -20,7 +20,7 @@ import {
 import { type Grade, type LabGrade, type Unit, isLabGraded, type TestGrade } from "../result";
 import { faultGrade, makeUngraded, unsupportedGrade, faultedUnit } from "./unit";
 import type { ByLanguage } from "../../submission/languages";
-import type { Candidate } from "../candidate/candidate";
+import type { StagedSubmission } from "../candidate/candidate";
 import { judgingCodeIdOf, versionsIn, type GraderKit } from "./grader-kit";
 import { planFailingRuns, withMessages, type EarlierResult } from "./reuse";
 import { labName } from "../../report/terminal/test-lines";
@@ -42,26 +42,26 @@ export interface GraderContext {
    * @param earlier results for the same plan, newest first; a result for the same program is reused instead of running
    *   the tests
    */
-  execute(candidate: Candidate, lab: LabPlan, earlier: readonly EarlierResult[]): Promise<FinishedPart | undefined>;
+  execute(staged: StagedSubmission, lab: LabPlan, earlier: readonly EarlierResult[]): Promise<FinishedPart | undefined>;
   signal: AbortSignal;
   /** Called when a lab part is done. */
   done(unit: Unit, isFromJournal: boolean): void;
 }
 
 /**
- * Grades all candidates. Each one's lab parts run in order, because a failed part can make later ones pointless.
+ * Grades all submissions. Each one's lab parts run in order, because a failed part can make later ones pointless.
  *
- * @returns the grades in the order of the candidates, with undefined for each canceled one
+ * @returns the grades in the order of the submissions, with undefined for each canceled one
  */
 export function gradeAll(
-  candidates: readonly Candidate[],
+  stagedSubmissions: readonly StagedSubmission[],
   plan: GradingPlan,
   context: GraderContext,
 ): Promise<readonly (Grade | undefined)[]> {
   const limit = pLimit(context.atOnce);
   const fresh = new Set<Unit>();
   return Promise.all(
-    candidates.map((candidate) => limit(() => new SubmissionGrader(candidate, plan, context, fresh).run())),
+    stagedSubmissions.map((staged) => limit(() => new SubmissionGrader(staged, plan, context, fresh).run())),
   );
 }
 
@@ -73,26 +73,26 @@ export function gradeAll(
  */
 export async function withPreviews(
   grades: readonly Grade[],
-  candidates: readonly Candidate[],
+  stagedSubmissions: readonly StagedSubmission[],
   { preview }: GradingPlan,
   context: GraderContext,
 ): Promise<readonly (Grade | undefined)[]> {
   if (preview === undefined) return grades;
-  const previews = await gradeAll(candidates, { labs: preview, runsAll: true }, context);
+  const previews = await gradeAll(stagedSubmissions, { labs: preview, runsAll: true }, context);
   return previews.map((each, i) => each && { ...grades[i], preview: each.labs });
 }
 
 /** Counts the lab parts whose results can be reused from the journal. */
 export function countReusableParts(
-  candidates: readonly Candidate[],
+  stagedSubmissions: readonly StagedSubmission[],
   { labs }: GradingPlan,
   { kit, journal, counts }: Pick<GraderContext, "kit" | "journal" | "counts">,
 ): number {
-  const saved = candidates.flatMap((candidate) => {
-    if (candidate.open !== undefined) return [];
-    const key = { submission: candidate.name, submissionHash: candidate.hash };
+  const saved = stagedSubmissions.flatMap((staged) => {
+    if (staged.open !== undefined) return [];
+    const key = { submission: staged.name, submissionHash: staged.hash };
     return labs.flatMap((lab) => {
-      const groundHash = groundHashOf(kit, planForSubmission(candidate, lab), candidate);
+      const groundHash = groundHashOf(kit, planForSubmission(staged, lab), staged);
       return journal.get({ ...key, groundHash, lab: lab.lab }) ?? [];
     });
   });
@@ -106,16 +106,16 @@ class SubmissionGrader {
 
   /** @param fresh the results that this command has computed, which can be reused even with --force */
   constructor(
-    private readonly candidate: Candidate,
+    private readonly staged: StagedSubmission,
     private readonly plan: GradingPlan,
     private readonly context: GraderContext,
     private readonly fresh: Set<Unit>,
   ) {}
 
   async run(): Promise<Grade | undefined> {
-    const { name: submission, hash: submissionHash, folder, notes } = this.candidate;
+    const { name: submission, hash: submissionHash, folder, notes } = this.staged;
     const labs: LabGrade[] = [];
-    for (const lab of this.plan.labs.map((each) => planForSubmission(this.candidate, each))) {
+    for (const lab of this.plan.labs.map((each) => planForSubmission(this.staged, each))) {
       const result = await this.lab(lab);
       if (result === undefined) return undefined;
       labs.push(result);
@@ -128,7 +128,7 @@ class SubmissionGrader {
 
   /** Returns the result of a lab part whose tests must not run, if this is one. */
   private resultWithoutRunning(lab: LabPlan): LabGrade | undefined {
-    const { open, openKind, objection, isSplit, fault } = this.candidate;
+    const { open, openKind, objection, isSplit, fault } = this.staged;
     if (open !== undefined) return { ...makeUngraded(lab, "fault", open), isOpen: true, openKind, objection };
     if (isSplit) return unsupportedGrade(lab, fault!);
     const failedPrerequisites = failedPrerequisitesOf(lab.lab, this.plan, this.earned);
@@ -153,10 +153,10 @@ class SubmissionGrader {
    */
   private async lab(lab: LabPlan): Promise<LabGrade | undefined> {
     const { journal, counts, signal, done: onDone, kit } = this.context;
-    const { name: submission, hash: submissionHash, fault } = this.candidate;
+    const { name: submission, hash: submissionHash, fault } = this.staged;
     const settled = this.resultWithoutRunning(lab);
     if (settled !== undefined) return settled;
-    const groundHash = groundHashOf(kit, lab, this.candidate);
+    const groundHash = groundHashOf(kit, lab, this.staged);
     const saved = journal.get({ submission, submissionHash, groundHash, lab: lab.lab });
 
     // An unreadable submission has the same hash as an empty one. So after a fault, reuse a result only if its tests
@@ -170,7 +170,7 @@ class SubmissionGrader {
     if (signal.aborted) return undefined;
     const graded =
       fault === undefined
-        ? await this.context.execute(this.candidate, lab, this.findEarlierResults(groundHash))
+        ? await this.context.execute(this.staged, lab, this.findEarlierResults(groundHash))
         : faultedUnit(lab, fault);
     if (graded === undefined) return undefined;
     const unit = journal.add({ submission, submissionHash, groundHash, explanations: kit.explanations, ...graded });
@@ -182,7 +182,7 @@ class SubmissionGrader {
   /** Returns the earlier results to reuse if the submission turns out to compile to the same program, newest first. */
   private findEarlierResults(groundHash: string): EarlierResult[] {
     const { journal, counts, kit } = this.context;
-    const { name, hash } = this.candidate;
+    const { name, hash } = this.staged;
     const samePlan = journal.all().filter((unit) => unit.groundHash === groundHash && unit.program !== undefined);
     return samePlan
       .filter((unit) => this.fresh.has(unit) || counts(name, unit.result))
@@ -198,9 +198,9 @@ class SubmissionGrader {
     const { journal, kit, signal } = this.context;
     const failing = planFailingRuns(saved.result, lab);
     const isCurrent = saved.explanations === kit.explanations || failing.tests.length === 0;
-    if (isCurrent || this.candidate.fault !== undefined) return saved;
+    if (isCurrent || this.staged.fault !== undefined) return saved;
     if (signal.aborted) return undefined;
-    const again = await this.context.execute(this.candidate, failing, []);
+    const again = await this.context.execute(this.staged, failing, []);
     if (again === undefined) return undefined;
     // If the rerun has no verdict, keep the old messages. The next command will retry.
     if (!isLabGraded(again.result)) return saved;
@@ -231,7 +231,7 @@ export function sampleOf<T>(all: readonly T[], count: number): T[] {
 
 /** Grades a sample again. The same submission, kit and seeds must give the same verdicts, messages and traces. */
 export async function verifyByRegrading(
-  sample: readonly Candidate[],
+  sample: readonly StagedSubmission[],
   grades: readonly Grade[],
   plan: GradingPlan,
   { execute }: Pick<GraderContext, "execute">,
@@ -239,14 +239,14 @@ export async function verifyByRegrading(
 ): Promise<ChangedPart[]> {
   const saved = indexBy(grades, "submission");
   const differences: ChangedPart[] = [];
-  for (const candidate of sample) {
-    for (const before of saved.get(candidate.name)!.labs) {
+  for (const staged of sample) {
+    for (const before of saved.get(staged.name)!.labs) {
       const lab = plan.labs.find((each) => each.lab === before.lab)!;
       // A lab part that wasn't run or ended in a fault has no grade to compare.
       if (before.status === "not-run" || before.status === "fault" || signal.aborted) continue;
-      const done = await execute(candidate, { ...planForSubmission(candidate, lab), toShrink: [] }, []);
+      const done = await execute(staged, { ...planForSubmission(staged, lab), toShrink: [] }, []);
       const what = done && describeDifference(before, done.result);
-      if (what !== undefined) differences.push({ submission: candidate.name, lab: lab.lab, what });
+      if (what !== undefined) differences.push({ submission: staged.name, lab: lab.lab, what });
     }
   }
   return differences;

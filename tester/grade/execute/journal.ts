@@ -5,7 +5,7 @@
  */
 import { indexBy } from "../../base/group-by";
 import { Journal } from "../../base/journal";
-import { MachineFault } from "../../base/fault";
+import { MachineError } from "../../base/fault";
 import { tryParseJson } from "../../base/text/json";
 import { parseStored } from "../../base/text/stored";
 import { readTextOrEmpty } from "../../base/read-text";
@@ -40,7 +40,7 @@ function keyOf(unit: Unit): string {
 export class GradeJournal {
   private readonly units: Journal<Unit>;
 
-  /** @throws MachineFault if a line is invalid; the message identifies the line */
+  /** @throws MachineError if a line is invalid; the message identifies the line */
   constructor(file: string, expected?: JournalExpectations) {
     this.units = new Journal(file, {
       keyOf,
@@ -88,7 +88,7 @@ function parseUnit(value: unknown, place: string, expected: JournalExpectations 
   const read = parseStored(unitSchema, value);
   const objection = read.success ? expected && findUnitProblem(read.data, expected) : describeZodError(read.error);
   if (read.success && objection === undefined) return read.data;
-  throw new MachineFault(
+  throw new MachineError(
     `${place} is not a valid result (${objection}): fix or remove that line, or grade into another folder.`,
   );
 }

@@ -1,4 +1,4 @@
-import { MachineFault } from "../../base/fault";
+import { MachineError } from "../../base/fault";
 import { folderWith } from "../../build/course-sources/course.fixture";
 import { go } from "../../go/index";
 import { withCompilerVersions } from "./language-versions";
@@ -17,7 +17,7 @@ test("only a Go submission gets this machine's Go version", async () => {
 });
 
 test("a machine without Go keeps earlier grades, and makes no new ones", async () => {
-  jest.spyOn(go, "version").mockRejectedValue(new MachineFault("Install Go."));
+  jest.spyOn(go, "version").mockRejectedValue(new MachineError("Install Go."));
   expect(await withCompilerVersions(CLASS, { go: "go1.25.1" })).toEqual([inTypeScript, { ...inGo, go: "go1.25.1" }]);
   expect(await withCompilerVersions(CLASS)).toEqual([inTypeScript, { ...inGo, fault: "Install Go." }]);
 });

@@ -3,9 +3,9 @@ import { describeFault } from "../../run/suite/suite";
 import { detectLanguage } from "../../submission/sources";
 import type { ByLanguage } from "../../submission/languages";
 import type { Language } from "../../submission/language";
-import type { Candidate } from "../candidate/candidate";
+import type { StagedSubmission } from "../candidate/candidate";
 
-type Installed = ByLanguage<string> & Pick<Candidate, "fault">;
+type Installed = ByLanguage<string> & Pick<StagedSubmission, "fault">;
 
 /** Returns the version of this machine's compiler, or the reason why it isn't available. */
 export function findInstalled(language: Language): Promise<Installed> {
@@ -21,11 +21,11 @@ export function findInstalled(language: Language): Promise<Installed> {
  * @param before the versions from the folder's earlier grades, which are used if this machine lacks the compiler
  */
 export async function withCompilerVersions(
-  all: readonly Candidate[],
+  all: readonly StagedSubmission[],
   before: ByLanguage<string> = {},
-): Promise<Candidate[]> {
+): Promise<StagedSubmission[]> {
   const lookups = new Map<Language, Promise<Installed>>();
-  const withVersion = async (each: Candidate): Promise<Candidate> => {
+  const withVersion = async (each: StagedSubmission): Promise<StagedSubmission> => {
     const language = (each.problem ?? each.fault) === undefined ? detectLanguage(each.impl) : undefined;
     if (language === undefined) return each;
     if (!lookups.has(language)) lookups.set(language, findInstalled(language));

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { LONE, THREE, toyRaft } from "../../run/toy.fixture";
-import { candidateOf } from "../candidate/candidates";
+import { stageSubmission } from "../candidate/candidates";
 import { withoutCounterexamples } from "../counterexamples";
 import { gradeWith } from "../grade.fixture";
 import { withoutHiddenRuns } from "../hidden";
@@ -41,7 +41,7 @@ async function gradeFiles(
   for (const [file, text] of Object.entries(files)) writeFileSync(join(path, file), text);
   let unit!: Unit;
   await gradeAll(
-    [candidateOf(name, path, `${path}-staged`)],
+    [stageSubmission(name, path, `${path}-staged`)],
     { labs: planLabs(tests, { count: 1 }, { credit: "all" }), runsAll: true },
     {
       kit: { version: "1", hash: "k1", nodeMajor: 20 },
@@ -49,7 +49,7 @@ async function gradeFiles(
       atOnce: 1,
       signal,
       counts: () => true,
-      execute: (candidate, lab, earlier) => executor.execute(candidate, lab, earlier),
+      execute: (staged, lab, earlier) => executor.execute(staged, lab, earlier),
       done: (done) => (unit = done),
     },
   );
@@ -91,14 +91,14 @@ test("a lab part that the kit can't test in the submission's language is marked 
 test("a failure with a hidden seed gets the same counterexample on every route", async () => {
   const path = mkdtempSync(join(folder, "hand-in-"));
   writeFileSync(join(path, "raft.ts"), RAFT);
-  const candidate = candidateOf("ada", path, `${path}-staged`);
+  const staged = stageSubmission("ada", path, `${path}-staged`);
   const lab: LabPlan = { lab: "2a", credit: "all", tests: [{ ...THREE, seeds: [3_141_592_653] }] };
-  const { result } = doneSchema.parse(await executor.execute(candidate, lab));
+  const { result } = doneSchema.parse(await executor.execute(staged, lab));
   expect(result.tests[0].failure!.counterexample!.token).toMatch(/^2a\/initial-election\/1\+y/);
   expect(JSON.stringify(withoutHiddenRuns(gradeWith([result])))).not.toContain("3141592653");
 
   const [bare] = withoutCounterexamples(gradeWith([result])).labs;
-  expect(await executor.withCounterexample(candidate, lab, bare)).toEqual(result);
-  const again = await executor.execute(candidate, planFailingRuns(bare, lab));
+  expect(await executor.withCounterexample(staged, lab, bare)).toEqual(result);
+  const again = await executor.execute(staged, planFailingRuns(bare, lab));
   expect(withMessages(bare, again!.result)).toEqual(result);
 });

@@ -16,7 +16,7 @@ import type { Program } from "../../engine/runtime/program";
 import { testsToShrink } from "../counterexamples";
 import { addCounterexample } from "./add-counterexample";
 import type { FinishedPart } from "./grader";
-import type { Candidate } from "../candidate/candidate";
+import type { StagedSubmission } from "../candidate/candidate";
 import type { LabPlan } from "../plan";
 import type { LabGrade } from "../result";
 import { programIdentityOf, findReusableResult, mergeRerunTests, type EarlierResult } from "./reuse";
@@ -47,7 +47,7 @@ export class LocalExecutor {
   /**
    * Checks that this machine can grade, using a control run in `staging`. {@link execute} calls this automatically.
    *
-   * @throws MachineFault
+   * @throws MachineError
    */
   check(staging = tmpdir()): Promise<void> {
     return this.controlsFor(undefined).check(staging);
@@ -61,17 +61,17 @@ export class LocalExecutor {
   /**
    * @param earlier results for the same plan; one is reused if the submission compiles to the same program
    * @returns undefined if it was canceled
-   * @throws MachineFault if any control run fails
+   * @throws MachineError if any control run fails
    */
   async execute(
-    candidate: Candidate,
+    staged: StagedSubmission,
     lab: LabPlan,
     earlier: readonly EarlierResult[] = [],
   ): Promise<FinishedPart | undefined> {
-    await this.check(dirname(candidate.impl));
-    const unitRun = await this.grade(candidate, lab, earlier);
+    await this.check(dirname(staged.impl));
+    const unitRun = await this.grade(staged, lab, earlier);
     // A control run for another lab part may have failed in the meantime.
-    await this.check(dirname(candidate.impl));
+    await this.check(dirname(staged.impl));
     return unitRun;
   }
 
@@ -79,10 +79,10 @@ export class LocalExecutor {
    * Adds a counterexample, a short run that fails in the same way, to a finished result. This is for a caller that has
    * postponed the search by giving the plan an empty `toShrink`.
    */
-  async withCounterexample(candidate: Candidate, lab: LabPlan, result: LabGrade): Promise<LabGrade> {
+  async withCounterexample(staged: StagedSubmission, lab: LabPlan, result: LabGrade): Promise<LabGrade> {
     const tests = testsToShrink(result);
     if (tests.length === 0) return result;
-    const gateResult = await this.compileOrReject(candidate, lab);
+    const gateResult = await this.compileOrReject(staged, lab);
     return "program" in gateResult
       ? (await addCounterexample(result, tests, gateResult.program, this.conditions)).result
       : result;
@@ -93,18 +93,18 @@ export class LocalExecutor {
    * tests.
    */
   private async grade(
-    candidate: Candidate,
+    staged: StagedSubmission,
     lab: LabPlan,
     earlier: readonly EarlierResult[],
   ): Promise<FinishedPart | undefined> {
-    const gateResult = await this.compileOrReject(candidate, lab);
+    const gateResult = await this.compileOrReject(staged, lab);
     if (this.conditions.signal.aborted) return undefined;
     if (!("program" in gateResult)) return { result: gateResult, cost: NO_COST };
     const reuse = findReusableResult(gateResult.program, lab, earlier);
-    if (reuse === undefined) return this.run(candidate, gateResult.program, lab);
+    if (reuse === undefined) return this.run(staged, gateResult.program, lab);
     const { kept, rest } = reuse;
     if (rest.tests.length === 0) return { ...kept, cost: NO_COST };
-    const rerun = await this.run(candidate, gateResult.program, rest);
+    const rerun = await this.run(staged, gateResult.program, rest);
     return rerun && { ...mergeRerunTests(lab, kept, rerun), cost: rerun.cost };
   }
 
@@ -112,7 +112,11 @@ export class LocalExecutor {
    * Runs a lab part's tests, and then searches for a counterexample. If the machine may have caused a failure, a
    * control run must pass before the result counts.
    */
-  private async run({ impl, hash }: Candidate, program: Program, lab: LabPlan): Promise<FinishedPart | undefined> {
+  private async run(
+    { impl, hash }: StagedSubmission,
+    program: Program,
+    lab: LabPlan,
+  ): Promise<FinishedPart | undefined> {
     const unitRun = await runUnit({ impl, hash }, program, lab, this.conditions, this.children);
     if (unitRun?.controlReason !== undefined)
       await this.controlsFor(detectLanguage(impl)).recheck(unitRun.controlReason, dirname(impl));
@@ -133,10 +137,10 @@ export class LocalExecutor {
   /**
    * Returns the compiled program, or the lab part's result if it can't run. An error here affects no other submission.
    */
-  private async compileOrReject(candidate: Candidate, lab: LabPlan): Promise<{ program: Program } | LabGrade> {
-    if (candidate.problem !== undefined) return makeUngraded(lab, "rejected", candidate.problem);
+  private async compileOrReject(staged: StagedSubmission, lab: LabPlan): Promise<{ program: Program } | LabGrade> {
+    if (staged.problem !== undefined) return makeUngraded(lab, "rejected", staged.problem);
     try {
-      const gateResult = await this.gate(candidate, labPart(lab.lab).role, lab.protocol ?? protocolOfLab(lab.lab));
+      const gateResult = await this.gate(staged, labPart(lab.lab).role, lab.protocol ?? protocolOfLab(lab.lab));
       if ("problems" in gateResult)
         return makeUngraded(lab, "rejected", "The code has errors, so no test was run.", gateResult.problems);
       const whyUnsupported = whyProtocolIsUngradable(lab.protocol) ?? whyUntestableInLab(gateResult.program, lab.lab);
@@ -147,9 +151,9 @@ export class LocalExecutor {
   }
 
   /** Compiles and checks a submission, and caches the result. Errors aren't cached, because the machine may recover. */
-  private gate(candidate: Candidate, role: Role, protocol: string): Promise<GateResult> {
-    const key = `${role} ${protocol} ${candidate.hash}`;
-    const known = this.compiledPrograms.get(key) ?? this.compileWithControlRun(candidate, role, protocol);
+  private gate(staged: StagedSubmission, role: Role, protocol: string): Promise<GateResult> {
+    const key = `${role} ${protocol} ${staged.hash}`;
+    const known = this.compiledPrograms.get(key) ?? this.compileWithControlRun(staged, role, protocol);
     this.compiledPrograms.set(key, known);
     known.catch(() => this.compiledPrograms.delete(key));
     for (const oldest of this.compiledPrograms.keys())
@@ -164,7 +168,11 @@ export class LocalExecutor {
     return controls;
   }
 
-  private async compileWithControlRun({ impl, hash }: Candidate, role: Role, protocol: string): Promise<GateResult> {
+  private async compileWithControlRun(
+    { impl, hash }: StagedSubmission,
+    role: Role,
+    protocol: string,
+  ): Promise<GateResult> {
     const { confinement, signal } = this.conditions;
     const gateResult = await gate(impl, role, confinement, { protocol, checksum: hash, signal, checker: this.checker });
     if ("problems" in gateResult)

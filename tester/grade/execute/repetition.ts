@@ -57,7 +57,7 @@ function isComparable({ traceHash }: RunOutcome): boolean {
  * Repeats a sample of a lab part's runs. If one of them differs, it also repeats one run of every other test.
  *
  * @param key identifies the program; together with the plan's hidden seeds, it selects the sample
- * @throws KitFault or GivenUp, from the pool
+ * @throws KitError or GivenUp, from the pool
  */
 export async function repeatSampleOfRuns(
   results: readonly ScenarioResult[],

@@ -1,4 +1,4 @@
-import { KitFault } from "../../base/fault";
+import { KitError } from "../../base/fault";
 import type { Program } from "../../engine/runtime/program";
 import { violationIn } from "../../laws/made-trace.fixture";
 import type { FreshRuns } from "../../run/fresh-runs";
@@ -87,7 +87,7 @@ test("a fault is retried, and every attempt adds to the cost", async () => {
 });
 
 test("three faults in repeated runs leave the lab part without a grade", async () => {
-  fresh.mockRejectedValue(new KitFault("No memory.\nDetails."));
+  fresh.mockRejectedValue(new KitError("No memory.\nDetails."));
   expect(await grade()).toMatchObject({
     result: { status: "fault", because: "No memory.", points: 20, earned: 0 },
     cost: { attempts: 3 },

@@ -2,7 +2,7 @@
  * Grades one unit of work, which is one lab part of one compiled submission: runs its tests, checks that the runs are
  * repeatable, and scores the result. It also builds the results of lab parts that can't be graded.
  */
-import { GivenUp, KitFault } from "../../base/fault";
+import { GivenUp, KitError } from "../../base/fault";
 import { indexBy } from "../../base/group-by";
 import { sumBy } from "../../base/sum";
 import type { SpareChildren } from "../../run/child/spare-children";
@@ -22,7 +22,7 @@ import { applyRepetition, planSample, repeatSampleOfRuns, type Repetition } from
 import { type LabGrade, type TestGrade, type Unit, isPending } from "../result";
 import { outOfTimeGrade, buildTestGrade } from "./test-grade";
 import type { WaitingChildren } from "./waiting-children";
-import type { Candidate } from "../candidate/candidate";
+import type { StagedSubmission } from "../candidate/candidate";
 import { controlReasonForTests, type ControlReason } from "./control";
 import { scorePart, type NamedTestScore } from "../../score/part-score";
 import type { PartRules } from "../../score/rules";
@@ -64,7 +64,7 @@ export interface UnitRun {
  * @returns undefined if it was canceled
  */
 export async function runUnit(
-  { impl, hash }: Pick<Candidate, "impl" | "hash">,
+  { impl, hash }: Pick<StagedSubmission, "impl" | "hash">,
   program: Program,
   lab: LabPlan,
   conditions: UnitConditions,
@@ -163,7 +163,7 @@ async function checkRepeatability(
     if (!isRepeatable(repetition)) repeater.dismiss();
     return repetition;
   } catch (error) {
-    if (error instanceof KitFault) suite.fault = error.message;
+    if (error instanceof KitError) suite.fault = error.message;
     else if (!(error instanceof GivenUp)) throw error;
     return NOT_REPEATED;
   }

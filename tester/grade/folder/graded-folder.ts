@@ -17,7 +17,7 @@ import {
 import { FolderLock } from "../../base/folder-lock";
 import type { GradesFile } from "../result";
 import { isFile, isFolder } from "../../base/disk";
-import { MachineFault } from "../../base/fault";
+import { MachineError } from "../../base/fault";
 import { projectRoot } from "../../base/kit-root";
 import { isWithin } from "../../base/real-path";
 import { UsageError } from "../../base/usage-error";
@@ -45,7 +45,7 @@ export interface EarlierGrading {
  * Reads a folder without changing it. The folder need not exist.
  *
  * @param dropped the options that the command sets or forgets, whose saved values may be invalid
- * @throws MachineFault
+ * @throws MachineError
  */
 export function readEarlierGrading(out: string, listener: Listener, dropped: readonly string[] = []): EarlierGrading {
   const recorded = readMemoryFile(out, dropped);
@@ -61,7 +61,7 @@ function readPreviousGrades(out: string, hasMemory: boolean, listener: Listener)
   try {
     return hasGrades(out) ? readGradesFile(out) : undefined;
   } catch (error) {
-    if (!(error instanceof MachineFault)) throw error;
+    if (!(error instanceof MachineError)) throw error;
     warning(listener).note(`The grades.json in ${out} is damaged. It will be backed up and replaced.`);
     if (!hasMemory)
       warning(listener).note("The folder has no other record of its options, so only those on the command line apply.");

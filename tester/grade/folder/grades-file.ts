@@ -18,7 +18,7 @@ import {
 } from "../result";
 import { counted } from "../../base/text/counted";
 import { groupBy } from "../../base/group-by";
-import { MachineFault } from "../../base/fault";
+import { MachineError } from "../../base/fault";
 import { tryParseJson } from "../../base/text/json";
 import { parseStored } from "../../base/text/stored";
 import { UsageError } from "../../base/usage-error";
@@ -34,13 +34,13 @@ export function hasGrades(folder: string): boolean {
   return existsSync(join(folder, GRADES_FILE));
 }
 
-/** Reads a folder's grades.json, in today's form. @throws MachineFault if the file is damaged */
+/** Reads a folder's grades.json, in today's form. @throws MachineError if the file is damaged */
 export function readGradesFile(folder: string): GradesFile {
   const file = join(folder, GRADES_FILE);
   if (!hasGrades(folder)) throw new UsageError(`There is no ${file}. Name an output folder of raftlab grade.`);
   const read = parseStored(gradesFileSchema, tryParseJson(readFileSync(file, "utf8")));
   if (read.success) return upgradeFolder(folder, read.data);
-  throw new MachineFault(
+  throw new MachineError(
     `${file} is damaged (${describeZodError(read.error)}). Run that grade command again to rewrite it.`,
   );
 }

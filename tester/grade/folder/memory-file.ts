@@ -12,7 +12,7 @@ import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { join, relative, resolve, sep } from "node:path";
 import * as z from "zod";
 import { formatJsonFile, tryParseJson } from "../../base/text/json";
-import { MachineFault } from "../../base/fault";
+import { MachineError } from "../../base/fault";
 import { UsageError } from "../../base/usage-error";
 import { withFile } from "../../base/machine-error";
 import { adjustmentSchema, describeZodError } from "../result";
@@ -161,14 +161,14 @@ function parseStoredChoices(texts: Record<string, unknown>, file: string, droppe
  * Returns a folder's remembered options, or undefined if it has no grading.json.
  *
  * @param dropped the options that the command sets or forgets; invalid stored values are tolerated for these
- * @throws MachineFault if the file is damaged, and UsageError if the stored value of any other option is invalid
+ * @throws MachineError if the file is damaged, and UsageError if the stored value of any other option is invalid
  */
 export function readMemoryFile(folder: string, dropped: readonly string[] = []): RememberedOptions | undefined {
   const file = join(folder, MEMORY_FILE);
   if (!existsSync(file)) return undefined;
   const read = fileSchema.safeParse(tryParseJson(withFile(file, () => readFileSync(file, "utf8"))));
   if (!read.success)
-    throw new MachineFault(
+    throw new MachineError(
       `${file} is damaged (${describeZodError(read.error)}). Remove it, and run the command again with all its options.`,
     );
   const { choices: texts, fromSettings } = upgradeChoices(read.data);

@@ -21,7 +21,7 @@ import { stageFiles } from "../candidate/candidates";
 import { scoreLab } from "../execute/unit";
 import { earnedBySeeds } from "../../score/test-score";
 import type { PartRules } from "../../score/rules";
-import type { Candidate } from "../candidate/candidate";
+import type { StagedSubmission } from "../candidate/candidate";
 import type { HandedIn } from "../intake/handed-in";
 import type { Enrollment, Roster } from "../roster/roster";
 import { matchSubmission } from "../students/match/owners";
@@ -166,7 +166,7 @@ export interface Hunt {
   /** Turns the results of the tests into the hunt's grades. */
   judged: (
     tested: readonly Grade[],
-    candidates: readonly Candidate[],
+    stagedSubmissions: readonly StagedSubmission[],
     handedIn: readonly HandedIn[],
     table?: Enrollment,
   ) => readonly Grade[];
@@ -176,9 +176,9 @@ export interface Hunt {
 export function loadHunt(file: string): Hunt {
   const key = readHuntKey(file);
   const roster = rosterFromKey(key);
-  const gradeAll: Hunt["judged"] = (tested, candidates, handedIn, table = roster) => {
+  const gradeAll: Hunt["judged"] = (tested, stagedSubmissions, handedIn, table = roster) => {
     const authors = indexBy(handedIn, "name");
-    const copies = indexBy(candidates, "name");
+    const copies = indexBy(stagedSubmissions, "name");
     const exercises = assignExercises(table.students, key);
     return tested.map((grade) => {
       const { owners } = matchSubmission(table.directory, grade.submission, authors.get(grade.submission));

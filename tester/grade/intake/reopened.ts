@@ -3,7 +3,7 @@
  * adds the copy that was graded last, so that she keeps her grade.
  */
 import { join } from "node:path";
-import { KitFault } from "../../base/fault";
+import { KitError } from "../../base/fault";
 import { byName } from "../../submission/tree";
 import { readStagedFiles, stageFiles } from "../candidate/candidates";
 import { folderName } from "../candidate/folder-name";
@@ -65,7 +65,7 @@ function restoreGradedCopy(grade: Grade, platform: Platform, { folder, scratch }
   try {
     stageFiles(readStagedFiles({ impl: join(folder, "submissions", folderName(name)), hash }), path);
   } catch (error) {
-    if (error instanceof KitFault) return [];
+    if (error instanceof KitError) return [];
     throw error;
   }
   const isOpen = whyOpen(grade) !== undefined || labs.some(({ isByHand }) => isByHand);

@@ -20,7 +20,7 @@ function gradeTeammates(
   const ledger = { submissions, rows: [], waiting: new Map(), table: tableOf(roster) };
   const provenance = provenanceWith([], { submissions: NAMES.map((name, i) => ({ name, hash: hashes[i] })) });
   return computeGrades(
-    { ledger, candidates: [], tested: NAMES.map((name) => gradeOf(name)), provenance },
+    { ledger, stagedSubmissions: [], tested: NAMES.map((name) => gradeOf(name)), provenance },
     { worth: {}, late: { percentADay: 0 }, ...options },
     adjustments,
   ).value.graded;

@@ -25,19 +25,23 @@ interface GradesOptions extends Pick<Grading, "worth" | "late"> {
 }
 
 export function computeGrades(
-  { ledger, candidates, tested, provenance, students }: ClassResults,
+  { ledger, stagedSubmissions, tested, provenance, students }: ClassResults,
   { hunt, worth, late }: GradesOptions,
   adjustments: Adjustments,
 ): Noticed<ClassGrades> {
   const { submissions, table: roster, zoneDependent } = ledger;
   const hashes = new Map(provenance.submissions.map(({ name, hash }) => [name, hash]));
-  const attributed = attributeGrades(hunt?.judged(tested, candidates, submissions, roster) ?? tested, submissions, {
-    late,
-    roster,
-    worth,
-    hashes,
-    zoneDependent,
-  });
+  const attributed = attributeGrades(
+    hunt?.judged(tested, stagedSubmissions, submissions, roster) ?? tested,
+    submissions,
+    {
+      late,
+      roster,
+      worth,
+      hashes,
+      zoneDependent,
+    },
+  );
   const graded = withAdjustments(
     {
       format: "raftlab/grades/1",

@@ -5,8 +5,8 @@ import { noteEditions, noteCompilerMismatches, noteOwnReplicas } from "../class/
 import { graderKit } from "../execute/grader-kit";
 import { withCompilerVersions } from "../execute/language-versions";
 import { reasonsToRegrade } from "../folder/regrading";
-import type { Candidate } from "../candidate/candidate";
-import { stageCandidates } from "../candidate/candidates";
+import type { StagedSubmission } from "../candidate/candidate";
+import { stageSubmissions } from "../candidate/candidates";
 import { shardOf } from "../merge";
 import { buildProvenance, type Provenance } from "../provenance";
 import type { Grade } from "../result";
@@ -24,13 +24,13 @@ import { completeStudentTable } from "./students";
 export interface PreparedClass {
   ledger: Ledger;
   /** The submissions of this shard. */
-  candidates: readonly Candidate[];
+  stagedSubmissions: readonly StagedSubmission[];
   provenance: Provenance;
   students?: StudentRow[] | undefined;
 }
 
 export interface ClassResults extends PreparedClass {
-  /** The candidates' grades, before late penalties and adjustments. */
+  /** The submissions' grades, before late penalties and adjustments. */
   tested: readonly Grade[];
 }
 
@@ -43,11 +43,11 @@ export async function prepareSubmissions(
   const { options, substitute, past, late, hunt, labs } = grading;
   const { before } = past;
   const { submissions, table } = ledger;
-  const all = withDialects(stageCandidates(submissions, staging, labs, substitute), table, submissions);
-  const candidates = await withCompilerVersions(shardOf(all, shard), before?.provenance?.kit);
+  const all = withDialects(stageSubmissions(submissions, staging, labs, substitute), table, submissions);
+  const stagedSubmissions = await withCompilerVersions(shardOf(all, shard), before?.provenance?.kit);
   const shardText = shard?.of === 1 ? undefined : choicesToTexts(pickChoices({ shard })).shard;
   const circumstances = { late, shard: shardText, settings: courseSettings(), hunt: hunt?.id };
-  const provenance = buildProvenance(all, tests, graderKit(candidates), circumstances);
+  const provenance = buildProvenance(all, tests, graderKit(stagedSubmissions), circumstances);
   const { students, lost = [] } = completeStudentTable(ledger, provenance.submissions, grading);
   const waiting = new Map([...lost, ...ledger.waiting]);
   return collectNotices("grading", (listener) => {
@@ -59,7 +59,7 @@ export async function prepareSubmissions(
     noteEditions(all, labsIn(tests.labs), warning(listener));
     noteCompilerMismatches(provenance.kit, warning(listener));
     noteOwnReplicas(all, warning(listener));
-    return { ledger: { ...ledger, waiting }, candidates, provenance, students };
+    return { ledger: { ...ledger, waiting }, stagedSubmissions, provenance, students };
   });
 }
 
@@ -69,6 +69,6 @@ export async function runSubmissions(
   { tests, again }: ClassPlan,
   context: ExecutorContext,
 ): Promise<ClassResults | undefined> {
-  const tested = await testClass(prepared.candidates, tests, again, context);
+  const tested = await testClass(prepared.stagedSubmissions, tests, again, context);
   return tested && { ...prepared, tested };
 }

@@ -2,12 +2,12 @@
 import { resolve } from "node:path";
 import type { Readable } from "node:stream";
 import { childLaunch } from "../live-process";
-import { KitFault } from "../../base/fault";
+import { KitError } from "../../base/fault";
 import { describeProcessEnd } from "../../run/sandbox/process-end";
 import { ProcessGroup } from "../../run/sandbox/process-group";
 import type { ReplayResult } from "./replay";
 
-/** @throws KitFault if the child process crashes */
+/** @throws KitError if the child process crashes */
 export async function replayInChild(file: string): Promise<ReplayResult> {
   const group = new ProcessGroup(childLaunch(["replay", resolve(file)]), ["ignore", "pipe", "pipe"]);
   const printed = ["", ""];
@@ -18,6 +18,6 @@ export async function replayInChild(file: string): Promise<ReplayResult> {
     }
   const end = await group.ended;
   if (end.code !== 0)
-    throw new KitFault(`The replay of the recording failed.\n${describeProcessEnd(end)}: ${printed[1].trim()}`);
+    throw new KitError(`The replay of the recording failed.\n${describeProcessEnd(end)}: ${printed[1].trim()}`);
   return JSON.parse(printed[0]) as ReplayResult;
 }

@@ -3,7 +3,7 @@ import { BUILT, builtPath } from "../../base/outputs";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { GivenUp, KitFault } from "../../base/fault";
+import { GivenUp, KitError } from "../../base/fault";
 import { limitsOf } from "../limits";
 import { Pool } from "./pool";
 import { outcomeWith } from "../result.fixture";
@@ -52,7 +52,7 @@ async function runInPool(
     const { outcome } = await pool.run(REQUEST);
     return { verdict: outcome.verdict, what: outcome.violation?.what };
   } catch (error) {
-    if (error instanceof KitFault) return error.message;
+    if (error instanceof KitError) return error.message;
     throw error;
   } finally {
     pool.close();

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Program } from "../../engine/runtime/program";
 import { compile } from "../gate/compile";
-import { GivenUp, KitFault } from "../../base/fault";
+import { GivenUp, KitError } from "../../base/fault";
 import type { RunRequest } from "./child-messages";
 import { Pool } from "./pool";
 import { FAILED, outcomeWith } from "../result.fixture";
@@ -58,9 +58,9 @@ test("a failing run returns its trace only if requested", async () => {
   });
 });
 
-test("an exception in the kit rejects with KitFault instead of giving a verdict", async () => {
+test("an exception in the kit rejects with KitError instead of giving a verdict", async () => {
   const run = withPool(await programOf(""), (pool) => pool.run({ ...REQUEST, scenario: "not-there" }));
-  await expect(run).rejects.toThrow(KitFault);
+  await expect(run).rejects.toThrow(KitError);
 });
 
 test("a script that V8 rejects fails the submission", async () => {

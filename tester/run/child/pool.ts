@@ -20,7 +20,7 @@ import { familyOf } from "../../extra-runs/family";
 import { isFailure, passesCheckedLaws } from "../../score/run";
 import { withUnfinishedAudit } from "../warnings";
 import { CONTROL_REQUEST } from "../control/scenario";
-import { GivenUp, KitFault } from "../../base/fault";
+import { GivenUp, KitError } from "../../base/fault";
 import type { Mode, RunReply, RunRequest } from "./child-messages";
 import {
   makeCrashedOutcome,
@@ -302,7 +302,7 @@ export class Pool implements Runner {
 
   /** After two attempts without a reply, decides whether the kit, the machine or the submission is at fault. */
   private async blameNoReply(request: RunRequest, ...attempts: readonly [NoReply, NoReply]): Promise<RunReply> {
-    for (const each of attempts) if (each.kind === "fault") throw new KitFault(each.text);
+    for (const each of attempts) if (each.kind === "fault") throw new KitError(each.text);
     const [before, last] = attempts.map((each) => (each as Exclude<NoReply, { kind: "fault" }>).how);
     const isSubmissionsFault = attempts.every(({ kind }) => kind === "died") && (await this.canRunControl());
     if (this.isClosed) throw new GivenUp();
@@ -311,7 +311,7 @@ export class Pool implements Runner {
       return this.recoverEarlierFailures(request, attempts[1], {
         outcome: makeCrashedOutcome(requestForEndedRun(request, attempts[1]), last),
       });
-    throw new KitFault(`a child process exited twice without replying (${before})`);
+    throw new KitError(`a child process exited twice without replying (${before})`);
   }
 
   /** Whether a child can complete a run without the submission's code. If so, the submission caused the crashes. */

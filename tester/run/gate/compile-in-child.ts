@@ -24,7 +24,7 @@ const STACK_OVERFLOW = /stack overflow|stack exceeds|service (was stopped|is no 
  * Compiles the submission in `dir`. Without a sandbox, this happens in the current process. Otherwise it uses a child
  * process that can be killed, since a few lines of code can keep a compiler busy for minutes.
  *
- * @throws KitFault if the compiler itself fails
+ * @throws KitError if the compiler itself fails
  */
 export async function compileIn(
   sandbox: Sandbox,

@@ -6,7 +6,7 @@ import { existsSync, realpathSync } from "node:fs";
 import { resolve } from "node:path";
 import type { ChecksumMismatch } from "../../submission/compiler/checksum";
 import { GateChild, GATE_CPU_LIMIT_MS, type ToolEnding } from "./gate-child";
-import { KitFault } from "../../base/fault";
+import { KitError } from "../../base/fault";
 import type { Problem } from "../result";
 import { GATE_MEMORY_MB, type ChildCommand } from "../sandbox/child-command";
 import type { Sandbox } from "../sandbox/sandbox";
@@ -51,7 +51,7 @@ export function resolveFolder(dir: string): string {
 export class GateStage<T extends object> {
   private child: GateChild;
   private isStopped = false;
-  /** The stage's result. Rejects with a KitFault if the machine or the kit is at fault. */
+  /** The stage's result. Rejects with a KitError if the machine or the kit is at fault. */
   readonly result: Promise<StageResult<T>>;
 
   /** @param commandFor returns the stage's command for a role or for `SELF_TEST` */
@@ -85,12 +85,12 @@ export class GateStage<T extends object> {
       case "printed":
         return { answer: unwrapVerified(JSON.parse(ended.text) as T | ChecksumMismatch) };
       case "stopped":
-        throw new KitFault(`${this.stageName} was canceled.`);
+        throw new KitError(`${this.stageName} was canceled.`);
       case "killed":
       case "died":
         verifyChecksum(folder, this.options.checksum);
         if (ended.kind === "died" && (await this.passesSelfTest())) return { breakdown: ended.how };
-        throw new KitFault(`${this.stageName} failed with an internal error.\n${ended.how}`);
+        throw new KitError(`${this.stageName} failed with an internal error.\n${ended.how}`);
       default:
         return { excess: describeExcess(this.stageName, ended.kind) };
     }

@@ -30,7 +30,7 @@ export type GateResult = { program: Program } | { problems: Problem[] };
 /**
  * Compiles and type-checks a submission for a role, before any of its code runs.
  *
- * @throws KitFault if the check itself fails, or the files don't match the checksum
+ * @throws KitError if the check itself fails, or the files don't match the checksum
  */
 export async function gate(
   impl: string,

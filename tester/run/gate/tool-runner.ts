@@ -1,5 +1,5 @@
 /** Runs another language's compiler or linker on a submission, in the sandbox and with the usual compile limits. */
-import { KitFault } from "../../base/fault";
+import { KitError } from "../../base/fault";
 import { neededVariables } from "../../base/platform/system";
 import type { Tool, ToolEnd, ToolRunner } from "../../submission/language";
 import { GATE_MEMORY_MB } from "../sandbox/child-command";
@@ -64,10 +64,10 @@ export class SandboxedToolRunner implements ToolRunner {
     const end = await attempt.ended.finally(() => signal?.removeEventListener("abort", stop));
     const { killReason, cpuMs, stderr } = attempt;
     this.cpuLeftMs -= cpuMs;
-    if (killReason === "stopped") throw new KitFault(`${this.buildName} was canceled.`);
-    if (killReason === "hung") throw new KitFault(`${this.buildName} ended: ${HANG_REASON}.`);
+    if (killReason === "stopped") throw new KitError(`${this.buildName} was canceled.`);
+    if (killReason === "hung") throw new KitError(`${this.buildName} ended: ${HANG_REASON}.`);
     if (killReason !== undefined) return { kind: "excess", problem: describeExcess(this.buildName, killReason) };
-    if (isFromOutside(end)) throw new KitFault(`${this.buildName} ended: ${describeProcessEnd(end)}.`);
+    if (isFromOutside(end)) throw new KitError(`${this.buildName} ended: ${describeProcessEnd(end)}.`);
     if (end.code === 0) return { kind: "done" };
     return { kind: "refused", printed: (attempt.readOutput() + stderr).slice(0, PRINTED_MAX) };
   }

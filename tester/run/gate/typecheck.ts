@@ -13,7 +13,7 @@ import type { Problem } from "../result";
 import { typecheckCommand, type ChildCommand } from "../sandbox/child-command";
 import type { Sandbox } from "../sandbox/sandbox";
 import { roleInterface } from "../../course/roles";
-import { KitFault } from "../../base/fault";
+import { KitError } from "../../base/fault";
 import { detectLanguage } from "../../submission/sources";
 import type { WarmChecker } from "./warm-checker";
 
@@ -29,7 +29,7 @@ export class Typecheck {
   private stage: GateStage<TypecheckReply> | undefined;
   private isStopped = false;
   /**
-   * Type errors, followed by violations of the required interface. Rejects with a KitFault if the check itself fails.
+   * Type errors, followed by violations of the required interface. Rejects with a KitError if the check itself fails.
    */
   readonly problems: Promise<Problem[]>;
 
@@ -69,7 +69,7 @@ export class Typecheck {
     const answer =
       options.checker && (await (isUsersOwnCode ? options.checker.check(request) : askSharedChecker(request, options)));
     if (answer !== undefined) return { answer };
-    if (this.isStopped) throw new KitFault("The type check was canceled.");
+    if (this.isStopped) throw new KitError("The type check was canceled.");
     const commandFor = (task: string) => buildCheckCommand(isUsersOwnCode ? "kept" : "fresh", task, folder, options);
     this.stage = new GateStage("The type check", commandFor, JSON.stringify(role), sandbox, options);
     return this.stage.result;

@@ -14,7 +14,7 @@
 import { spawnSync } from "node:child_process";
 import { EXPOSE_STACK_WRITER, STACK_WRITER_PROBE } from "../../base/platform/stack-writer";
 import { neededVariables } from "../../base/platform/system";
-import { MachineFault } from "../../base/fault";
+import { MachineError } from "../../base/fault";
 import type { ChildCommand } from "./child-command";
 
 /** Disables V8's background threads, because there is already one child for each core. */
@@ -123,7 +123,7 @@ function nameOf(option: string): string {
 /**
  * Tries all options at once, then retries without those that Node rejects by name.
  *
- * @throws MachineFault if Node doesn't start at all
+ * @throws MachineError if Node doesn't start at all
  */
 export function probeAbilities(
   probe: NodeProbe,
@@ -137,7 +137,7 @@ export function probeAbilities(
   const named = candidates.filter((option) => stderr.split(/\s+/).includes(option));
   // Exposing Node's internals can crash the process without any message.
   const refused = named.length > 0 ? named : candidates.filter((option) => option === EXPOSE_STACK_WRITER);
-  if (refused.length === 0) throw new MachineFault(`${process.execPath} doesn't start as a child process here.`);
+  if (refused.length === 0) throw new MachineError(`${process.execPath} doesn't start as a child process here.`);
   const renamed = refused.includes(PERMISSION_MODEL[0]) ? [PERMISSION_MODEL[1]] : [];
   return probeAbilities(probe, [...candidates.filter((option) => !refused.includes(option)), ...renamed]);
 }

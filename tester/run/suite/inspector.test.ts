@@ -1,4 +1,4 @@
-import { GivenUp, MachineFault } from "../../base/fault";
+import { GivenUp, MachineError } from "../../base/fault";
 import { FAILED } from "../result.fixture";
 import { Inspector, type Runnable } from "./inspector";
 
@@ -8,7 +8,7 @@ function inspect(error: Error) {
 }
 
 test("a canceled replay or a machine error only costs the report its code", async () => {
-  expect([await inspect(new GivenUp()), await inspect(new MachineFault("full"))]).toEqual([undefined, undefined]);
+  expect([await inspect(new GivenUp()), await inspect(new MachineError("full"))]).toEqual([undefined, undefined]);
 });
 
 test("the kit's suites see any other error of a replay", async () => {

@@ -5,7 +5,7 @@
  * Recording is expensive, so only a failure that is shown gets it. The record counts only if the trace has the same
  * hash, or if both runs overflow the stack. Another language needs a second build (instrumented.ts).
  */
-import { GivenUp, MachineFault, shouldThrowHiddenErrors } from "../../base/fault";
+import { GivenUp, MachineError, shouldThrowHiddenErrors } from "../../base/fault";
 import type { Program } from "../../engine/runtime/program";
 import type { RunOutcome } from "../outcome";
 import type { ScenarioResult } from "../result";
@@ -55,7 +55,7 @@ export class Inspector {
    * in the kit's own tests.
    */
   private readonly onError = (error: unknown): undefined => {
-    const isExpected = this.isClosed || error instanceof GivenUp || error instanceof MachineFault;
+    const isExpected = this.isClosed || error instanceof GivenUp || error instanceof MachineError;
     if (!isExpected && shouldThrowHiddenErrors()) throw error;
     return undefined;
   };

@@ -1,4 +1,4 @@
-import { KitFault } from "../../base/fault";
+import { KitError } from "../../base/fault";
 import type { Program } from "../../engine/runtime/program";
 import { compileIn } from "../gate/compile-in-child";
 import { buildInstrumented } from "./instrumented";
@@ -11,7 +11,7 @@ test("Ctrl-C ends a build without an error, and no other build starts", async ()
   const job = { impl: "", signal: controller.signal, newRunner: jest.fn() };
   jest.mocked(compileIn).mockImplementation(async () => {
     controller.abort();
-    throw new KitFault("Go's build was canceled.");
+    throw new KitError("Go's build was canceled.");
   });
   expect(await buildInstrumented({} as Program, "raft", job)).toBeUndefined();
   expect(await buildInstrumented({} as Program, "raft", job)).toBeUndefined();

@@ -1,4 +1,4 @@
-import { KitFault } from "../../base/fault";
+import { KitError } from "../../base/fault";
 import type { Program } from "../../engine/runtime/program";
 import type { Role } from "../../submission/compiler/compile";
 import { languageOf } from "../../submission/languages";
@@ -24,7 +24,7 @@ export async function buildInstrumented(
     environment,
     isInstrumented: true,
   }).catch((error: unknown) => {
-    if (error instanceof KitFault && signal?.aborted) return undefined;
+    if (error instanceof KitError && signal?.aborted) return undefined;
     throw error;
   });
   if (!compiled?.ok || compiled.program.hash !== program.hash) return undefined;

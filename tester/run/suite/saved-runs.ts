@@ -4,7 +4,7 @@
  *
  * A failing ordinary run is reported before a saved extra run (an audit or a walk), as it is before a new one.
  */
-import { GivenUp, KitFault, MachineFault } from "../../base/fault";
+import { GivenUp, KitError, MachineError } from "../../base/fault";
 import { findScenario } from "../../course/registry";
 import type { RunName } from "../../course/run-name";
 import { findStepList } from "../../engine/trace/edit";
@@ -60,8 +60,8 @@ export class SavedRuns {
         }
         if (isObsolete(reply.outcome)) obsolete.push(run);
       } catch (error) {
-        if (error instanceof GivenUp || error instanceof MachineFault) break;
-        if (!(error instanceof KitFault)) throw error;
+        if (error instanceof GivenUp || error instanceof MachineError) break;
+        if (!(error instanceof KitError)) throw error;
         // A test may throw if a token's edits no longer fit it.
         obsolete.push(run);
       }

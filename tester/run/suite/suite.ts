@@ -8,7 +8,7 @@
  * `SavedRuns` replays the runs that failed in earlier commands.
  */
 import { defer } from "../../base/deferred";
-import { KitFault, KitGap } from "../../base/fault";
+import { KitError, KitGap } from "../../base/fault";
 import { describeMachineError } from "../../base/machine-error";
 import { courseRules, labPart, protocolOfLab } from "../../course/registry";
 import { AUDITED_QUICK_SEEDS, scheduleFor } from "../../course/tiers";
@@ -105,7 +105,7 @@ function addResults(suite: SuiteResult, roleSuite: RoleSuite): void {
 
 /** Describes a kit or machine error. Known errors get a short message, and others get their stack trace. */
 export function describeFault(error: unknown): string {
-  if (error instanceof KitFault) return error.message;
+  if (error instanceof KitError) return error.message;
   const sentence = describeMachineError(error);
   if (sentence !== undefined) return sentence;
   return error instanceof Error ? (error.stack ?? error.message) : String(error);
@@ -198,7 +198,7 @@ class RoleSuite {
       hasSucceeded = true;
       return problems;
     } catch (error) {
-      if (error instanceof KitFault && this.options.signal?.aborted) return [];
+      if (error instanceof KitError && this.options.signal?.aborted) return [];
       throw error;
     } finally {
       this.isOver = true;

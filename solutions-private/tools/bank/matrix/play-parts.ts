@@ -1,4 +1,4 @@
-import { KitFault } from "../../../../tester/base/fault";
+import { KitError } from "../../../../tester/base/fault";
 import { buildProgram } from "../../../programs/build";
 import type { Changed } from "../../../programs/change";
 import { nameOfCell } from "./cell";
@@ -10,7 +10,7 @@ import { isOver } from "./until";
 /**
  * Runs one program's parts without a journal, and returns their combined result, or `undefined` after an interrupt.
  *
- * @throws KitFault if the kit itself failed in a run, since that run says nothing about the program
+ * @throws KitError if the kit itself failed in a run, since that run says nothing about the program
  */
 export async function playParts(
   changed: Changed,
@@ -22,7 +22,7 @@ export async function playParts(
     const played = await play(await buildProgram(changed, role), runs, settings);
     if (played === undefined || settings.signal.aborted) return undefined;
     const broken = played.cells.find(({ fault }) => fault !== undefined);
-    if (broken !== undefined) throw new KitFault(`${changed.name} in ${nameOfCell(broken)}, ${broken.fault}`);
+    if (broken !== undefined) throw new KitError(`${changed.name} in ${nameOfCell(broken)}, ${broken.fault}`);
     all.push(played);
     if (isOver(played, settings.until)) break;
   }

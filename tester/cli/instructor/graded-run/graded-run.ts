@@ -8,7 +8,7 @@ import type { Command } from "commander";
 import { few } from "../../../base/text/few";
 import { isUsageError, UsageError } from "../../../base/usage-error";
 import { line, shown } from "../../../base/text/shown";
-import { MachineFault } from "../../../base/fault";
+import { MachineError } from "../../../base/fault";
 import { chooseScenarios, labsIn } from "../../../course/choose-tests";
 import { defaultProtocol, isLab, protocolOfLab } from "../../../course/registry";
 import { parseToken } from "../../../course/token";
@@ -77,7 +77,7 @@ function tryReadGrades(folder: string): GradesFile | undefined {
   try {
     return hasGrades(folder) ? readGradesFile(folder) : undefined;
   } catch (error) {
-    if (error instanceof MachineFault) return undefined;
+    if (error instanceof MachineError) return undefined;
     throw error;
   }
 }

@@ -83,7 +83,7 @@ export class Replies {
       const { term, termBefore } = evidence.at(n);
       const scalars = this.scalarsOf(reply);
       const isYes = verdicts.get(call);
-      const requestFields = { requestTerm: request.term, end: endOf(request), candidate: candidateOf(request) };
+      const requestFields = { requestTerm: request.term, end: endOf(request), candidate: stageSubmission(request) };
       return [{ call, server, scalars, isYes, term, termBefore, ...requestFields }];
     });
     const byForm = groupBy(replies, ({ call }) => requests.formOf(call)!);
@@ -117,7 +117,7 @@ export class Replies {
       term: isInteger(term) && term >= 0 ? term : undefined,
       isSuccess:
         verdictOf(scalars, isOfLaterTerm ? withoutNumericYes(shape) : shape) ??
-        isVoteFor(candidateOf(request), scalars, shape) ??
+        isVoteFor(stageSubmission(request), scalars, shape) ??
         verdictFromIndex(scalars, shape, request),
       upTo: upToOf(scalars, shape),
     };
@@ -141,7 +141,7 @@ function isVoteFor(candidate: NodeId | undefined, scalars: Scalars, { voted }: R
   return scalars.has(voted.path) ? scalars.get(voted.path) === candidate + voted.offset : undefined;
 }
 
-function candidateOf(request: RaftRequest | undefined): NodeId | undefined {
+function stageSubmission(request: RaftRequest | undefined): NodeId | undefined {
   return request?.kind === "vote" ? request.candidate : undefined;
 }
 

@@ -6,7 +6,7 @@
  * An audit or a walk is an extra run with injected faults. Its violation is "harmless" if the run gives no wrong result
  * and doesn't get stuck when it continues. That is only a warning, unless it recurs.
  */
-import { KitFault } from "../../../base/fault";
+import { KitError } from "../../../base/fault";
 import { sumBy } from "../../../base/sum";
 import type { RunName } from "../../../course/run-name";
 import { isAudit, findStepList, filterEdits, parseEdits, printEdits } from "../../../engine/trace/edit";
@@ -191,7 +191,7 @@ class FixCheck {
     const compareRuns = ({ runs, shown, trace }: ScenarioResult): ComparedRun[] =>
       runs.map((run) => this.compareWithOriginal(explain({ shown: run, trace: run === shown ? trace : undefined })));
     const suite = await this.programs.labPart((result) => compareRuns(result).some(isDecisive));
-    if (suite.fault !== undefined) throw new KitFault(suite.fault);
+    if (suite.fault !== undefined) throw new KitError(suite.fault);
     this.tried.push(...suite.scenarios.flatMap(compareRuns));
     return suite.scenarios.length > 0 && !suite.isInterrupted;
   }

@@ -13,7 +13,7 @@ import type { Redis } from "ioredis";
 import { describeFault } from "../../../run/suite/suite";
 import { readStagedFiles } from "../../candidate/candidates";
 import type { FinishedPart } from "../grader";
-import type { Candidate } from "../../candidate/candidate";
+import type { StagedSubmission } from "../../candidate/candidate";
 import type { LabPlan } from "../../plan";
 import { planMismatch } from "../journal";
 import type { EarlierResult } from "../reuse";
@@ -128,15 +128,15 @@ export class QueueExecutor {
    * @returns undefined if it was canceled; the job stays in the queue, and the next grader collects its result
    */
   async execute(
-    candidate: Candidate,
+    staged: StagedSubmission,
     lab: LabPlan,
     key: string,
     earlier: readonly EarlierResult[] = [],
   ): Promise<FinishedPart | undefined> {
-    const { name: submission, hash, problem } = candidate;
+    const { name: submission, hash, problem } = staged;
     if (this.signal.aborted) return undefined;
     if (this.fault !== undefined) return faultedUnit(lab, this.fault);
-    const read = readStaged(candidate);
+    const read = readStaged(staged);
     if ("fault" in read) return faultedUnit(lab, read.fault);
     const own = earlier.filter(({ isOwn }) => isOwn).slice(0, EARLIER_MAX);
     const job: GradingJob = { submission, hash, files: read.files, problem, lab, earlier: own };
@@ -231,9 +231,9 @@ export class QueueExecutor {
 }
 
 /** Returns the files of a submission, or why they can't be read. */
-function readStaged(candidate: Candidate): Pick<GradingJob, "files"> | { fault: string } {
+function readStaged(staged: StagedSubmission): Pick<GradingJob, "files"> | { fault: string } {
   try {
-    return { files: readStagedFiles(candidate) };
+    return { files: readStagedFiles(staged) };
   } catch (error) {
     return { fault: describeFault(error) };
   }

@@ -8,10 +8,10 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Redis } from "ioredis";
 import { endProcess, freePort, HAS_REDIS, startRedis, until } from "../../../cli/instructor/grade/redis.fixture";
-import { MachineFault } from "../../../base/fault";
-import { candidateOf } from "../../candidate/candidates";
+import { MachineError } from "../../../base/fault";
+import { stageSubmission } from "../../candidate/candidates";
 import type { FinishedPart } from "../grader";
-import type { Candidate } from "../../candidate/candidate";
+import type { StagedSubmission } from "../../candidate/candidate";
 import type { LabPlan } from "../../plan";
 import type { EarlierResult } from "../reuse";
 import { makeUngraded } from "../unit";
@@ -27,7 +27,7 @@ const KIT = { version: "1", hash: "0".repeat(64), nodeMajor: 24 };
 const LAB: LabPlan = { lab: "2a", credit: "all", tests: [] };
 const folder = mkdtempSync(join(tmpdir(), "queue-"));
 
-let candidate: Candidate;
+let staged: StagedSubmission;
 let port: number;
 let server: ChildProcess;
 let printed: string[];
@@ -51,8 +51,8 @@ async function startGrader(go?: string, patienceMs?: number): Promise<Grader> {
   const queue = await QueueExecutor.open(address(), { ...KIT, go }, stopped.signal, tell, patienceMs);
   cleanups.push(() => queue.close());
   return {
-    grade: (name) => queue.execute({ ...candidate, name }, LAB, name),
-    gradeAfter: (earlier) => queue.execute(candidate, LAB, "again", earlier),
+    grade: (name) => queue.execute({ ...staged, name }, LAB, name),
+    gradeAfter: (earlier) => queue.execute(staged, LAB, "again", earlier),
     stop: () => stopped.abort(),
   };
 }
@@ -74,7 +74,8 @@ function startWorker(
 ): { end: Promise<void>; stop(): void } {
   const stopped = new AbortController();
   const executorFor = (signal: AbortSignal) => ({
-    execute: ({ name }: Candidate, _lab: LabPlan, earlier?: readonly EarlierResult[]) => grade(name, signal, earlier),
+    execute: ({ name }: StagedSubmission, _lab: LabPlan, earlier?: readonly EarlierResult[]) =>
+      grade(name, signal, earlier),
     check,
     close: () => undefined,
   });
@@ -110,7 +111,7 @@ async function restartEmpty(): Promise<void> {
 
 beforeAll(() => {
   writeFileSync(join(folder, "raft.ts"), "export class Raft {}\n");
-  candidate = candidateOf("ada", folder, join(folder, "staged"));
+  staged = stageSubmission("ada", folder, join(folder, "staged"));
 });
 beforeEach(async () => {
   printed = [];
@@ -206,7 +207,7 @@ withRedis("a job that fails three times is a fault, and one that failed for an e
 
 withRedis("a worker on a failing machine returns its job and exits without using up an attempt", async () => {
   const graded = (await startGrader()).grade("ada");
-  const fault = new MachineFault("This machine can't grade.");
+  const fault = new MachineError("This machine can't grade.");
   for (let i = 0; i < 3; i++) await expect(startWorker(() => Promise.reject(fault)).end).rejects.toBe(fault);
   expect(await ask("llen", keyOf("wait"))).toBe(1);
   startWorker();
@@ -216,7 +217,7 @@ withRedis("a worker on a failing machine returns its job and exits without using
 withRedis("a worker whose first control run fails takes no job", async () => {
   void (await startGrader()).grade("ada");
   await untilThere("llen", "wait", 1);
-  const fault = new MachineFault("This machine can't grade.");
+  const fault = new MachineError("This machine can't grade.");
   const grade = jest.fn();
   await expect(startWorker(grade, { check: () => Promise.reject(fault) }).end).rejects.toBe(fault);
   expect(grade).not.toHaveBeenCalled();

@@ -6,7 +6,7 @@ import type { Job } from "bullmq";
 import pLimit from "p-limit";
 import { once } from "node:events";
 import { inScratchFolder } from "../../../base/platform/scratch-folder";
-import { MachineFault } from "../../../base/fault";
+import { MachineError } from "../../../base/fault";
 import { describeMachineError } from "../../../base/machine-error";
 import type { FinishedPart } from "../grader";
 import type { LocalExecutor } from "../local";
@@ -51,14 +51,14 @@ interface WorkerContext {
  * program, has shown that this machine can grade.
  *
  * @throws UsageError if it can't connect to Redis
- * @throws MachineFault if a control run fails or Redis stays down, or a system error; its jobs return to the queue
+ * @throws MachineError if a control run fails or Redis stays down, or a system error; its jobs return to the queue
  */
 export async function work(address: QueueAddress, context: WorkerContext): Promise<void> {
   const redis = await connect(address, context.report);
   const runner = new JobRunner(context);
   const { patienceMs = PATIENCE_MS } = context;
   const outage = `Redis at ${address.shown} has been unreachable for ${inMinutes(patienceMs)}. Start the worker again when it is back.`;
-  limitOutages(redis, patienceMs, () => runner.machineFailure.abort(new MachineFault(outage)));
+  limitOutages(redis, patienceMs, () => runner.machineFailure.abort(new MachineError(outage)));
   try {
     await runner.executor.check();
     const options = {

@@ -1,7 +1,7 @@
 /** Reads what a folder of version 0.8 or earlier knows about its students, besides its grades. */
 import { join } from "node:path";
 import * as z from "zod";
-import { MachineFault } from "../../../base/fault";
+import { MachineError } from "../../../base/fault";
 import { readTextOrEmpty } from "../../../base/read-text";
 import { tryParseJson } from "../../../base/text/json";
 import { isUsageError } from "../../../base/usage-error";
@@ -54,7 +54,7 @@ function ifReadable<T>(read: () => T): T | undefined {
   try {
     return read();
   } catch (error) {
-    if (isUsageError(error) || error instanceof MachineFault) return undefined;
+    if (isUsageError(error) || error instanceof MachineError) return undefined;
     throw error;
   }
 }

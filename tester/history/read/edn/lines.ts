@@ -6,7 +6,7 @@ import { quote, type FormatReader, type Sink } from "../event";
 import { addThousandsSeparators, LINE_MAX, TOO_DEEP, TOO_MANY } from "../limits";
 import type { Value } from "../value";
 import { parseEvent, fieldsOf, type EdnFields } from "./fields";
-import { EdnReader, type ReadFault, type Syntax } from "./reader";
+import { EdnReader, type ReadProblem, type Syntax } from "./reader";
 
 /** An event that spans more lines than this is treated as unterminated. */
 const EVENT_LINES_MAX = 50;
@@ -97,7 +97,7 @@ class EdnEvents implements FormatReader {
     this.isSkipping = true;
   }
 
-  private describeFault(text: string, fault: ReadFault): string {
+  private describeFault(text: string, fault: ReadProblem): string {
     if (fault === "too deep") return TOO_DEEP;
     if (fault === "too many") return TOO_MANY;
     return `isn't a complete ${EVENT_NOUNS[this.syntax]}: ${quote(text.split("\n", 1)[0])}`;
@@ -153,7 +153,7 @@ export class EdnFormat implements FormatReader {
 }
 
 /** Parses a text that holds exactly one value, such as the last column of a log line. */
-export function parseEdnValue(text: string): Value | ReadFault {
+export function parseEdnValue(text: string): Value | ReadProblem {
   const reader = new EdnReader(text);
   const value = reader.next();
   if (typeof value === "string") return value;

@@ -8,7 +8,7 @@ import { applyTag } from "./tagged";
  * The reason that the reader returned no value: the text is exhausted, ends inside a value, has a syntax error, nests
  * too deeply, or has too many values.
  */
-export type ReadFault = "nothing" | "unfinished" | "malformed" | "too deep" | "too many";
+export type ReadProblem = "nothing" | "unfinished" | "malformed" | "too deep" | "too many";
 
 /** An unfinished construct: a collection, a tag, or `#_`, which discards the next value. */
 interface OpenConstruct {
@@ -64,7 +64,7 @@ export class EdnReader {
   ) {}
 
   /** Returns the next value. Don't call it again after a fault. */
-  next(): Value | ReadFault {
+  next(): Value | ReadProblem {
     for (let values = 0; ;) {
       const read = this.step();
       if (read === undefined) continue;
@@ -76,7 +76,7 @@ export class EdnReader {
   }
 
   /** Consumes one token. Returns the value that the token completes, if any. */
-  private step(): Value | ReadFault | undefined {
+  private step(): Value | ReadProblem | undefined {
     this.skipBlank();
     const { text } = this;
     if (this.at >= text.length) return this.open.length === 0 ? "nothing" : "unfinished";
@@ -106,7 +106,7 @@ export class EdnReader {
   }
 
   /** Consumes a colon, a number, `true`, `false` or `null`. */
-  private jsonToken(char: string): Value | ReadFault | undefined {
+  private jsonToken(char: string): Value | ReadProblem | undefined {
     if (char === ":") {
       this.at++;
       const open = this.open.at(-1);
@@ -118,12 +118,12 @@ export class EdnReader {
     return atom.kind === "number" || atom.kind === "boolean" ? atom : "malformed";
   }
 
-  private push(kind: OpenConstruct["kind"], end = "", tag = ""): ReadFault | undefined {
+  private push(kind: OpenConstruct["kind"], end = "", tag = ""): ReadProblem | undefined {
     this.open.push({ kind, end, tag, items: [] });
     return this.open.length > DEPTH_MAX ? "too deep" : undefined;
   }
 
-  private close(char: string): Value | ReadFault {
+  private close(char: string): Value | ReadProblem {
     const open = this.open.pop();
     if (open === undefined || open.end !== char) return "malformed";
     this.at++;
@@ -146,7 +146,7 @@ export class EdnReader {
   }
 
   /** Reads what follows a `#`: a set, a discarded value, a symbolic value such as `##Inf`, or a tag. */
-  private readHashForm(): Value | ReadFault | undefined {
+  private readHashForm(): Value | ReadProblem | undefined {
     const char = this.text[++this.at];
     if (char === "{") {
       this.at++;
@@ -181,7 +181,7 @@ export class EdnReader {
     return text.slice(from, this.at);
   }
 
-  private character(): Value | ReadFault {
+  private character(): Value | ReadProblem {
     const from = ++this.at;
     const first = this.text.codePointAt(from);
     if (first === undefined) return this.open.length === 0 ? "malformed" : "unfinished";
@@ -190,7 +190,7 @@ export class EdnReader {
     return parseCharacter(this.text.slice(from, this.at)) ?? "malformed";
   }
 
-  private readText(): Value | ReadFault {
+  private readText(): Value | ReadProblem {
     const { text } = this;
     let read = "";
     for (let at = this.at + 1; ;) {
@@ -217,7 +217,7 @@ function indexOrEnd(text: string, char: string, from: number): number {
 /**
  * Parses the escape after a backslash in a string: a single character, an octal code, or `u` with a hexadecimal code.
  */
-function escapeAt(text: string, at: number): { decoded: string; end: number } | ReadFault {
+function escapeAt(text: string, at: number): { decoded: string; end: number } | ReadProblem {
   if (at >= text.length) return "unfinished";
   const simple = ESCAPES.get(text[at]);
   if (simple !== undefined) return { decoded: simple, end: at + 1 };
