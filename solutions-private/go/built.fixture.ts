@@ -2,7 +2,7 @@
 import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
 import { labPart } from "../../tester/course/registry";
 import type { Bootable } from "../../tester/engine/runtime/mailbox";
-import { stageFiles } from "../../tester/grade/candidate/candidates";
+import { stageFiles } from "../../tester/grade/candidate/stage";
 import { compileIn } from "../../tester/run/gate/compile-in-child";
 import { loadProgram } from "../../tester/submission/load";
 

@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { kitRoot } from "../../tester/base/kit-root";
-import { stageFiles } from "../../tester/grade/candidate/candidates";
+import { stageFiles } from "../../tester/grade/candidate/stage";
 import { readSubmissionFiles } from "../../tester/submission/sources";
 import type { GoChange } from "./wrong-forms";
 

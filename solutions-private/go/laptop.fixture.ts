@@ -2,7 +2,7 @@
 import { cpSync } from "node:fs";
 import { join } from "node:path";
 import type { Trace } from "../../tester/engine/trace/trace";
-import { stageFiles } from "../../tester/grade/candidate/candidates";
+import { stageFiles } from "../../tester/grade/candidate/stage";
 import { changedReference } from "./forms.fixture";
 import type { GoChange } from "./wrong-forms";
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { raftlab } from "../../tester/cli/command.fixture";
 import { findScenario } from "../../tester/course/registry";
 import { loadProgram } from "../../tester/submission/load";
-import { stageFiles } from "../../tester/grade/candidate/candidates";
+import { stageFiles } from "../../tester/grade/candidate/stage";
 import { compileIn } from "../../tester/run/gate/compile-in-child";
 import { runOnce } from "../../tester/run/run-once";
 import { changedReference, HAS_GO, writeEdition, writeForm } from "./forms.fixture";

@@ -1,5 +1,5 @@
 /** Writes the Go reference with the names and the folders of other courses' skeletons. */
-import { stageFiles } from "../../tester/grade/candidate/candidates";
+import { stageFiles } from "../../tester/grade/candidate/stage";
 import { changed, changedReference } from "./forms.fixture";
 import type { GoChange } from "./wrong-forms";
 

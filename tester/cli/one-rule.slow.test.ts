@@ -3,7 +3,7 @@ import { zipSync } from "fflate";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { stageSubmission, readStagedFiles } from "../grade/candidate/candidates";
+import { stageSubmission, readStagedFiles } from "../grade/candidate/stage";
 import { readChosenFiles } from "../playground/chosen-files";
 import { kitRoot } from "../base/kit-root";
 import { formatProblem } from "../submission/compiler/problem";

@@ -6,7 +6,7 @@ import { kitRoot, projectRoot } from "../base/kit-root";
 import { line, shown } from "../base/text/shown";
 import { UsageError } from "../base/usage-error";
 import { collectSubmission, hashOf } from "../grade/candidate/submission";
-import { stageFiles } from "../grade/candidate/candidates";
+import { stageFiles } from "../grade/candidate/stage";
 import { DEFAULT_IMPL } from "../report/run-commands";
 import { fitToWidth } from "../report/terminal/wrap";
 import { terminalWidthOf } from "../report/terminal/width";

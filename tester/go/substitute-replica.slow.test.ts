@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { loadSubstituteReplica } from "../grade/class/plan-options";
 import { noteEditions, noteOwnReplicas } from "../grade/class/language-notes";
-import { stageSubmission, stageFiles } from "../grade/candidate/candidates";
+import { stageSubmission, stageFiles } from "../grade/candidate/stage";
 import { noListener } from "../grade/listener";
 import type { GradingPlan } from "../grade/plan";
 import { asSubstitute, isSubstitute } from "../submission/substitute-file";

@@ -16,7 +16,7 @@ import { groupBy } from "../base/group-by";
 import { sumBy } from "../base/sum";
 import { loadLanguages, type ByLanguage } from "../submission/languages";
 import { protocolOverrideFor } from "./candidate/for-labs";
-import type { StagedSubmission } from "./candidate/candidate";
+import type { StagedSubmission } from "./candidate/staged-submission";
 
 /** A test, with all seeds that it may run. */
 export interface PlannedTest extends PlannedScenario {

@@ -4,7 +4,7 @@ import { sha256 } from "../base/platform/sha256";
 import { sumBy } from "../base/sum";
 import * as z from "zod";
 import { LANGUAGES } from "../submission/language-list";
-import type { StagedSubmission } from "./candidate/candidate";
+import type { StagedSubmission } from "./candidate/staged-submission";
 import { lateRuleSchema, lateInWords } from "./time/deadline";
 import { planHash, type LabPlan, type GradingPlan } from "./plan";
 import type { GraderKit } from "./execute/grader-kit";

@@ -17,7 +17,7 @@ import { studentSchema, type Student } from "./student";
 import { FAMILIES } from "../score/families";
 import { roundPoints } from "../score/round-points";
 import type { Adjustment, Lateness } from "../score/corrections";
-import { OPEN_KINDS } from "./candidate/candidate";
+import { OPEN_KINDS } from "./candidate/staged-submission";
 import { EXIT } from "../run/outcome";
 import { studentRowSchema } from "./students/row";
 

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
-import { stageFiles } from "../../../tester/grade/candidate/candidates";
+import { stageFiles } from "../../../tester/grade/candidate/stage";
 import { changed, writeEdition } from "../forms.fixture";
 import type { GoChange } from "../wrong-forms";
 

@@ -8,7 +8,7 @@ import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { explain } from "../../../tester/explain/explain";
 import { brokenRules } from "../../../tester/explain/explainers";
 import { buildPlanFromOptions, loadSubstituteReplica } from "../../../tester/grade/class/plan-options";
-import { stageSubmission } from "../../../tester/grade/candidate/candidates";
+import { stageSubmission } from "../../../tester/grade/candidate/stage";
 import { noListener } from "../../../tester/grade/listener";
 import { renderFailure } from "../../../tester/report/failure";
 import { createPaint } from "../../../tester/report/terminal/paint";

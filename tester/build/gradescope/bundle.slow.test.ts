@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { unzipSync } from "fflate";
 import { kitRoot } from "../../base/kit-root";
 import { inScratchFolder } from "../../base/platform/scratch-folder";
-import { stageFiles } from "../../grade/candidate/candidates";
+import { stageFiles } from "../../grade/candidate/stage";
 import { buildGradescopeBundle } from "./bundle";
 import { recordedVersion } from "../../go/recorded-version";
 import { GO_PROGRAMS, readGoRelease } from "../../go/release";

@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import fc from "fast-check";
 import { zipSync, type Zippable } from "fflate";
 import { say } from "../../cli/say";
-import { stageSubmission, readStagedFiles } from "../../grade/candidate/candidates";
+import { stageSubmission, readStagedFiles } from "../../grade/candidate/stage";
 import { escapeDeep } from "../../base/text/displayed";
 import { line, shown } from "../../base/text/shown";
 import type { Boundary } from "./boundary";

@@ -3,7 +3,7 @@ import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
 import { print } from "../../cli/say";
-import { stageSubmission } from "../../grade/candidate/candidates";
+import { stageSubmission } from "../../grade/candidate/stage";
 import { kitRoot } from "../../base/kit-root";
 import { shown } from "../../base/text/shown";
 import { createPaint } from "../../report/terminal/paint";

@@ -8,11 +8,11 @@ import type { Sandbox } from "../../run/sandbox/sandbox";
 import { findStrictSandbox } from "../../run/sandbox/self-test";
 import { toyRaft } from "../../run/toy.fixture";
 import { sampleOf } from "../../dev/sample.fixture";
-import type { StagedSubmission } from "./candidate";
+import type { StagedSubmission } from "./staged-submission";
 import { LocalExecutor } from "../execute/local";
 import { planLabs } from "../plan";
 import type { LabGrade } from "../result";
-import { stageSubmission, stageSubmissions } from "./candidates";
+import { stageSubmission, stageSubmissions } from "./stage";
 import { ControlRuns } from "../execute/control";
 import { onUnix } from "../../base/platform/systems.fixture";
 

@@ -15,7 +15,7 @@ import {
   sampleOf,
   verifyByRegrading,
 } from "../execute/grader";
-import type { StagedSubmission } from "../candidate/candidate";
+import type { StagedSubmission } from "../candidate/staged-submission";
 import { graderKit, type GraderKit } from "../execute/grader-kit";
 import { GradeJournal } from "../execute/journal";
 import { planForSubmission, type GradingPlan } from "../plan";

@@ -4,7 +4,7 @@
  * The dialects are listed on the roster, because people can edit a roster and the grader then needs no second list.
  */
 import { defaultProtocol } from "../../course/registry";
-import type { StagedSubmission } from "../candidate/candidate";
+import type { StagedSubmission } from "../candidate/staged-submission";
 import type { HandedIn } from "../intake/handed-in";
 import type { Enrollment } from "../roster/roster";
 import { Teams } from "../students/teams";

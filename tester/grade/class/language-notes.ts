@@ -9,7 +9,7 @@ import { isInEdition } from "../../course/editions";
 import { readSubmissionFiles } from "../../submission/sources";
 import { languageOfFiles, loadLanguages, type ByLanguage } from "../../submission/languages";
 import { describeVersionMismatch } from "../../submission/course-version";
-import type { StagedSubmission } from "../candidate/candidate";
+import type { StagedSubmission } from "../candidate/staged-submission";
 import { type Listener, reportList, noteLines } from "../listener";
 
 function upperCaseList(labs: readonly string[]): string {

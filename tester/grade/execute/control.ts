@@ -28,7 +28,7 @@ import { runCommand } from "../../run/sandbox/child-command";
 import type { Confinement } from "../../run/sandbox/sandbox";
 import type { Program } from "../../engine/runtime/program";
 import type { Language } from "../../submission/language";
-import { stageFiles } from "../candidate/candidates";
+import { stageFiles } from "../candidate/stage";
 import { collectSubmission, hashOf } from "../candidate/submission";
 import pLimit from "p-limit";
 

@@ -1,7 +1,7 @@
 /**
  * A submission's partial grade, which `grade-one` writes out after each test in case the platform kills the process.
  */
-import type { StagedSubmission } from "../candidate/candidate";
+import type { StagedSubmission } from "../candidate/staged-submission";
 import type { GradingPlan } from "../plan";
 import type { Grade, LabGrade, TestGrade } from "../result";
 import { gradeSoFar } from "./unit";

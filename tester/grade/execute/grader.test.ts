@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gradeAll, type GraderContext } from "./grader";
-import { type StagedSubmission } from "../candidate/candidate";
+import { type StagedSubmission } from "../candidate/staged-submission";
 import { GradeJournal } from "./journal";
 import { planLabs, type GradingPlan } from "../plan";
 import { isGraded, untaken } from "../result";

@@ -20,7 +20,7 @@ import {
 import { type Grade, type LabGrade, type Unit, isLabGraded, type TestGrade } from "../result";
 import { faultGrade, makeUngraded, unsupportedGrade, faultedUnit } from "./unit";
 import type { ByLanguage } from "../../submission/languages";
-import type { StagedSubmission } from "../candidate/candidate";
+import type { StagedSubmission } from "../candidate/staged-submission";
 import { judgingCodeIdOf, versionsIn, type GraderKit } from "./grader-kit";
 import { planFailingRuns, withMessages, type EarlierResult } from "./reuse";
 import { labName } from "../../report/terminal/test-lines";

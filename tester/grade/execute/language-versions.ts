@@ -3,7 +3,7 @@ import { describeFault } from "../../run/suite/suite";
 import { detectLanguage } from "../../submission/sources";
 import type { ByLanguage } from "../../submission/languages";
 import type { Language } from "../../submission/language";
-import type { StagedSubmission } from "../candidate/candidate";
+import type { StagedSubmission } from "../candidate/staged-submission";
 
 type Installed = ByLanguage<string> & Pick<StagedSubmission, "fault">;
 

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { LONE, THREE, toyRaft } from "../../run/toy.fixture";
-import { stageSubmission } from "../candidate/candidates";
+import { stageSubmission } from "../candidate/stage";
 import { withoutCounterexamples } from "../counterexamples";
 import { gradeWith } from "../grade.fixture";
 import { withoutHiddenRuns } from "../hidden";

@@ -16,7 +16,7 @@ import type { Program } from "../../engine/runtime/program";
 import { testsToShrink } from "../counterexamples";
 import { addCounterexample } from "./add-counterexample";
 import type { FinishedPart } from "./grader";
-import type { StagedSubmission } from "../candidate/candidate";
+import type { StagedSubmission } from "../candidate/staged-submission";
 import type { LabPlan } from "../plan";
 import type { LabGrade } from "../result";
 import { programIdentityOf, findReusableResult, mergeRerunTests, type EarlierResult } from "./reuse";

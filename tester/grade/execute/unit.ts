@@ -22,7 +22,7 @@ import { applyRepetition, planSample, repeatSampleOfRuns, type Repetition } from
 import { type LabGrade, type TestGrade, type Unit, isPending } from "../result";
 import { outOfTimeGrade, buildTestGrade } from "./test-grade";
 import type { WaitingChildren } from "./waiting-children";
-import type { StagedSubmission } from "../candidate/candidate";
+import type { StagedSubmission } from "../candidate/staged-submission";
 import { controlReasonForTests, type ControlReason } from "./control";
 import { scorePart, type NamedTestScore } from "../../score/part-score";
 import type { PartRules } from "../../score/rules";

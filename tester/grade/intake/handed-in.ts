@@ -16,7 +16,7 @@ import { listEntries, type Download, type DownloadEntry, isHousekeeping } from "
 
 import { byEntry } from "./ledger";
 import type { Grade, LedgerRow } from "../result";
-import type { OpenKind } from "../candidate/candidate";
+import type { OpenKind } from "../candidate/staged-submission";
 import { chooseAttempt, type ChosenAttempt } from "./newest-attempt";
 import { openDownload, withoutWrapper } from "./open-download";
 import { accountIn, platformOfNumbered } from "../platforms/platforms";

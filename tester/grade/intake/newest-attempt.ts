@@ -12,7 +12,7 @@ import { findFirstWithSameFiles } from "./attempt-time";
 import { groupIntoAttempts, isLooseDocument, type Attempt } from "./attempts";
 import type { DownloadEntry } from "./download";
 import type { LedgerRow } from "../result";
-import type { OpenKind } from "../candidate/candidate";
+import type { OpenKind } from "../candidate/staged-submission";
 import { mainFileOf } from "../candidate/rivals";
 import { hashOf, objectionToSoleUpload, type SubmittedFile } from "../candidate/submission";
 import { objectionToSkipped } from "./skipped-files";

@@ -5,7 +5,7 @@
 import { join } from "node:path";
 import { KitError } from "../../base/fault";
 import { byName } from "../../submission/tree";
-import { readStagedFiles, stageFiles } from "../candidate/candidates";
+import { readStagedFiles, stageFiles } from "../candidate/stage";
 import { folderName } from "../candidate/folder-name";
 import { whyOpen, type Grade, type GradesFile } from "../result";
 import type { ClassTable } from "../students/enrollment";

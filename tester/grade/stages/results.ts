@@ -5,8 +5,8 @@ import { noteEditions, noteCompilerMismatches, noteOwnReplicas } from "../class/
 import { graderKit } from "../execute/grader-kit";
 import { withCompilerVersions } from "../execute/language-versions";
 import { reasonsToRegrade } from "../folder/regrading";
-import type { StagedSubmission } from "../candidate/candidate";
-import { stageSubmissions } from "../candidate/candidates";
+import type { StagedSubmission } from "../candidate/staged-submission";
+import { stageSubmissions } from "../candidate/stage";
 import { shardOf } from "../merge";
 import { buildProvenance, type Provenance } from "../provenance";
 import type { Grade } from "../result";

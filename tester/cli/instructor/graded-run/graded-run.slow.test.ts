@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { Command } from "commander";
 import { graderKit } from "../../../grade/execute/grader-kit";
 import { FAILED_TEST, FAULT_LAB, gradeWith, labWith, provenanceWith, testWith } from "../../../grade/grade.fixture";
-import { stageFiles } from "../../../grade/candidate/candidates";
+import { stageFiles } from "../../../grade/candidate/stage";
 import { hashOf } from "../../../grade/candidate/submission";
 import type { Provenance } from "../../../grade/provenance";
 import { asSubstitute } from "../../../submission/substitute-file";

@@ -2,7 +2,7 @@
 import { realpathSync } from "node:fs";
 import { collectSubmission, type Submission, type SubmittedFile } from "../../../grade/candidate/submission";
 import { chooseForLabs, whyProtocolIsUngradable, protocolOverrideFor } from "../../../grade/candidate/for-labs";
-import { stageFiles } from "../../../grade/candidate/candidates";
+import { stageFiles } from "../../../grade/candidate/stage";
 import { GAP_ADVICE, KitGap } from "../../../base/fault";
 import { inScratchFolder } from "../../../base/platform/scratch-folder";
 import type { Problem } from "../../../submission/compiler/problem";

@@ -10,7 +10,7 @@ import { MachineError } from "../../../base/fault";
 import { describeMachineError } from "../../../base/machine-error";
 import type { FinishedPart } from "../grader";
 import type { LocalExecutor } from "../local";
-import { stageFiles } from "../../candidate/candidates";
+import { stageFiles } from "../../candidate/stage";
 import {
   type QueueAddress,
   awaitBriefly,

@@ -6,7 +6,7 @@
 import { few } from "../../../base/text/few";
 import { groupBy } from "../../../base/group-by";
 import { escape, isolate } from "../../../report/markup";
-import type { OpenKind } from "../../candidate/candidate";
+import type { OpenKind } from "../../candidate/staged-submission";
 import {
   hasTotal,
   isOneOfSeveral,

@@ -12,7 +12,7 @@ import { changedFilesFault, fileNamesUnder, verifyChecksum } from "../../run/gat
 import { withoutPastedMarker, type SubstituteReplica } from "../../submission/substitute-file";
 import { languageOfFiles } from "../../submission/languages";
 import { folderName } from "./folder-name";
-import type { StagedSubmission } from "./candidate";
+import type { StagedSubmission } from "./staged-submission";
 import { collectForLabs } from "./for-labs";
 import { hashOf, objectionToSoleUpload, type SubmittedFile, type UploadPath } from "./submission";
 

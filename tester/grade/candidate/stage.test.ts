@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { stageSubmission } from "./candidates";
+import { stageSubmission } from "./stage";
 import { onLinux } from "../../base/platform/systems.fixture";
 
 let folder: string;
