@@ -57,17 +57,7 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   const earlierOutput = readEarlierGrading(out, noListener);
   const log = new NoticeLog(baseListener, earlierOutput.memory?.remarks);
   const listener = log.about("outcome");
-  const shardGrades = readShardGrades(folders, options);
-  // Sections each know only their own submissions. Rewrite them as shards of one class, so that the rest can treat both
-  // alike.
-  const sections = areSections(shardGrades) ? sectionsToShards(shardGrades) : undefined;
-  const merged = mergeShards(folders, sections ?? shardGrades, options, warning(listener));
-  if (folders.some((folder) => realPath(folder) === realPath(out)))
-    throw new UsageError(`--out ${out} is one of the folders to merge. Choose a different output folder.`);
-  const shards = shardGrades.map(({ folder }, i) => {
-    const shard = { folder, ...readEarlierGrading(folder, listener) };
-    return sections === undefined ? shard : asSection(shard, sections[i]);
-  });
+  const { merged, shards } = readShards(folders, options, listener);
   const shardOptions = mergeSavedOptions(shards);
   const withTable = withStudents(merged, shards, earlierOutput.before, shardOptions.choices);
   const { graded: unadjusted, book } = withGradebook(
@@ -113,6 +103,27 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   } finally {
     lockedFolder.release();
   }
+}
+
+/** Reads the folders, and returns their merged grades, and what each of them has stored. */
+function readShards(
+  folders: readonly string[],
+  options: MergeOptions,
+  listener: Listener,
+): { merged: Merged; shards: Shard[] } {
+  const { out } = options;
+  const shardGrades = readShardGrades(folders, options);
+  // Sections each know only their own submissions. Rewrite them as shards of one class, so that the rest can treat both
+  // alike.
+  const sections = areSections(shardGrades) ? sectionsToShards(shardGrades) : undefined;
+  const merged = mergeShards(folders, sections ?? shardGrades, options, warning(listener));
+  if (folders.some((folder) => realPath(folder) === realPath(out)))
+    throw new UsageError(`--out ${out} is one of the folders to merge. Choose a different output folder.`);
+  const shards = shardGrades.map(({ folder }, i) => {
+    const shard = { folder, ...readEarlierGrading(folder, listener) };
+    return sections === undefined ? shard : asSection(shard, sections[i]);
+  });
+  return { merged, shards };
 }
 
 /**
