@@ -40,7 +40,7 @@ import { type Choices, optionsWithTrait } from "../options";
 import { someNames } from "../intake/handed-in";
 import type { Gradebook } from "../roster/gradebook-rows";
 import { quotedList } from "../roster/table/table";
-import { pageNameOf } from "../students/own-grade";
+import { pageNameOf, splitByMember } from "../students/own-grade";
 import { withGradesPublished } from "../students/published";
 import { gradedPartsOf, partsIn, describeParts } from "../folder/one-assignment";
 import { EXIT } from "../../run/outcome";
@@ -294,18 +294,13 @@ export class Publication {
 
   /** Says where the files for a platform are, and where its numbers may differ from the grades. */
   private reportFormat(name: FormatName): void {
-    const { grades } = this.graded;
+    const grades = splitByMember(this.graded.grades);
     this.listener.result(`${name}: ${join(this.options.out, name)}`);
     const listener = warning(this.listener);
-    const unwritten = grades.filter((grade) => !canWrite(name, grade)).map(({ submission }) => submission);
+    const unwritten = grades.filter((grade) => !canWrite(name, grade)).map(pageNameOf);
     if (unwritten.length > 0)
       listener.result(
         `${name}: no file for ${someNames(unwritten)}, because it would record a missing grade as a score.`,
-      );
-    const split = grades.filter(({ memberAdjustments }) => memberAdjustments).map(({ submission }) => submission);
-    if (split.length > 0)
-      listener.result(
-        `${name}: a team has one file, so enter its members' own adjustments by hand: ${someNames(split)}.`,
       );
     if (formatOf(name).chargesLateness && grades.some(({ lateness }) => lateness?.percent))
       listener.result(`${name}: the scores include the late penalty, so turn off the platform's own.`);

@@ -15,6 +15,7 @@ import { formatJunit } from "./junit";
 import { formatPrairieLearn } from "./prairielearn";
 import { sheetOf, type GradeSheet } from "../sheet";
 import { type GradingPlan, isHiddenSeed } from "../plan";
+import { pageNameOf, splitByMember } from "../students/own-grade";
 
 export interface FormatContext {
   gradescope: GradescopeOptions;
@@ -118,14 +119,15 @@ export function withholdsResults({ gradescope: { hidden }, showsHiddenRuns }: Fo
 }
 
 /**
- * Returns one file per submission, or one for the whole class if the format supports that. Names are relative to its
- * folder.
+ * Returns one file per submission and per member with a grade of her own, or one for the whole class if the format
+ * supports that. Names are relative to its folder.
  */
 export function formatClassFiles(
   name: FormatName,
-  grades: readonly Grade[],
+  stored: readonly Grade[],
   context: FormatContext,
 ): { name: string; text: string }[] {
+  const grades = splitByMember(stored);
   const { ending, formatClass } = formatOf(name);
   if (formatClass !== undefined) {
     return [
@@ -134,7 +136,7 @@ export function formatClassFiles(
   }
   const writable = grades.filter((grade) => canWrite(name, grade));
   return writable.map((grade) => ({
-    name: `${folderName(grade.submission)}.${ending}`,
+    name: `${folderName(pageNameOf(grade))}.${ending}`,
     text: formatGrade(name, grade, context),
   }));
 }

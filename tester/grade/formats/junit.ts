@@ -6,6 +6,7 @@ import type { Grade } from "../result";
 import { itemsOf, type ScoreItem, type Status, oneLine } from "./item";
 import { labTitle } from "../../report/terminal/test-lines";
 import { sheetOf, sheetLines } from "../sheet";
+import { pageNameOf } from "../students/own-grade";
 
 const ELEMENT: Readonly<Record<Exclude<Status, "passed">, string>> = {
   failed: "failure",
@@ -16,7 +17,7 @@ const ELEMENT: Readonly<Record<Exclude<Status, "passed">, string>> = {
 
 export function formatJunit(grades: readonly Grade[]): Shown {
   const suites = grades.flatMap((grade) => {
-    const { submission } = escapeDeep({ submission: grade.submission });
+    const { submission } = escapeDeep({ submission: pageNameOf(grade) });
     const sheet = sheetOf(grade);
     const items = itemsOf(grade, sheet);
     return sheet.parts.map(({ lab }, i) => {

@@ -42,9 +42,9 @@ export function nameMarkup(name: string): string {
   return `<bdi>${escape(visibleName(name))}</bdi>`;
 }
 
-/** Returns the name as a link from the class report to the submission's page. */
-export function nameLink(name: string): string {
-  return `<a href="${escape(pageLink(name))}">${nameMarkup(name)}</a>`;
+/** Returns the name as a link from the class report to the submission's page, or to a member's own. */
+export function nameLink(name: string, page = name): string {
+  return `<a href="${escape(pageLink(page))}">${nameMarkup(name)}</a>`;
 }
 
 /** Returns a command as markup. One click selects the whole command. */

@@ -1,4 +1,5 @@
 /** A row for one member of a team is hers alone, and a total is for the work that it was given for. */
+import { folderName } from "../candidate/folder-name";
 import { filesIn } from "../folder/files.fixture";
 import { visibleLines } from "../pages/feedback/visible-text.fixture";
 import { pageFolder } from "../pages/markup";
@@ -20,6 +21,20 @@ test("only the member whom a row names pays for it, and reads its reason", async
   expect(pageIn(at("out"), "owls")).not.toMatch(/Took no part|Bob/);
   expect(pageIn(at("out"), "owls/bob")).toMatch(/Bob B.*1 of 3 points.*Fast.*Took no part/s);
   expect(filesIn(at("out"))["grades.csv"]).toMatch(/\nowls,Ann A,.*,graded,2,.*\nowls,Bob B,.*,graded,1,/);
+});
+
+test("the class report and the platforms' files have a member's own total", async () => {
+  const { at, grade } = courseWith({ ...OWLS, ...table("bob,-1,Took no part") });
+  await grade({ format: ["gradescope"] });
+  const files = filesIn(at("out"));
+  const scoreOf = (name: string): unknown => JSON.parse(files[`gradescope/${folderName(name)}.json`]).score;
+  expect(["owls", "owls/bob"].map(scoreOf)).toEqual([1.5, 0.5]);
+  const rows = files["report.html"].match(/<tr data-kinds.*/g)!;
+  expect(rows).toEqual([
+    expect.stringMatching(/"instructor\/owls\/index.html".*>Ann A<.*>1.5</),
+    expect.stringMatching(/"instructor\/owls_bob-.*>Bob B<.*>0.5<.*adjusted/),
+  ]);
+  expect(files["report.html"]).toMatch(/id="adjustments".*Bob B.*Took no part/s);
 });
 
 test.each([

@@ -20,6 +20,7 @@ import { faint, nameLink, section } from "../markup";
 import { sheetOf, deductionsOf } from "../../sheet";
 import { cell, headCells, tableRow } from "./section";
 import { labelOf } from "../../students/match/match";
+import { pageNameOf, recipientsOf, splitByMember } from "../../students/own-grade";
 import { shownLine } from "../../../base/text/shown";
 import type { Caution } from "../../listener";
 import { hasNoStudent, type FolderFacts } from "./next-section";
@@ -106,7 +107,7 @@ export function attentionSection(
   absent: readonly Student[],
   facts: FolderFacts = {},
 ): string {
-  const totals = grades.map((grade) => ({ grade, earned: sheetOf(grade).earned }));
+  const totals = splitByMember(grades).map((grade) => ({ grade, earned: sheetOf(grade).earned }));
   const lowestFirst = totals.sort((a, b) => a.earned - b.earned).map(({ grade }) => grade);
   const byConcern = groupBy(lowestFirst, (grade) => CONCERNS.find(({ applies }) => applies(grade, facts)));
   const rows = CONCERNS.flatMap((concern) => rowOf(concern, (byConcern.get(concern) ?? []).map(nameWithPoints)));
@@ -146,9 +147,11 @@ ${items.join("\n")}
 function nameWithPoints(grade: Grade): string {
   const points = hasTotal(grade) ? `&nbsp;<span class="faint">(${sheetOf(grade).earned})</span>` : "";
   // A submission may be named after someone else.
-  const others = (grade.students ?? []).filter(({ name, id, login }) => ![name, id, login].includes(grade.submission));
+  const others = (recipientsOf(grade) ?? []).filter(
+    ({ name, id, login }) => ![name, id, login].includes(grade.submission),
+  );
   const names = others.map(labelOf).filter(Boolean).join(" and ");
-  return `<span class="entry">${nameLink(grade.submission)}${names && ` ${faint(shownLine(names))}`}${points}</span>`;
+  return `<span class="entry">${nameLink(grade.submission, pageNameOf(grade))}${names && ` ${faint(shownLine(names))}`}${points}</span>`;
 }
 
 function rowOf({ title, advice }: Omit<Concern, "applies">, names: readonly string[]): string[] {

@@ -8,6 +8,7 @@ import { UNSUPPORTED_ADVICE } from "../../hand-graded";
 import { LEDGER_FILE } from "../../intake/ledger";
 import { isGraded, untaken, whyOpen, type Grade, isOneOfSeveral, rowProblemsOf } from "../../result";
 import { unknownLatenessOf } from "../../students/missing-time";
+import { splitByMember } from "../../students/own-grade";
 import { section } from "../markup";
 import type { ChangeList } from "../../changes/change-list";
 import type { History } from "../../changes/history";
@@ -43,7 +44,7 @@ export function hasNoStudent(grade: Grade): boolean {
 
 /** Nothing is published until every submission has a grade, so the steps either finish the grading or publish it. */
 export function nextSection(grades: readonly Grade[], facts: FolderFacts): string {
-  const unfinished = stepsToFinish(grades, facts);
+  const unfinished = stepsToFinish(splitByMember(grades), facts);
   const steps = unfinished.length > 0 ? unfinished : stepsToPublish(facts);
   const items = steps.map((step) => `<li>${step}</li>`).join("\n");
   return section("next", "What to do next", steps.length === 1 ? `<p>${steps[0]}</p>` : `<ol>\n${items}\n</ol>`);

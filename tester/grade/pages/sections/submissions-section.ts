@@ -10,8 +10,11 @@ import { cell, headCells, numberCell, scrollable, sortHead, tableRow } from "./s
 import { describeAdjustment } from "../../../score/corrections";
 import { plainSpellingsOf } from "../../../base/text/plain-spellings";
 import { groupBy } from "../../../base/group-by";
+import { labelOf } from "../../students/match/match";
+import { pageNameOf, recipientsOf, splitByMember } from "../../students/own-grade";
 
-export function submissionsSection(grades: readonly Grade[]): string {
+export function submissionsSection(stored: readonly Grade[]): string {
+  const grades = splitByMember(stored);
   const labs = grades[0].labs.map(({ lab, points }) => ({ title: lab, most: points }));
   const columns = [{ title: "total", most: sheetOf(grades[0]).points }, ...labs];
   const heads = columns.map(({ title, most }) => sortHead(title, "number", `of ${most}`));
@@ -66,8 +69,8 @@ function searchTextOf({ submission, students = [], submitters = [] }: Grade): st
 }
 
 /** Returns the students' names from the roster, which may differ from the submission's name. */
-function studentsOf({ students = [] }: Grade): string {
-  return students.map(({ name }) => name).join(TEAM_SEPARATOR);
+function studentsOf(grade: Grade): string {
+  return (recipientsOf(grade) ?? []).map(({ name }) => name).join(TEAM_SEPARATOR);
 }
 
 function sectionCell({ students = [] }: Grade): string {
@@ -85,7 +88,7 @@ function rowOf(grade: Grade, extraCells: readonly ((grade: Grade) => string)[]):
     ? numberCell(earned, hasAllPoints(grade) ? `<b>${earned}</b> ✓` : String(earned))
     : numberCell(-1, "?");
   const student = studentsOf(grade);
-  const name = `<td class="name" data-value="${escape(`${visibleName(grade.submission)} ${student}`.trim())}">${nameLink(grade.submission)}${student === "" ? "" : ` ${faint(student)}`}</td>`;
+  const name = `<td class="name" data-value="${escape(`${visibleName(grade.submission)} ${student}`.trim())}">${nameLink(grade.submission, pageNameOf(grade))}${student === "" ? "" : ` ${faint(student)}`}</td>`;
   return `<tr data-kinds="${kinds.join(",")}" data-search="${escape(searchTextOf(grade))}">${name}${total}${grade.labs.map(labCell).join("")}<td>${[kinds[0], ...remarksOn(grade)].join(", ")}</td>${extraCells.map((cellOf) => cellOf(grade)).join("")}</tr>`;
 }
 
@@ -99,7 +102,9 @@ function labCell(lab: LabGrade): string {
 const HEAD = headCells(["submission", "before", "after", "why"], ["before", "after"]);
 
 export function adjustmentsSection(grades: readonly Grade[]): string {
-  const rows = grades.filter(({ adjustments }) => adjustments !== undefined).map(adjustmentRow);
+  const rows = splitByMember(grades)
+    .filter(({ adjustments }) => adjustments !== undefined)
+    .map(adjustmentRow);
   if (rows.length === 0) return "";
   return section("adjustments", "Adjustments", scrollable("Adjustments", table('class="lines"', HEAD, rows)));
 }
@@ -109,5 +114,10 @@ function adjustmentRow(grade: Grade): string {
     cell(hasTotal(each) ? sheetOf(each).earned : "?", "number"),
   );
   const why = grade.adjustments!.map((each) => isolate(describeAdjustment(each))).join("<br>");
-  return tableRow(cell(nameLink(grade.submission), "name"), ...totals, cell(why, "because"));
+  const member = grade.member ? ` ${faint(labelOf(grade.member))}` : "";
+  return tableRow(
+    cell(nameLink(grade.submission, pageNameOf(grade)) + member, "name"),
+    ...totals,
+    cell(why, "because"),
+  );
 }
