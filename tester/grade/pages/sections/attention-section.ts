@@ -67,8 +67,8 @@ const CONCERNS: readonly Concern[] = [
     applies: (grade) => rowProblemsOf(grade).length > 0,
   },
   {
-    title: "Late, without a time",
-    advice: "The penalty is unknown until the roster has the time.",
+    title: "Late days unknown",
+    advice: "The penalty is unknown until the time and its zone are known.",
     applies: isWithheld,
   },
   {
