@@ -105,11 +105,8 @@ function decideOnMark(cell: Cell, wanted: Mark, upload: Upload): Step {
   return { cell, kind: "held", why: `${what}: ${obstacle}` };
 }
 
-/** Whether her points are those of her newest page, or of a later upload from this folder that brought no page. */
-function hasUploadedPoints({ user, points, pages }: Cell, { log, assignment }: Upload): boolean {
-  const sent = log.pagesOf(user);
-  const candidates = [pages.at(-1), ...sent.slice(sent.lastIndexOf(pages.at(-1)!) + 1)];
-  return candidates.some((page) => hasPointsOf(page, points, assignment.maximum));
+function hasUploadedPoints(cell: Cell, { log, assignment }: Upload): boolean {
+  return log.latestOf(cell).some((page) => hasPointsOf(page, cell.points, assignment.maximum));
 }
 
 /**

@@ -18,6 +18,8 @@ const entrySchema = z.object({
   page: z.string(),
   /** Set once unseen feedback was replaced by this page: the cell's stamp just afterward. */
   stamp: z.string().optional(),
+  /** Set once its points were read back. They have then replaced those of all earlier entries. */
+  hasArrived: z.boolean().optional(),
 });
 
 type Entry = z.infer<typeof entrySchema>;
@@ -49,6 +51,14 @@ export class SentLog {
   /** Returns the pages whose points may have arrived, oldest first. */
   pagesOf(user: string): string[] {
     return this.entriesOf(user).map(({ page }) => page);
+  }
+
+  /** Returns the pages whose points the last upload may have left: her newest one, or later ones that are waiting. */
+  latestOf({ user, pages }: Cell): (string | undefined)[] {
+    const sent = this.pagesOf(user);
+    const shownAt = sent.lastIndexOf(pages.at(-1)!);
+    const arrivedAt = this.entriesOf(user).findLastIndex(({ hasArrived }) => hasArrived);
+    return [...(shownAt < 0 ? [pages.at(-1)] : []), ...sent.slice(Math.max(0, shownAt, arrivedAt))];
   }
 
   /**

@@ -232,6 +232,24 @@ describe("missing work", () => {
   });
 });
 
+test("a grade by hand stays, even if an earlier upload without a page had the same points", async () => {
+  const moodle = await new MoodleStandIn().start();
+  moodle.settings.blindmarking = 1;
+  const mira = moodle.enroll("mira");
+  try {
+    for (const [i, share] of [1, 0.8].entries()) {
+      moodle.submit(mira, earning(share), i - 2);
+      await threeCommands({}, moodle.url);
+    }
+    expect(mira.grade).toBe(16);
+    mira.grade = 20;
+    await send(moodle.url);
+  } finally {
+    moodle.server.close();
+  }
+  expect(mira.grade).toBe(20);
+});
+
 test("her page tells only of changes from a grade that she was sent", async () => {
   const adjust = (points: number): Promise<unknown> => {
     course.write({ "out/adjustments.csv": `${ADJUSTMENTS}bob,${points},Style\n` });

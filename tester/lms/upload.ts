@@ -76,7 +76,8 @@ function deliver({ service, retry }: Session, user: string, upload: Upload): Pro
     upload.log.add({ user, page: page?.name ?? "" });
     await service.save(user, withHistory(before.mark, before.cell, upload));
     const cell = await service.readCell(user);
-    if (cell.unseen && !keepsFeedback) upload.log.add({ user, page: page?.name ?? "", stamp: cell.unseen.stamp });
+    const stamp = keepsFeedback ? undefined : cell.unseen?.stamp;
+    upload.log.add({ user, page: page?.name ?? "", stamp, hasArrived: cell.points === points });
     const after = decide(cell, upload);
     if (after.kind !== "send") return after;
     const found = cell.points === points ? "shows another page or status" : `shows ${cell.points ?? "no grade"}`;
