@@ -71,13 +71,11 @@ function markIfMissing(cell: Cell, upload: Upload): Mark | undefined {
   const { points, dueMs } = cell;
   // Points without a grader come from the platform's own policy for missing work.
   if (ifMissing === undefined || (points === undefined && cell.counted !== undefined)) return undefined;
+  // Our page would make a grader's 0 ours, and later work or an extension would then replace it.
+  if (points === 0 && !hasUploadedPoints(cell, upload)) return undefined;
   // oxlint-disable-next-line raftlab/deterministic -- a deadline passes in real time
   if (dueMs !== undefined && Date.now() > Math.max(deadlineAt(dueMs), ifMissing.afterMs)) return ifMissing.mark;
-  const hasZero =
-    points === undefined
-      ? parsePageName(cell.pages.at(-1))?.points === 0
-      : points === 0 && hasUploadedPoints(cell, upload);
-  return hasZero ? NO_GRADE : undefined;
+  return (points ?? parsePageName(cell.pages.at(-1))?.points) === 0 ? NO_GRADE : undefined;
 }
 
 function decideWithoutGrade(cell: Cell, upload: Upload): Step {

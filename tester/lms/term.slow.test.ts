@@ -208,6 +208,7 @@ describe("missing work", () => {
   test.each<[string, () => unknown, number?]>([
     ["she is excused", () => (ann.isExcused = true)],
     ["she has a grade by hand", () => Object.assign(ann, { entered: 5, grader: 7 }), 5],
+    ["she has a 0 by hand", () => Object.assign(ann, { entered: 0, grader: 7 }), 0],
     ["Canvas's policy has graded her", () => (ann.entered = 10), 10],
     ["her deadline is waived", () => (ann.lateStatus = "extended")],
     ["a submission has no student", () => course.write({ "class/zed/raft.ts": RAFT })],
