@@ -8,6 +8,7 @@ import type { Cluster } from "../engine/cluster/verbs";
 import type { Demands } from "../engine/cluster/demands";
 import type { Groups } from "../engine/cluster/groups";
 import type { FaultKind } from "../engine/faults/fault-kind";
+import { checkProfile } from "../engine/net/check-profile";
 import { reliable } from "../engine/net/profile";
 import type { EventOf, NodeId, Role, TraceEvent } from "../engine/trace/event";
 import {
@@ -251,10 +252,7 @@ const FIELDS: Readonly<Partial<Record<keyof ScenarioData, FieldRule>>> = {
       (each) => isObject(each) && TITLE.fits(each.name) && COUNT.fits(each.size),
     ),
   ),
-  network: {
-    wanted: "a profile such as reliable, without quotes",
-    fits: (value) => isObject(value) && "minUs" in value,
-  },
+  network: { wanted: "a profile such as reliable, without quotes", fits: isObject },
   quick: optional(COUNT),
   grade: optional(COUNT),
   snapshotEvery: optional(COUNT),
@@ -285,6 +283,7 @@ export function scenario(
   checkValue("a scenario", "the title", title, TITLE);
   checkFields(`the scenario "${title}"`, data, data?.shows === undefined ? { ...FIELDS, goals: GOALS } : FIELDS);
   checkValue(`the scenario "${title}"`, "the third argument", body, FUNCTION);
+  checkProfile(`the scenario "${title}"`, data.network);
   checkGroups(title, data);
   const { plan, ...rest } = data;
   if (plan) rest.summary = `The test's plan: ${plan}`;

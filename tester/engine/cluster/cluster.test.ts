@@ -309,3 +309,10 @@ test("without the tester's service, there are no snapshots to give or to read", 
   const lone = await playExactly(behaviour, (cluster) => cluster.start(0, "b").then(() => cluster.snapshot(0)));
   expect([lone.events("snapshot"), lone.cluster.commandAt(0, 1)]).toEqual([[], undefined]);
 });
+
+test("a network with a misnamed link is refused", async () => {
+  await new LoneCluster(silent, { servers: 3 }).play(async (cluster) => {
+    expect(() => cluster.become({ ...reliable, links: { "S2>S0": unreliable } })).toThrow('the link "S2>S0" must');
+    await cluster.sleep(1);
+  });
+});

@@ -3,6 +3,7 @@
  * injects network and server faults. Commands, faults and waits are numbered as they happen, so that a run's edits
  * (changes written in its replay token) can skip or shorten them when a failure is shrunk.
  */
+import { checkProfile } from "../net/check-profile";
 import { describeSelector, type Message, type Selector } from "../net/message";
 import type { HeldMessages, Network } from "../net/network";
 import type { Leniency } from "../runtime/program";
@@ -754,6 +755,7 @@ export class ClusterEngine implements Cluster {
   }
 
   become(profile: NetworkProfile): void {
+    checkProfile("cluster.become", profile);
     this.network.profile = profile;
     this.fault({ verb: "network", profile: profile.name });
   }
