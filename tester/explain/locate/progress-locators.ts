@@ -8,10 +8,21 @@
  * happening. A suspect's `says` is a sentence for the report.
  */
 import type { Probe } from "../../engine/runtime/program";
-import { findChoosingStep, inputsOf } from "../replay/flow";
+import { findChoosingStep, inputsOf, readsOf } from "../replay/flow";
 import type { RecordedStep } from "../replay/probed";
 import { findTimerSource } from "../stuck/timers";
-import { APPENDS, APPLIES, ASKS_FOR_VOTES, builds, calls, changes, reads, TESTS, TIMERS } from "./actions";
+import {
+  APPENDS,
+  APPLIES,
+  ASKS_FOR_VOTES,
+  builds,
+  calls,
+  changes,
+  reads,
+  READS_MESSAGE,
+  TESTS,
+  TIMERS,
+} from "./actions";
 import type { Suspect, RunCursor, Locator } from "./run-cursor";
 import {
   describeMessage,
@@ -32,11 +43,23 @@ function locateSilentServer(cursor: RunCursor): Suspect {
   return whyNot(cursor, ASKS_FOR_VOTES);
 }
 
+/** Whether a condition is a helper's check for a higher term, which rightly does nothing for a heartbeat. */
+function isHelpersTermCheck(cursor: RunCursor, condition: RecordedStep): boolean {
+  const functionOf = ({ probe }: RecordedStep) => cursor.run.structure.functionAround(probe);
+  const terms = cursor.probesOf(reads("term"));
+  return (
+    readsOf(cursor.run, condition).some(({ probe }) => terms.includes(probe)) &&
+    !cursor.steps(READS_MESSAGE).some((step) => functionOf(step) === functionOf(condition))
+  );
+}
+
 /** Suspects the handler of the leader's last message. */
 function locateLeaderMessageHandler(cursor: RunCursor): Suspect {
   const lastDelivery = cursor.back("deliver");
   const resets = timerResets(cursor);
-  return lastDelivery.first(resets) ?? whyNotHere(lastDelivery, resets, 1) ?? lastDelivery.lastInTurn(changes("role"));
+  const blocking = whyNotHere(lastDelivery, resets, 1);
+  const suspect = blocking && isHelpersTermCheck(lastDelivery, blocking) ? undefined : blocking;
+  return lastDelivery.first(resets) ?? suspect ?? lastDelivery.lastInTurn(changes("role"));
 }
 
 /** If the leader's last message set no new timer, its handler is at fault. Otherwise the old timer wasn't cleared. */

@@ -10,6 +10,7 @@ import type { LoggedTurn } from "../replay/logged-turns";
 import { pathOf } from "../replay/names";
 import type { ProgramStructure } from "../replay/program-structure";
 import { formatPlace, type Recording } from "../replay/recording";
+import { pendingTimers } from "../trace-index";
 import { NodeActivity } from "./node-activity";
 import { blockingStepAt, endsTimer, type BlockingStep } from "./waits";
 
@@ -42,7 +43,15 @@ export function describeLastTimer(activity: NodeActivity, setters: readonly Prob
     const says = `${activity.name} waits for the ${Math.round(timers[0].delayUs / 1_000)} ms timer that ${place} set at ${time}.`;
     return { ...settingStep, kind: "timer", says };
   }
-  if (!(settingStep.probe.text === "setInterval" ? hasNoTimerFired : wasSetBeforePeriod)) return undefined;
+  const isInterval = settingStep.probe.text === "setInterval";
+  if (!(isInterval ? hasNoTimerFired : wasSetBeforePeriod)) return undefined;
+  // In the trace, an interval sets a new timer of the same length each time that it fires.
+  const pending = isInterval ? pendingTimers(activity.eventsSinceBoot) : [];
+  const next = pending.find(({ n, delayUs }) => timers.some((first) => first.n < n && first.delayUs === delayUs));
+  if (next !== undefined) {
+    const says = `${activity.name} waits for the ${Math.round(next.delayUs / 1_000)} ms interval that ${place} set at ${time}.`;
+    return { ...settingStep, kind: "timer", says };
+  }
   return { ...settingStep, kind: "lapse", says: `${activity.name} has set no timer at ${place} since ${time}.` };
 }
 
