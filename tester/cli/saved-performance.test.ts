@@ -32,7 +32,10 @@ const failovers = (verdict: string, shortestMs: number, longestMs: number): Scen
 /** Every test of Lab 2B passes. The test at position `i` waits `i` ms for a leader. */
 const LAB_2B = scenariosOf("2b").map(({ name }, i) => {
   const costs = [{ answerUs: 2_500, everywhereUs: 101_000, messages: 8, saves: 3 }];
-  const limits = [{ what: "ms until <there> is a leader", value: i, limit: 5_000 }];
+  const limits = [
+    { what: "ms until <there> is a leader", value: i, limit: 5_000 },
+    { what: "heartbeats", value: 30, limit: 3, isLower: true as const },
+  ];
   return resultOf("2b", name, "pass", { performance: { costs, limits, budgets: { timers: 30 } } });
 });
 
@@ -56,6 +59,7 @@ test("a part that passes gets its costs and limits, which are marked once the co
     `ms until &lt;there&gt; is a leader ${LAB_2B[last].runs[0].token} ${last} ≤ 5,000 &lt;1%`,
   );
   expect(pageText()).toMatch(/timers set within one second of virtual time \S+ 30 ≤ 20,000/);
+  expect(pageText()).toMatch(/heartbeats \S+ 30 ≥ 3 a minimum /);
   expect(pageText()).not.toContain("older code");
   save("// b", failovers("pass", 300, 600));
   expect(pageText()).toMatch(/Lab 2A.*Lab 2B.*older code/);

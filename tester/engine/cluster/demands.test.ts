@@ -1,7 +1,8 @@
 import { duplicating, unreliable } from "../net/profile";
 import { committed } from "../faults/steering";
 import type { ClusterEngine } from "./cluster";
-import type { Demands } from "./demands";
+import { Demands } from "./demands";
+import { heartbeatLimit } from "./idle-limits";
 import { unmet } from "./demands.fixture";
 import { apply, started, state, type EffectFields, type ScriptedEffects, type Plans } from "./lone-cluster.fixture";
 
@@ -546,4 +547,12 @@ test("agree by a majority says how many servers must apply the command", async (
     servers: [0, 1, 2],
     expected: '2 of S0, S1, S2 apply "x 1" within 10000 ms',
   });
+});
+
+test("the limit on heartbeats is shown with the reason for its extra message", async () => {
+  const { most, why } = heartbeatLimit(1);
+  const noteLimit = jest.spyOn(Demands.prototype, "noteLimit");
+  await unmet({}, (demands) => demands.atMost(most, 10, "messages", why));
+  expect(noteLimit.mock.lastCall![0]).toMatchObject({ limit: 31, why: expect.stringMatching(/30 .* one extra/) });
+  noteLimit.mockRestore();
 });

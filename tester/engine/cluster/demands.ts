@@ -20,6 +20,7 @@ import {
 import type { ClusterEngine } from "./cluster";
 import { playFailovers } from "./failovers";
 import type { Started } from "./host";
+import { withSlack } from "./idle-limits";
 import type { LimitUse } from "./limit-uses";
 
 /** The servers that must apply a command before it counts as agreed. */
@@ -453,7 +454,7 @@ export class Demands {
    */
   atMost(limit: number, count: number, what: string | Counted, why: string, law?: { name: string }): void {
     const { text, ...measure } = toCounted(what);
-    this.noteLimit({ what: text, value: count, limit, why });
+    this.noteLimit({ what: text, value: count, limit, why: withSlack(why) });
     if (count <= limit) return;
     const more = { law: law?.name, traffic: { ...measure, bound: "upper" } } as const;
     this.cluster.unmet("traffic", [], `at most ${limit} ${text}: ${why}`, `${count} ${text}`, more);

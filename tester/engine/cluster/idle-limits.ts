@@ -27,6 +27,11 @@ export function heartbeatLimit(seconds: number): IdleLimit {
   };
 }
 
+/** Completes the reason for a limit that is shown beside it, where 31 messages would seem to contradict 30. */
+export function withSlack(why: string): string {
+  return why === heartbeatLimit(1).why ? `${why}, and one extra for the start of the count` : why;
+}
+
 /** Returns the limit on the bytes of Raft's state under a service that takes its own snapshots. */
 export function serviceStateLimit(maxRaftState: number, slack = SLACK): IdleLimit {
   return {

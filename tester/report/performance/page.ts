@@ -31,15 +31,15 @@ function describeCurve(curve: Curve): string[] {
   const worst = formatFailover(quantilesMs.at(-1)!, limitMs);
   return [
     formatFailover(curve.medianMs, limitMs),
-    misses === 0 ? worst : `${worst} in ${misses} of ${failovers}`,
+    misses === 0 ? worst : `${worst} in\u00a0${misses}\u00a0of\u00a0${failovers}`,
     formatShare(splitVotes / failovers),
   ];
 }
 
 function buildPanel(versions: readonly Version[], links: Curve["links"]): Panel {
-  const drawn = versions.flatMap(({ curves, testedAtMs }, series) => {
+  const drawn = versions.flatMap(({ curves, testedAtMs, series }, age) => {
     const timers = timersOf(curves);
-    const when = series === 0 ? "latest" : formatTime(testedAtMs);
+    const when = age === 0 ? "latest" : formatTime(testedAtMs);
     const label = describeTimeouts(timers);
     const detail = [describeHeartbeats(timers), when].filter(Boolean).join(", ");
     return curves.filter((curve) => curve.links === links).map((curve) => ({ curve, series, label, detail }));
@@ -54,8 +54,8 @@ function failoversPart(versions: readonly Version[]): string {
   if (versions.length === 0) return "";
   const counts = versions[0].curves.map(({ failovers, links }) => `${failovers} times on ${links} links`);
   return `<h3>Time without a leader</h3>
-<p>The tests took your leader away ${counts.join(" and ")}. The further left a curve is, the sooner there is a new leader. A long tail comes
-from split votes. Change your timers and test again: your last few versions stay here, with the timers that the tests saw.</p>
+<p>The tests took your leader away ${counts.join(" and ")}. The further left a curve is, the sooner there is a new leader. Longer timeouts
+move it to the right, and so does each split vote, if there are any. Change your timers and test again: your last few versions stay here, with the timers that the tests saw.</p>
 ${renderChart((links) => buildPanel(versions, links), ["your version", "median", "worst", "split votes"])}`;
 }
 
@@ -87,11 +87,12 @@ function limitsTable(limits: readonly LimitRow[]): string {
     .map((row) => {
       const { what, value, limit, isLower, why, token } = row;
       const share = shareOfLimit(row);
+      const gauge = `<span class="gauge" style="--share:${Math.min(1, share).toFixed(3)}"></span>`;
       return [
         `${escape(what)}<small>${escape(why === undefined ? token : `${token}: ${why}`)}</small>`,
         `<b>${formatNumber(value)}</b>`,
         `${isLower ? "≥" : "≤"}\u00a0${formatNumber(limit)}`,
-        `${escape(formatShare(share))}<span class="gauge" style="--share:${Math.min(1, share).toFixed(3)}"></span>`,
+        isLower ? "<small>a minimum</small>" : `${escape(formatShare(share))}${gauge}`,
       ];
     });
   return numbersTable("limits", ["what, and in which run", "yours", "limit", "used"], rows);

@@ -19,6 +19,13 @@ test("the last five versions stay, the latest first", () => {
   expect(programsOf(versionsAfter(...[..."abcdef"].map((name, i) => tuned(name, 200 + 100 * i))))).toBe("fedcb");
 });
 
+test("a version keeps its series, and a new one takes that of the one that it replaces or pushes out", () => {
+  const tested = [..."abcdef"].map((name, i) => tuned(name, 200 + 100 * i));
+  const seriesOf = (versions: Version[]): string => versions.map(({ program, series }) => program + series).join(" ");
+  expect(seriesOf(versionsAfter(...tested.slice(0, 3)))).toBe("c2 b1 a0");
+  expect(seriesOf(versionsAfter(...tested, tested[2]))).toBe("c2 f0 e4 d3 b1");
+});
+
 test("an edit that leaves the failovers as they were adds no version", () => {
   expect(programsOf(versionsAfter(tuned("a", 300), tuned("b", 500), tuned("c", 300)))).toBe("cb");
 });
