@@ -163,7 +163,7 @@ test("two groups whose names differ in case are two teams", async () => {
   expect([ann.entered, bob.entered]).toEqual([0, 20]);
 });
 
-test("a graded folder keeps a team whose members the class file has swapped", async () => {
+test.each([false, true])("a graded folder keeps teams that the class file has swapped; of 0.12: %s", async (isOld) => {
   canvas.submit(ann, earning(1), ON_TIME);
   await download(canvas.url, course.at("class"));
   const index = classIn(course.at("class"));
@@ -172,6 +172,11 @@ test("a graded folder keeps a team whose members the class file has swapped", as
     const students = folders.split(" ").map((folder, i) => ({ ...index.students[i], folder, team: `Team ${folder}` }));
     course.write({ [`class/${CLASS_FILE}`]: JSON.stringify({ ...index, students, submissions }) });
     await course.grade(PENALTY);
+    if (!isOld) continue;
+    const memory = JSON.parse(readFileSync(course.at("out/grading.json"), "utf8"));
+    const saved = index.students.map(({ user, version }) => ({ user, version }));
+    Object.assign(memory.assignment, { students: saved, submissions: undefined });
+    course.write({ "out/grading.json": JSON.stringify(memory) });
   }
   await send();
   expect([ann.entered, bob.entered]).toEqual([20, 16]);

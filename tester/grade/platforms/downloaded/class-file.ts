@@ -2,7 +2,7 @@
 import { dirname, join } from "node:path";
 import * as z from "zod";
 import { listFolder } from "../../../base/disk";
-import { indexBy } from "../../../base/group-by";
+import { groupBy, indexBy } from "../../../base/group-by";
 import { FileError } from "../../../base/platform/text-file";
 import { tryParseJson } from "../../../base/text/json";
 
@@ -108,12 +108,27 @@ export const originSchema = z.object({
 
 export type Origin = z.infer<typeof originSchema>;
 
+/** Version 0.12 saved no folders or teams. A student's saved version still shows which submission was hers. */
+function withFolders(before: Origin, now: ClassFile): Origin {
+  if (before.students.some(({ team }) => team !== undefined)) return before;
+  const saved = indexBy(before.students, "version");
+  const submissions = [...groupBy(now.submissions, ({ version }) => version)].flatMap(([version, same]) =>
+    same.length === 1 && saved.has(version) ? same : [],
+  );
+  const students = before.students.map((student) => {
+    const folder = submissions.find(({ version }) => version === student.version)?.folder;
+    return { ...student, folder, team: folder && now.students.find((each) => each.folder === folder)?.team };
+  });
+  return { ...before, students, submissions };
+}
+
 /**
  * A team is the people who submitted together. So work that hasn't changed since an earlier download keeps the students
  * that it had then, whichever groups they are in now.
  */
-export function withTeamsKept(now: ClassFile, before: Origin | undefined): ClassFile {
-  if (before === undefined) return now;
+export function withTeamsKept(now: ClassFile, saved: Origin | undefined): ClassFile {
+  if (saved === undefined) return now;
+  const before = withFolders(saved, now);
   const students = indexBy(before.students, "user");
   const submissions = indexBy(before.submissions, "folder");
   const unchanged = new Set<string | undefined>(
