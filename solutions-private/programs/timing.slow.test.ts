@@ -88,6 +88,23 @@ test.each([
   expect((await firstBroken(changes, "2a/initial-election/1"))?.rule).not.toBe(SHORT);
 });
 
+/** A candidate starts its next timeout only when all its calls have returned. */
+const AWAITS_ALL_VOTES: Change[] = [
+  { find: "this.resetElectionTimer();\n    const votes", replace: "const votes" },
+  {
+    find: "for (const peer of this.others()) void this.askForVote(peer, args, votes);",
+    replace: `void Promise.all(this.others().map((peer) => this.askForVote(peer, args, votes))).then(
+      () => this.role === "leader" || this.resetElectionTimer(),
+    );`,
+  },
+];
+
+test("a candidate that waits for an absent voter isn't told that its timeout is long", async () => {
+  const { trace, outcome } = await play(AWAITS_ALL_VOTES, SLOW);
+  expect(outcome.failovers!.timers!.longestMs).toBeLessThan(1_000);
+  expect(diagnose(trace.events, outcome.violation!).broken.map(({ rule }) => rule)).not.toContain(LONG);
+});
+
 test("a follower that polls, and runs early once, gets both possible reasons", async () => {
   const { trace, outcome } = await play([...timeouts(70, 380), ...POLLS], "2a/initial-election/1");
   const { broken, facts } = diagnose(trace.events, outcome.violation!);
@@ -100,6 +117,26 @@ test("a failure ends at the third miss, after more than the usual sample", async
   expect(countMisses(failovers!)).toBe(3);
   expect(failovers!.timesMs.length).toBeGreaterThan(100);
   expect(failovers!.timesMs.at(-1)).toBe(5_000);
+});
+
+test("long timeouts fail in a program that polls, and its curve has only fair draws", async () => {
+  const changes = [...timeouts(3000, 3100), ...POLLS, { find: "act(), 10)", replace: "act(), 2)" }];
+  const { failovers, violation } = (await play(changes, "2a/failovers/1")).outcome;
+  expect(JSON.stringify(violation)).toMatch(/3 of \d+ took longer, and the last \d+ had similar timeouts/);
+  expect(countMisses(failovers!)).toBeLessThan(3);
+});
+
+test("a candidate that tries again soon gets no advice about lost heartbeats", async () => {
+  const draw = `(this.role === "candidate" ? 150 : 300) + Math.random() * 300`;
+  const { outcome } = await play([{ find: DRAW, replace: draw }], SLOW);
+  expect(outcome.failovers!.timers!.shortestMs).toBeLessThan(200);
+  expect(marginLines([{ verdict: "pass", runs: [outcome] }], Infinity)).toHaveLength(1);
+});
+
+test("votes that split although the timeouts vary widely get no advice to vary them", async () => {
+  const { outcome } = await play([], "2a/failovers/1");
+  const run = { ...outcome, failovers: { ...outcome.failovers!, splitVotes: 50 } };
+  expect(marginLines([{ verdict: "pass", runs: [run] }], Infinity)).toHaveLength(1);
 });
 
 test("good timers get their margins, and no advice", async () => {

@@ -4,6 +4,7 @@
  * timers account for the failure.
  */
 import { groupBy } from "../base/group-by";
+import { medianOf } from "../base/median";
 import {
   isEarly,
   JITTER_US,
@@ -126,7 +127,9 @@ function findTooLong({ candidacies, attempts, recentSplits, timeouts, waitedUs }
   const splits = recentSplits.length;
   const hasOnlySplits = recentSplits.flat().length === attempts.length;
   const rounds = 1 + (hasOnlySplits ? Math.max(1, splits) : 1);
-  if (waitedUs === 0 || longestUs <= LONGEST_US || rounds * longestUs < waitedUs) return undefined;
+  // A few long waits among short ones show that something else has held the server up.
+  const usualUs = medianOf(timeouts.map(({ lengthUs }) => lengthUs))!;
+  if (waitedUs === 0 || usualUs <= LONGEST_US || rounds * longestUs < waitedUs) return undefined;
   const happened =
     splits > 0
       ? `After ${splits === 1 ? "one split vote" : `${splits} split votes`}, the next round came too late`

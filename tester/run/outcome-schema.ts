@@ -48,6 +48,7 @@ const failoversSchema: z.ZodType<FailoverSample> = z.object({
   timesMs: list(count, FAILOVERS_MAX),
   splitVotes: count,
   timers: z.object({ shortestMs: count, longestMs: count, heartbeatMs: count.optional() }).optional(),
+  followerWaitMs: count.optional(),
 });
 
 export const limitUseSchema = z.object({

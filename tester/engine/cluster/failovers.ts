@@ -3,9 +3,10 @@
  * times in a row, so a single slow election proves nothing (docs/internals/bounds.md#the-rate-of-slow-failovers).
  *
  * The leader is paused, and not cut off: a paused server has no events, so a failover costs the same however long it
- * takes. The other servers can't tell the difference.
+ * takes. To the other servers, it is a peer that doesn't answer.
  */
 import { medianOf } from "../../base/median";
+import { drawSimilarLuck, SIMILAR_PARTS } from "../sim/luck";
 import { readElectionTiming, summarizeTimers } from "../trace/election-timing";
 import type { NodeId, TraceEvent } from "../trace/event";
 import { countMisses, type FailoverSample } from "../trace/failover-sample";
@@ -20,30 +21,46 @@ const MIX_EVERY = 10;
 const MIX_MS = 600;
 
 /**
- * A sample ends early once a server has handled this many events, or the run has lasted this long. So a program
- * that polls every millisecond, or whose timeouts are long, stays well within the limits of a run.
+ * A program that polls has many events. Once a server has handled this many, a sample that leaves no doubt ends, unless
+ * it has fewer than `FAILOVERS_FEW` failovers.
  */
-const EVENTS_MAX = 40_000;
+const EVENTS_USUAL = 40_000;
+const FAILOVERS_FEW = 20;
+
+/** Fair draws come first, since a program with its own generator has no others. */
+const EVENTS_FAIR = 80_000;
+
+/** Every sample ends here, well within the limits of a run. */
+const EVENTS_MAX = 120_000;
 const DURATION_MAX_MS = 3_400_000;
 
-/** The time of each failover so far. */
+/** The failovers so far. */
 interface PlayedFailovers extends Pick<FailoverSample, "links" | "limitMs" | "timesMs"> {
   /** When each of them began. */
   startsUs: number[];
+  /** The times of further failovers with similar timeouts. They aren't typical, so only their misses count. */
+  similarTimesMs: number[];
 }
 
 const playedIn = new WeakMap<ClusterEngine, PlayedFailovers>();
 
-/** Whether to play more failovers: one has missed the limit, or the median leaves no time for a second round. */
-function isInDoubt(played: PlayedFailovers): boolean {
-  return countMisses(played) > 0 || 2 * medianOf(played.timesMs)! > played.limitMs;
+function countAllMisses({ timesMs, similarTimesMs, limitMs }: PlayedFailovers): number {
+  return countMisses({ timesMs: [...timesMs, ...similarTimesMs], limitMs });
 }
 
-function needsMore(cluster: ClusterEngine, played: PlayedFailovers, countMax: number): boolean {
-  if (countMisses(played) > FAILOVER_MISSES_MAX) return false;
-  if ((cluster.budgetPeaks.events ?? 0) > EVENTS_MAX || cluster.nowMs > DURATION_MAX_MS) return false;
-  const { length } = played.timesMs;
-  return length < FAILOVERS_MIN || (length < countMax && isInDoubt(played));
+/**
+ * Returns which random draws the next failover has, or undefined if the sample is complete. If the median leaves no
+ * time for a second round, each split vote is a miss. Similar timeouts then show the rate with a tenth of the events.
+ */
+function chooseDraws(cluster: ClusterEngine, played: PlayedFailovers, countMax: number) {
+  const { timesMs, similarTimesMs, limitMs } = played;
+  const events = cluster.budgetPeaks.events ?? 0;
+  const misses = countAllMisses(played);
+  const count = timesMs.length + SIMILAR_PARTS * similarTimesMs.length;
+  if (misses > FAILOVER_MISSES_MAX || count >= countMax) return undefined;
+  if (events > EVENTS_MAX || cluster.nowMs > DURATION_MAX_MS) return undefined;
+  if (2 * (medianOf(timesMs) ?? 0) > limitMs) return events > EVENTS_FAIR ? "similar" : "fair";
+  return misses > 0 || count < (events > EVENTS_USUAL ? FAILOVERS_FEW : FAILOVERS_MIN) ? "fair" : undefined;
 }
 
 /** Waits for a leader of a term after `pastTerm`. Returns the whole milliseconds that it took, or else the limit. */
@@ -60,26 +77,29 @@ async function timeElection(
 }
 
 /** Plays one failover. If an earlier fault has left no leader to pause, the wait counts only if it is a miss. */
-async function playFailover(cluster: ClusterEngine, played: PlayedFailovers): Promise<void> {
-  const { limitMs, timesMs, startsUs } = played;
+async function playFailover(cluster: ClusterEngine, played: PlayedFailovers, isSimilar: boolean): Promise<void> {
+  const { limitMs, timesMs, similarTimesMs, startsUs } = played;
   const { nowUs } = cluster;
   const leader = cluster.claimant();
   if (leader !== undefined) cluster.pause(leader);
   const others = cluster.servers.filter((id) => id !== leader);
   const timeMs = await timeElection(cluster, others, leader === undefined ? -1 : cluster.server(leader).term, limitMs);
   if (leader === undefined && timeMs < limitMs) return;
-  timesMs.push(timeMs);
-  startsUs.push(nowUs);
-  const misses = countMisses(played);
+  (isSimilar ? similarTimesMs : timesMs).push(timeMs);
+  if (!isSimilar) startsUs.push(nowUs);
+  const misses = countAllMisses(played);
   if (misses > FAILOVER_MISSES_MAX) {
     const expected = `a leader within ${limitMs} ms in all but ${FAILOVER_MISSES_MAX} failovers`;
-    cluster.unmet(
-      "leader",
-      others,
-      expected,
-      `${misses} of ${timesMs.length} took longer, and the run ends with the last`,
-    );
+    const note = isSimilar ? `the last ${similarTimesMs.length} had similar timeouts` : "the run ends with the last";
+    const got = `${misses} of ${timesMs.length + similarTimesMs.length} took longer, and ${note}`;
+    cluster.unmet("leader", others, expected, got);
   } else if (leader !== undefined) cluster.resume(leader);
+}
+
+/** Makes all servers draw from the same part of their range. The timeouts of the current failover are drawn already. */
+function makeDrawsSimilar(cluster: ClusterEngine): void {
+  const luck = drawSimilarLuck(cluster.rng);
+  for (const server of cluster.simulatedHost.servers) server.newLuck = luck;
 }
 
 /** Lets all servers compete. Otherwise two of them may hand the lead back and forth, and the third never gets it. */
@@ -97,14 +117,17 @@ async function mix(cluster: ClusterEngine): Promise<void> {
  */
 export async function playFailovers(cluster: ClusterEngine, limitMs: number, countMax: number): Promise<void> {
   const links = cluster.network.profile.isSlow ? "slow" : "ordinary";
-  const played: PlayedFailovers = { links, limitMs, timesMs: [], startsUs: [] };
+  const played: PlayedFailovers = { links, limitMs, timesMs: [], startsUs: [], similarTimesMs: [] };
   playedIn.set(cluster, played);
   // The first leader stays long enough to show its heartbeat interval.
   await timeElection(cluster, cluster.servers, -1, limitMs);
   await cluster.sleep(SETTLE_MS);
-  for (let round = 1; needsMore(cluster, played, countMax); round++) {
+  for (let round = 1; ; round++) {
+    const draws = chooseDraws(cluster, played, countMax);
+    if (draws === undefined) return;
     if (round % MIX_EVERY === 0) await mix(cluster);
-    await playFailover(cluster, played);
+    if (draws === "similar") makeDrawsSimilar(cluster);
+    await playFailover(cluster, played, draws === "similar");
     await cluster.sleep(cluster.rng.int(...REIGN_MS));
   }
 }
@@ -112,11 +135,20 @@ export async function playFailovers(cluster: ClusterEngine, limitMs: number, cou
 /** Returns the failovers that a run has played, if any, with the split votes and the timers that its trace shows. */
 export function sampleOf(cluster: ClusterEngine, events: readonly TraceEvent[]): FailoverSample | undefined {
   if (!playedIn.has(cluster)) return undefined;
-  const { startsUs, ...played } = playedIn.get(cluster)!;
+  const { startsUs, similarTimesMs, ...played } = playedIn.get(cluster)!;
   const timing = readElectionTiming(events);
   const splitsAtUs = timing.splits.map(([{ fire }]) => fire.atUs);
   const hasSplit = (startUs: number, i: number): boolean =>
     splitsAtUs.some((atUs) => atUs >= startUs && atUs <= startUs + 1_000 * played.timesMs[i]);
   const timers = summarizeTimers(timing);
-  return { ...played, splitVotes: startsUs.filter(hasSplit).length, ...(timers && { timers }) };
+  const ofFollowers = summarizeTimers({
+    ...timing,
+    timeouts: timing.timeouts.filter(({ after }) => after === "heartbeat"),
+  });
+  return {
+    ...played,
+    splitVotes: startsUs.filter(hasSplit).length,
+    ...(timers && { timers }),
+    ...(ofFollowers && { followerWaitMs: ofFollowers.shortestMs }),
+  };
 }

@@ -38,6 +38,17 @@ export function drawCloseLuck(rng: Stream, servers: number): Luck[] {
   }));
 }
 
+/**
+ * Two fair draws fall into the same one of this many parts of their range once in this many times. So a failover in
+ * which they all do stands for this many fair ones.
+ */
+export const SIMILAR_PARTS = 10;
+
+/** Returns luck for all servers that keeps their draws in one part of the range, for longer than a failover. */
+export function drawSimilarLuck(rng: Stream): Luck {
+  return { draws: 1_000, low: rng.int(0, SIMILAR_PARTS - 1) / SIMILAR_PARTS, width: 1 / SIMILAR_PARTS };
+}
+
 /** Turns a fair fraction in [0, 1) into the next value of the series. Returns undefined once that has ended. */
 export function takeUnlucky(luck: Luck, fair: number): number | undefined {
   if (luck.draws === 0) return undefined;

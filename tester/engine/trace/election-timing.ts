@@ -125,7 +125,8 @@ class TimingReader {
   private readTrigger(turn: Turn, node: Node): void {
     const { server, trigger } = turn;
     if (trigger.kind === "boot") node.wait = { after: "boot", since: trigger };
-    if (trigger.kind === "resume") node.wait = undefined;
+    // A server that sets a timer when a call fails may have been waiting for that call, and not for its timeout.
+    if (trigger.kind === "resume" || (trigger.kind === "noreply" && armsOf(turn).length > 0)) node.wait = undefined;
     const request = "call" in trigger ? this.requests.get(trigger.call) : undefined;
     if (request === undefined) return;
     if (trigger.kind === "return") this.roundTripsUs.push(trigger.atUs - request.atUs);

@@ -17,6 +17,8 @@ export interface FailoverSample {
   splitVotes: number;
   /** Absent if the run showed too little of them. */
   timers?: SeenTimers | undefined;
+  /** The shortest timeout that a heartbeat began, if the run showed one. A candidate's may be shorter. */
+  followerWaitMs?: number | undefined;
 }
 
 /** A program's timers, as its messages and changes of term show them. */

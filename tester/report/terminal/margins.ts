@@ -7,6 +7,8 @@ import { fitToWidth } from "./wrap";
 
 /** With the narrowest range that the README advises, the votes split in about 2 % and 50 % of the failovers. */
 const SPLIT_SHARE_MAX = { ordinary: 0.12, slow: 0.7 };
+/** The spread that the README advises. Votes that split despite it have another cause. */
+const SPREAD_MS = 150;
 /** The usual failover should fit into the limit this many times, so that two split votes don't miss it. */
 const ROUNDS_MIN = 3;
 /** A timeout should span this many heartbeat intervals, so that one lost heartbeat causes no election. */
@@ -22,11 +24,13 @@ function marginLine(sample: FailoverSample): Shown {
   return line`${name}: median ${Math.round(medianOf(timesMs)!)} ms, ${worst}, ${splits} split votes`;
 }
 
-function adviceOn({ links, limitMs, timesMs, splitVotes, timers }: FailoverSample): Shown | undefined {
+function adviceOn(sample: FailoverSample): Shown | undefined {
+  const { links, limitMs, timesMs, splitVotes, timers, followerWaitMs = Infinity } = sample;
   const yours = timers ? line`Your timeouts of ${shownLine(formatTimeouts(timers))}` : line`Your timeouts`;
-  if (timers?.heartbeatMs !== undefined && timers.shortestMs < HEARTBEATS_MIN * timers.heartbeatMs)
+  if (timers?.heartbeatMs !== undefined && followerWaitMs < HEARTBEATS_MIN * timers.heartbeatMs)
     return line`${yours} are close to your heartbeat interval of ${timers.heartbeatMs} ms, so one lost heartbeat can cause an election: let the shortest span three heartbeats.`;
-  if (splitVotes > SPLIT_SHARE_MAX[links] * timesMs.length)
+  const isNarrow = timers === undefined || timers.longestMs - timers.shortestMs < SPREAD_MS;
+  if (isNarrow && splitVotes > SPLIT_SHARE_MAX[links] * timesMs.length)
     return line`${yours} are so alike that the votes often split: let them vary by 150 ms or more.`;
   if (ROUNDS_MIN * medianOf(timesMs)! > limitMs)
     return line`${yours} leave the cluster without a leader for long, and little time for another round: keep them at 1,000 ms or less.`;
