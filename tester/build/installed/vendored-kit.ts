@@ -19,9 +19,9 @@ function packCheckout(checkout: string): [name: string, bytes: Buffer] {
   if (name !== "raftlab") throw new UsageError(`${checkout} is not a raftlab checkout.`);
   if (!existsSync(join(checkout, builtPath("course-kit.js"))))
     throw new UsageError(`${checkout} isn't built yet: run npm ci there.`);
-  // `make` doesn't build the site's assets, so build them here.
+  // `make` doesn't build the site's assets, so build them here. An installed package has them, and lacks this script.
   const prepare = join(checkout, builtPath("prepare-site.js"));
-  if (spawnSync(process.execPath, [prepare], { stdio: ["ignore", 2, 2] }).status !== 0)
+  if (existsSync(prepare) && spawnSync(process.execPath, [prepare], { stdio: ["ignore", 2, 2] }).status !== 0)
     throw new UsageError(`${checkout} can't build the site's assets: run npm ci there.`);
   const files = [...readFiles(checkout, listPackedFiles(checkout))];
   // This copy is written only once, so its speed matters more than repeatable bytes.
