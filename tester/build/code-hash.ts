@@ -83,7 +83,8 @@ export class CodeHasher {
   private async read(file: string): Promise<HashedModule> {
     const { hash, names, hints } = await summarize(file);
     const imports = names.map((name) => this.aliases.get(name) ?? resolveImport(name, file));
-    const versions = names.filter((_, i) => imports[i] === undefined).map((name) => versionOf(name, file));
+    const packages = names.filter((name) => !name.startsWith(".") && !this.aliases.has(name));
+    const versions = packages.map((name) => versionOf(name, file));
     return { hash: hashOf(hash, versions), imports: imports.filter((path) => path !== undefined), hints };
   }
 }
