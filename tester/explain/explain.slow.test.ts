@@ -24,6 +24,21 @@ test("a failure whose trace was over the limit says why it has no diagnosis", as
   expect(await textWithLimit(1_000_000)).not.toContain("too large");
 });
 
+test("slow failovers show their timers although the trace is too large", () => {
+  const timers = { shortestMs: 3_000, longestMs: 3_300 };
+  const failovers = {
+    links: "ordinary" as const,
+    limitMs: 5_000,
+    timesMs: [3_050, 5_000, 3_100],
+    splitVotes: 1,
+    timers,
+  };
+  const run = { ...FAILED, violation: { ...FAILED.violation!, law: "leader" }, failovers };
+  const text = explanationText({ shown: run, traceExceeds: 100 });
+  expect(text).toContain("timeouts of 3000 to 3300 ms");
+  expect(text).toContain("took 3100 ms, and 1 of 3 had split votes");
+});
+
 test("a clerk that retries forever is named although the trace is too large", async () => {
   const files = {
     "raft.ts": raftWith("getState() { return { term: 0, isLeader: false }; }"),

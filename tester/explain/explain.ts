@@ -2,8 +2,10 @@
  * Builds the report on a run, including the diagnosis of why it failed. This is the commands' only entry point to the
  * diagnosis: they explain a result here, and then pass it to report/ for printing.
  */
-import { line, shown } from "../base/text/shown";
+import { medianOf } from "../base/median";
+import { line, shown, type Shown } from "../base/text/shown";
 import { formatSeconds, type TraceEvent } from "../engine/trace/event";
+import { formatTimeouts } from "../engine/trace/failover-sample";
 import { Trace } from "../engine/trace/trace";
 import type { Violation } from "../laws/violation";
 import { findStartOfWait } from "../run/order/beginning";
@@ -118,10 +120,22 @@ function buildDiagnosedReport(
   return runReportOf(isCausedByStalls || run.stalls === undefined ? run : { ...run, stalls: undefined }, diagnosis);
 }
 
+/** A program that polls has a long trace of failovers, but its outcome has what they measured. */
+function describeFailovers({ failovers, violation }: RunOutcome): Shown[] {
+  if (failovers?.timers === undefined || violation?.law !== "leader") return [];
+  const { timers, timesMs, splitVotes } = failovers;
+  const splits = splitVotes === 0 ? line`` : line`, and ${splitVotes} of ${timesMs.length} had split votes`;
+  return [
+    line`Timers seen: timeouts of ${shown(formatTimeouts(timers))}. They should lie between 300 and 1,000 ms, and vary by 150 ms or more.`,
+    line`The median failover took ${Math.round(medianOf(timesMs) ?? 0)} ms${splits}.`,
+  ];
+}
+
 function reportWithoutTrace(run: RunOutcome): RunReport {
   const report = runReportOf(run);
   const rule = line`No diagnosis: this run's trace is too large.`;
-  const facts = run.stuckClerk === undefined ? report.failure!.facts : [shown(run.stuckClerk)];
+  const facts =
+    run.stuckClerk === undefined ? [...report.failure!.facts, ...describeFailovers(run)] : [shown(run.stuckClerk)];
   return { ...report, failure: { ...report.failure!, rule, facts } };
 }
 
