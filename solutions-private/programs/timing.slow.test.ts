@@ -3,7 +3,10 @@ import { findScenario } from "../../tester/course/registry";
 import { parseToken } from "../../tester/course/token";
 import { LoadedProgram } from "../../tester/engine/runtime/realm";
 import { countMisses } from "../../tester/engine/trace/failover-sample";
+import type { Inspected } from "../../tester/engine/trace/inspected";
+import { withRunReport } from "../../tester/explain/explain";
 import { diagnose } from "../../tester/explain/explainers";
+import { findCode } from "../../tester/explain/locate/find-code";
 import { marginLines } from "../../tester/report/terminal/margins";
 import { runOnce, type Run } from "../../tester/run/run-once";
 import { REFERENCE } from "./bank";
@@ -50,6 +53,17 @@ async function firstBroken(changes: Change[], token: string) {
   return diagnose(trace.events, outcome.violation!).broken.at(0);
 }
 
+/** Returns the code that the report on a failed first election shows. */
+async function codeShownFor(changes: Change[]) {
+  const code = await buildProgram({ ...REFERENCE, name: JSON.stringify(changes), changes }, "raft");
+  const states: Inspected[] = [];
+  const scenario = findScenario("2a", "initial-election")!;
+  const { outcome, trace } = await runOnce(new LoadedProgram(code), scenario, 1, "", { states });
+  return findCode(
+    withRunReport({ shown: outcome, trace: trace.jsonlWithin(Infinity), events: trace.events, states, code }),
+  );
+}
+
 async function marginsOf(changes: Change[]): Promise<string[]> {
   const runs = [await play(changes, "2a/failovers/1"), await play(changes, "2a/failovers-on-slow-links/1")];
   expect(runs.map(({ outcome }) => outcome.verdict)).toEqual(["pass", "pass"]);
@@ -58,6 +72,9 @@ async function marginsOf(changes: Change[]): Promise<string[]> {
     Infinity,
   );
 }
+
+/** The first election is in time, and the next isn't. */
+const WAITS_LONG: Change = { find: DRAW, replace: "(this.currentTerm === 0 ? 3500 : 5500) + Math.random() * 300" };
 
 const SLOW = "2a/failovers-on-slow-links/1";
 const DIFFER = "timeouts-differ";
@@ -71,7 +88,16 @@ test.each([
   ["long timeouts", timeouts(3000, 3300), "2a/failovers/1", LONG, /too long\. After one split vote/, true],
   ["short timeouts", timeouts(50, 90), "2a/initial-election/1", SHORT, /a heartbeat every 100 ms$/, true],
   ["short timeouts, polled", [...timeouts(40, 80), ...POLLS], "2a/initial-election/1", SHORT, /^The timeout is/, false],
-  ["rare heartbeats", [heartbeats(500)], "2a/heartbeats/1", SHORT, /a heartbeat every 500 ms$/, false],
+  [
+    "rare heartbeats",
+    [heartbeats(500)],
+    "2a/heartbeats/1",
+    SHORT,
+    /^The heartbeats are too rare.*every 500 ms$/,
+    false,
+  ],
+  ["timeouts in seconds", timeouts(0.3, 0.6), "2a/servers-in-step/1", SHORT, /^The timeout is far too short/, true],
+  ["long timeouts, polled", [WAITS_LONG, ...POLLS], "2a/re-election/1", LONG, /too long/, false],
   ["timeouts below a round trip", [...timeouts(30, 55), heartbeats(10)], SLOW, SHORT, /a round trip of/, true],
 ])("the diagnosis names the mistake of %s", async (_, changes, token, rule, what, hasPlace) => {
   const broken = await firstBroken(changes, token);
@@ -139,6 +165,46 @@ test("votes that split although the timeouts vary widely get no advice to vary t
   expect(marginLines([{ verdict: "pass", runs: [run] }], Infinity)).toHaveLength(1);
 });
 
+test("rare heartbeats get the advice to send more, not to wait longer", async () => {
+  const margins = await marginsOf([...timeouts(1500, 2500), heartbeats(1200)]);
+  expect(margins[2]).toMatch(/: send a heartbeat about every 100 ms\.$/);
+});
+
+test("an interval that is running isn't said to have set no timer", async () => {
+  const shown = await codeShownFor([
+    { find: "this.heartbeatTimer = setTimeout(() => this.heartbeat(), HEARTBEAT_MS);", replace: "" },
+    {
+      find: "clearTimeout(this.electionTimer);\n    this.heartbeat();",
+      replace: `clearTimeout(this.electionTimer);
+    this.heartbeat();
+    this.heartbeatTimer = setInterval(() => this.heartbeat(), 400);`,
+    },
+    // Only the timeouts after the first second are shorter than the interval.
+    { find: DRAW, replace: "(Date.now() - BOOT_MS < 1000 ? 450 : 310) + Math.random() * 80" },
+    { find: "const HEARTBEAT_MS", replace: "const BOOT_MS = Date.now();\nconst HEARTBEAT_MS" },
+  ]);
+  expect(JSON.stringify(shown)).toContain("waits for the 400 ms interval");
+});
+
+test("a heartbeat that resets no timer doesn't frame the helper that adopts higher terms", async () => {
+  const helper = {
+    find: `if (args.term > this.currentTerm) this.becomeFollower(args.term);
+    this.role = "follower";
+    this.resetElectionTimer();
+    return true;`,
+    replace: `this.see(args.term);
+    this.role = "follower";
+    return true;
+  }
+  private see(term: number): void {
+    if (term <= this.currentTerm) return;
+    if (this.role === "leader") this.resetElectionTimer();
+    this.becomeFollower(term);`,
+  };
+  const { site } = await codeShownFor([helper]);
+  expect(site?.source[site.line - 1].trim()).toBe(`this.role = "follower";`);
+});
+
 test("good timers get their margins, and no advice", async () => {
   expect(await marginsOf([])).toEqual([
     expect.stringMatching(/^100 failovers: median \d{3} ms, worst \d+ ms \(limit 5 s\), .* split votes$/),
@@ -147,8 +213,8 @@ test("good timers get their margins, and no advice", async () => {
 });
 
 test.each([
-  [300, 350, /^Advice: Your timeouts of 300 to 350 ms .* vary by 150 ms or more\.$/],
-  [110, 200, /^Advice: .* heartbeat interval of 100 ms/],
+  [300, 350, /^Advice: Your timeouts of 300 to 350 ms .* vary by 150 ms or more, between 300 and 1,000 ms\.$/],
+  [110, 200, /^Advice: .* heartbeat interval of 100 ms.*: keep the timeouts between 300 and 1,000 ms\.$/],
   [2000, 2300, /^Advice: .* 1,000 ms or less\.$/],
 ])("timeouts of %i to %i ms pass, with advice", async (from, to, advice) => {
   expect((await marginsOf(timeouts(from, to))).slice(2)).toEqual([expect.stringMatching(advice)]);

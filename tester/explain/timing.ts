@@ -36,7 +36,7 @@ export const TIMING_RULES = {
   ),
   "timeouts-outlast-heartbeats": rule(
     "Raft §5.6",
-    "even the shortest timeout must span several heartbeats and round trips: 300 ms or more, with a heartbeat every 100 ms",
+    "several heartbeats and round trips must fit into each timeout, so send a heartbeat about every 100 ms, and wait 300 to 1,000 ms",
   ),
   "timeouts-fit-the-limit": rule(
     "Raft §5.6",
@@ -46,6 +46,8 @@ export const TIMING_RULES = {
 
 /** The demands that timers alone can break. */
 const ELECTION_DEMANDS: readonly string[] = ["leader", "calm", "same-term"];
+/** With timeouts below this, a server may exceed its budget of terms. */
+const RACING_US = 20_000;
 
 /** The end of a failed run. */
 interface Scene extends ElectionTiming {
@@ -97,12 +99,23 @@ function findTooShort(scene: Scene): Verdict | undefined {
   );
   if (witness !== undefined) {
     const { server, timeout } = witness;
-    const what = `The timeout is shorter than the heartbeats. ${name(server)} ran for leader ${ms(timeout!.lengthUs)} after a heartbeat, before the next one`;
-    return { rule, witness, what, isUnplaced: rangeOf(timeouts)[0] >= SHORTEST_US / 2 };
+    const [shortestUs] = rangeOf(timeouts);
+    const mistake =
+      shortestUs >= SHORTEST_US ? "The heartbeats are too rare" : "The timeout is shorter than the heartbeats";
+    const what = `${mistake}. ${name(server)} ran for leader ${ms(timeout!.lengthUs)} after a heartbeat, before the next one`;
+    return { rule, witness, what, isUnplaced: shortestUs >= SHORTEST_US / 2 };
   }
   if (attempts.length < SPLITS_MIN || rangeOf(timeouts)[1] >= roundTripUs) return undefined;
   const what = `The timeout is shorter than a round trip of ${ms(roundTripUs)}, so candidates give up before their votes arrive`;
   return { rule, witness: attempts.at(-1)!, what };
+}
+
+/** Finds timeouts so short that the terms race. The first one shows that the servers don't just skip a longer wait. */
+function findRacingTerms({ candidacies, timeouts, name }: Scene): Verdict | undefined {
+  const [witness] = candidacies;
+  if (witness?.timeout?.after !== "boot" || rangeOf(timeouts)[1] >= RACING_US) return undefined;
+  const what = `The timeout is far too short: timers count in milliseconds. ${name(witness.server)} ran for leader ${ms(witness.timeout.lengthUs)} after it started`;
+  return { rule: "timeouts-outlast-heartbeats", witness, what };
 }
 
 /** Finds votes that split in most rounds, between servers whose timeouts hardly differ. */
@@ -139,6 +152,15 @@ function findTooLong({ candidacies, attempts, recentSplits, timeouts, waitedUs }
   return { rule: "timeouts-fit-the-limit", witness: candidacies.at(-1)!, what: `The timeout is too long. ${happened}` };
 }
 
+/** A program that polls may show no timeout except its first: a long silence of all servers, which a candidacy ends. */
+function findLongFirstTimeout(events: readonly TraceEvent[], [first]: readonly Candidacy[]): Timeout[] {
+  if (first === undefined) return [];
+  const before = events.slice(0, first.fire.n);
+  if (before.some(({ kind }) => kind === "send" || kind === "pause")) return [];
+  const lengthUs = first.fire.atUs - before.findLast(({ kind }) => kind === "boot")!.atUs;
+  return lengthUs > LONGEST_US ? [{ server: first.server, lengthUs, after: "boot" }] : [];
+}
+
 function sceneOf(events: readonly TraceEvent[], violation: Violation): Scene {
   const timing = readElectionTiming(events);
   const sinceUs = violation.law === "leader" ? (findStartOfWait(events)?.atUs ?? violation.atUs) : violation.atUs;
@@ -147,6 +169,7 @@ function sceneOf(events: readonly TraceEvent[], violation: Violation): Scene {
   const splits = protocolIn(events).differences?.takesTurns === undefined ? timing.splits : [];
   return {
     ...timing,
+    timeouts: timing.timeouts.length > 0 ? timing.timeouts : findLongFirstTimeout(events, timing.candidacies),
     violation,
     name: (server) => nameIn(events[0] as EventOf<"run">, server),
     waitedUs: violation.atUs - sinceUs,
@@ -157,10 +180,14 @@ function sceneOf(events: readonly TraceEvent[], violation: Violation): Scene {
 
 /** Returns the rule of timing that a failed run breaks, if its timers explain the failure. */
 export function findTimingMistake(events: readonly TraceEvent[], violation: Violation): Broken | undefined {
-  if (!ELECTION_DEMANDS.includes(violation.law)) return undefined;
+  const last = events.at(violation.n);
+  const isRacing = last?.kind === "overrun" && last.budget === "terms";
+  if (!isRacing && !ELECTION_DEMANDS.includes(violation.law)) return undefined;
   const scene = sceneOf(events, violation);
   if (scene.timeouts.length === 0) return undefined;
-  const verdict = findTooShort(scene) ?? findSplitVotes(scene) ?? findTooLong(scene);
+  const verdict = isRacing
+    ? findRacingTerms(scene)
+    : (findTooShort(scene) ?? findSplitVotes(scene) ?? findTooLong(scene));
   if (verdict === undefined) return undefined;
   const { server, fire, timeout } = verdict.witness;
   return {

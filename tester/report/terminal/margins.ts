@@ -13,6 +13,9 @@ const SPREAD_MS = 150;
 const ROUNDS_MIN = 3;
 /** A timeout should span this many heartbeat intervals, so that one lost heartbeat causes no election. */
 const HEARTBEATS_MIN = 2;
+/** The heartbeat interval and the shortest timeout that the README advises. */
+const HEARTBEAT_MS = 100;
+const SHORTEST_MS = 300;
 
 function marginLine(sample: FailoverSample): Shown {
   const { links, limitMs, timesMs, splitVotes } = sample;
@@ -24,14 +27,22 @@ function marginLine(sample: FailoverSample): Shown {
   return line`${name}: median ${Math.round(medianOf(timesMs)!)} ms, ${worst}, ${splits} split votes`;
 }
 
+/** Names the timer that is outside the README's advice. Stretching the other to match could miss the limit. */
+function remedyForLostHeartbeat(shortestMs: number, heartbeatMs: number): Shown {
+  const beat = line`send a heartbeat about every ${HEARTBEAT_MS} ms`;
+  const wait = line`keep the timeouts between ${SHORTEST_MS} and 1,000 ms`;
+  if (shortestMs >= SHORTEST_MS) return beat;
+  return HEARTBEATS_MIN * heartbeatMs > SHORTEST_MS ? line`${beat}, and ${wait}` : wait;
+}
+
 function adviceOn(sample: FailoverSample): Shown | undefined {
   const { links, limitMs, timesMs, splitVotes, timers, followerWaitMs = Infinity } = sample;
   const yours = timers ? line`Your timeouts of ${shownLine(formatTimeouts(timers))}` : line`Your timeouts`;
   if (timers?.heartbeatMs !== undefined && followerWaitMs < HEARTBEATS_MIN * timers.heartbeatMs)
-    return line`${yours} are close to your heartbeat interval of ${timers.heartbeatMs} ms, so one lost heartbeat can cause an election: let the shortest span three heartbeats.`;
+    return line`${yours} are close to your heartbeat interval of ${timers.heartbeatMs} ms, so one lost heartbeat can cause an election: ${remedyForLostHeartbeat(followerWaitMs, timers.heartbeatMs)}.`;
   const isNarrow = timers === undefined || timers.longestMs - timers.shortestMs < SPREAD_MS;
   if (isNarrow && splitVotes > SPLIT_SHARE_MAX[links] * timesMs.length)
-    return line`${yours} are so alike that the votes often split: let them vary by 150 ms or more.`;
+    return line`${yours} are so alike that the votes often split: let them vary by 150 ms or more, between 300 and 1,000 ms.`;
   if (ROUNDS_MIN * medianOf(timesMs)! > limitMs)
     return line`${yours} leave the cluster without a leader for long, and little time for another round: keep them at 1,000 ms or less.`;
   return undefined;
