@@ -5,47 +5,49 @@
 import { groupBy } from "../base/group-by";
 import { counted } from "../base/text/counted";
 import { formatChangeLines } from "../grade/changes/change-text";
-import { isPenalizedTwice, type Step } from "./plan";
+import { isPenalizedTwice, type Decision } from "./plan";
 import type { Assignment, Cell, Mark } from "./service";
 
-type MarkedStep = Extract<Step, { mark: Mark }>;
+type MarkedDecision = Extract<Decision, { mark: Mark }>;
 
 /** Two students may have the same name. */
 function labelOf({ name, login, id, user }: Cell): string {
   return `${name} (${login.replace(/@.*/, "") || id || `user ${user}`})`;
 }
 
-function labelsOf(steps: readonly Step[]): string {
-  return steps.map(({ cell }) => labelOf(cell)).join(", ");
+function labelsOf(decisions: readonly Decision[]): string {
+  return decisions.map(({ cell }) => labelOf(cell)).join(", ");
 }
 
-function stepsOfKind(steps: readonly Step[], kind: MarkedStep["kind"]): MarkedStep[] {
-  return steps.filter((step): step is MarkedStep => step.kind === kind);
+function ofKind(decisions: readonly Decision[], kind: MarkedDecision["kind"]): MarkedDecision[] {
+  return decisions.filter((decision): decision is MarkedDecision => decision.kind === kind);
 }
 
-function leftAloneLines(heading: string, steps: readonly Step[]): string[] {
-  const lines = steps.flatMap((step) => ("why" in step ? [`  ${labelOf(step.cell)} ${step.why}.`] : []));
-  const advice = steps.some((step) => "isStale" in step)
+function leftAloneLines(heading: string, decisions: readonly Decision[]): string[] {
+  const lines = decisions.flatMap((decision) =>
+    "why" in decision ? [`  ${labelOf(decision.cell)} ${decision.why}.`] : [],
+  );
+  const advice = decisions.some((decision) => "isStale" in decision)
     ? ["To grade what has changed, download and grade again."]
     : [];
   return lines.length === 0 ? [] : [`${heading}:`, ...lines, ...advice];
 }
 
 /** Says why a grade is sent, unless its new points do. */
-function causesOf({ cell, mark }: MarkedStep): string[] {
+function causesOf({ cell, mark }: MarkedDecision): string[] {
   if (mark.points === undefined) return ["the deadline has moved"];
   if (cell.points === mark.points) return [cell.pages.at(-1) === mark.page?.name ? "repair" : "new page"];
   return cell.version === "" && mark.points === 0 ? ["nothing handed in"] : [];
 }
 
-export function planLines(plan: readonly Step[]): string[] {
-  const changes = stepsOfKind(plan, "send").map((step) => {
-    const { cell, mark } = step;
-    return { who: labelOf(cell), before: cell.points, after: mark.points, inputs: causesOf(step), notes: [] };
+export function planLines(plan: readonly Decision[]): string[] {
+  const changes = ofKind(plan, "send").map((decision) => {
+    const { cell, mark } = decision;
+    return { who: labelOf(cell), before: cell.points, after: mark.points, inputs: causesOf(decision), notes: [] };
   });
   const heading = changes.length === 0 ? "Nothing to upload" : `${counted(changes.length, "grade")} to upload`;
   const absent = plan.filter(({ kind }) => kind === "no submission");
-  const same = stepsOfKind(plan, "same");
+  const same = ofKind(plan, "same");
   return [
     ...formatChangeLines({ isFirst: false, heading, shared: [], changes }),
     ...leftAloneLines("Left alone", plan),
@@ -55,27 +57,29 @@ export function planLines(plan: readonly Step[]): string[] {
   ];
 }
 
-function waitingPageLines(plan: readonly Step[]): string[] {
+function waitingPageLines(plan: readonly Decision[]): string[] {
   const waiting = plan.filter(
-    (step) => "mark" in step && step.mark.keepsFeedback && step.cell.pages.at(-1) !== step.mark.page?.name,
+    (decision) =>
+      "mark" in decision && decision.mark.keepsFeedback && decision.cell.pages.at(-1) !== decision.mark.page?.name,
   );
   return [...groupBy(waiting, ({ cell }) => cell.pageWaitsUntil)].map(
-    ([until, steps]) => `${counted(steps.length, "page waits", "pages wait")} until ${until}. Then upload again.`,
+    ([until, decisions]) =>
+      `${counted(decisions.length, "page waits", "pages wait")} until ${until}. Then upload again.`,
   );
 }
 
-function visibilityLines(sent: readonly Step[]): string[] {
-  return [...groupBy(sent, ({ cell }) => cell.hiddenUntil)].map(([until, steps]) => {
-    if (until !== undefined) return `${counted(steps.length, "grade stays", "grades stay")} hidden until ${until}.`;
-    return steps.length === sent.length
+function visibilityLines(sent: readonly Decision[]): string[] {
+  return [...groupBy(sent, ({ cell }) => cell.hiddenUntil)].map(([until, decisions]) => {
+    if (until !== undefined) return `${counted(decisions.length, "grade stays", "grades stay")} hidden until ${until}.`;
+    return decisions.length === sent.length
       ? "Students see these grades at once."
-      : `These students see their grades at once: ${labelsOf(steps)}.`;
+      : `These students see their grades at once: ${labelsOf(decisions)}.`;
   });
 }
 
 /** Returns what the instructor should know before she agrees. */
-export function cautionLines(plan: readonly Step[], assignment: Assignment): string[] {
-  const sent = stepsOfKind(plan, "send");
+export function cautionLines(plan: readonly Decision[], assignment: Assignment): string[] {
+  const sent = ofKind(plan, "send");
   const waived = sent.filter(({ cell, mark }) => isPenalizedTwice(cell, mark)).length;
   const charged = sent.filter(({ cell, mark }) => cell.isPenalized && !mark.isFinal).length;
   const policy = [
@@ -87,8 +91,8 @@ export function cautionLines(plan: readonly Step[], assignment: Assignment): str
   return [...assignment.cautions, ...policy.filter((each) => each !== false), ...visibilityLines(sent)];
 }
 
-export function outcomeLines(outcomes: readonly Step[]): string[] {
-  const uploaded = outcomes.filter((step) => !("why" in step)).map(({ cell }) => cell);
+export function outcomeLines(outcomes: readonly Decision[]): string[] {
+  const uploaded = outcomes.filter((decision) => !("why" in decision)).map(({ cell }) => cell);
   const changed = uploaded.filter(
     ({ points, counted }) => counted !== undefined && Math.abs(counted - points!) > 0.005,
   );

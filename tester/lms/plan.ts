@@ -33,7 +33,7 @@ export interface Upload {
 }
 
 /** What the upload does for one student. */
-export type Step = { cell: Cell } &
+export type Decision = { cell: Cell } &
   /** `same`: the platform already has her mark. */
   (
     | { kind: "send" | "same"; mark: Mark }
@@ -48,7 +48,7 @@ function keeping({ points }: Cell): string {
   return points === undefined ? "" : `, and keeps ${points}`;
 }
 
-export function decide(reading: Cell, upload: Upload): Step {
+export function decide(reading: Cell, upload: Upload): Decision {
   const cell = upload.log.complete(reading);
   const { facts = { version: "" }, mark, isWithheld } = upload.results.get(cell.user) ?? {};
   if (cell.isExcused) return { cell, kind: "left", why: "is excused" };
@@ -78,7 +78,7 @@ function markIfMissing(cell: Cell, upload: Upload): Mark | undefined {
   return (points ?? parsePageName(cell.pages.at(-1))?.points) === 0 ? NO_GRADE : undefined;
 }
 
-function decideWithoutGrade(cell: Cell, upload: Upload): Step {
+function decideWithoutGrade(cell: Cell, upload: Upload): Decision {
   const { points } = cell;
   const hasNothing = cell.version === "" && !cell.isOutsider;
   const mark = hasNothing ? markIfMissing(cell, upload) : undefined;
@@ -89,7 +89,7 @@ function decideWithoutGrade(cell: Cell, upload: Upload): Step {
   return { cell, kind: "left", why: `isn't known as an author of the team's work${keeping(cell)}: see --match` };
 }
 
-function decideOnMark(cell: Cell, wanted: Mark, upload: Upload): Step {
+function decideOnMark(cell: Cell, wanted: Mark, upload: Upload): Decision {
   const { points, pageWaitsUntil } = cell;
   const mark = { ...wanted, keepsFeedback: pageWaitsUntil !== undefined };
   if (isDelivered(cell, mark)) return { cell, kind: "same", mark };
@@ -143,19 +143,22 @@ function isDelivered(cell: Cell, mark: Mark): boolean {
 }
 
 /** Decides for each student, and holds those whose grade depends on a teammate's cell. */
-export function planUpload(cells: readonly Cell[], upload: Upload): Step[] {
-  const steps = cells.map((cell) => decide(cell, upload));
-  const submissionOf = ({ cell }: Step): string | undefined => upload.results.get(cell.user)?.submission;
-  const stale = new Set(steps.filter((step) => "isStale" in step).map(submissionOf));
-  const groups = groupBy(steps, ({ cell }) => cell.group);
-  return steps.map((step): Step => {
-    const { cell } = step;
-    if (step.kind !== "send") return step;
+export function planUpload(cells: readonly Cell[], upload: Upload): Decision[] {
+  const decisions = cells.map((cell) => decide(cell, upload));
+  const submissionOf = ({ cell }: Decision): string | undefined => upload.results.get(cell.user)?.submission;
+  const stale = new Set(decisions.filter((decision) => "isStale" in decision).map(submissionOf));
+  const groups = groupBy(decisions, ({ cell }) => cell.group);
+  return decisions.map((decision): Decision => {
+    const { cell } = decision;
+    if (decision.kind !== "send") return decision;
     // A team gets the latest deadline of its members.
-    if (submissionOf(step) !== undefined && stale.has(submissionOf(step)))
+    if (submissionOf(decision) !== undefined && stale.has(submissionOf(decision)))
       return { cell, kind: "held", why: `has a teammate whose facts have changed${keeping(cell)}`, isStale: true };
-    const isSafe = cell.group === undefined || groups.get(cell.group)!.every((each) => mayShare(each, step.mark, cell));
-    return isSafe ? step : { cell, kind: "held", why: `doesn't get ${step.mark.points ?? "a change"}: ${ONE_GRADE}` };
+    const isSafe =
+      cell.group === undefined || groups.get(cell.group)!.every((each) => mayShare(each, decision.mark, cell));
+    return isSafe
+      ? decision
+      : { cell, kind: "held", why: `doesn't get ${decision.mark.points ?? "a change"}: ${ONE_GRADE}` };
   });
 }
 
@@ -166,7 +169,7 @@ export const ONE_GRADE =
  * Whether it is harmless that sending `mark` for `cell` also writes it for this teammate. The platform skips an excused
  * teammate, unless the write also waives the late policy, which would end her excuse.
  */
-function mayShare(teammate: Step, mark: Mark, cell: Cell): boolean {
+function mayShare(teammate: Decision, mark: Mark, cell: Cell): boolean {
   if (teammate.cell.isExcused) return !isPenalizedTwice(cell, mark);
   if (teammate.kind === "no submission") return mark.points === undefined && teammate.cell.points === undefined;
   return "mark" in teammate && teammate.mark.points === mark.points;

@@ -6,7 +6,7 @@ import { CLASS_FILE, parseClassFile, type ClassFile } from "../grade/platforms/d
 import { downloadClass, type DownloadResult } from "./download";
 import { withService } from "./open-service";
 import { pageName } from "./page-name";
-import { planUpload, type Result, type Step } from "./plan";
+import { planUpload, type Result, type Decision } from "./plan";
 import { cautionLines } from "./plan-text";
 import { SentLog } from "./sent-log";
 import { uploadMarks } from "./upload";
@@ -58,7 +58,7 @@ export function upload(
   url: string,
   { out, results }: Graded,
   whileAsking?: () => void,
-): Promise<{ plan: Step[]; outcomes: Step[]; cautions: string[] }> {
+): Promise<{ plan: Decision[]; outcomes: Decision[]; cautions: string[] }> {
   return withService(url, QUICK, async (session) => {
     const { assignment } = session.service;
     const context = { assignment, results, log: new SentLog(out) };
@@ -73,8 +73,10 @@ export function readSettings(url: string): Promise<{ obstacles: string[]; cautio
   return withService(url, QUICK, ({ service }) => Promise.resolve(service.assignment));
 }
 
-/** Returns each step's reason, or else its kind, by the student's login or name. */
-export function inWords(steps: readonly Step[]): Record<string, string> {
-  const keyOf = ({ cell: { name, login } }: Step): string => login.replace(/@.*/, "") || name;
-  return Object.fromEntries(steps.map((step) => [keyOf(step), "why" in step ? step.why : step.kind]));
+/** Returns each decision's reason, or else its kind, by the student's login or name. */
+export function inWords(decisions: readonly Decision[]): Record<string, string> {
+  const keyOf = ({ cell: { name, login } }: Decision): string => login.replace(/@.*/, "") || name;
+  return Object.fromEntries(
+    decisions.map((decision) => [keyOf(decision), "why" in decision ? decision.why : decision.kind]),
+  );
 }

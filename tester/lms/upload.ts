@@ -7,11 +7,11 @@ import { Failures } from "./failures";
 import { mapInParallel } from "./in-parallel";
 import type { Session } from "./open-service";
 import { pointsOnPage } from "./page-name";
-import { decide, planUpload, type Step, type Upload } from "./plan";
+import { decide, planUpload, type Decision, type Upload } from "./plan";
 import type { Cell, Mark, OnProgress } from "./service";
 
 /**
- * Sends the planned grades, and returns a new `Step` for each of those students. Its kind is `same` only if a fresh
+ * Sends the planned grades, and returns a new `Decision` for each of those students. Its kind is `same` only if a fresh
  * reading shows that the platform has her mark (her points and report page). A failure gives the kind `held`, with its
  * reason.
  *
@@ -19,10 +19,10 @@ import type { Cell, Mark, OnProgress } from "./service";
  */
 export async function uploadMarks(
   session: Session,
-  plan: readonly Step[],
+  plan: readonly Decision[],
   upload: Upload,
   onProgress: OnProgress,
-): Promise<Step[]> {
+): Promise<Decision[]> {
   const lock = upload.log.lock();
   try {
     return await sendAll(session, plan, upload, onProgress);
@@ -33,23 +33,26 @@ export async function uploadMarks(
 
 async function sendAll(
   session: Session,
-  plan: readonly Step[],
+  plan: readonly Decision[],
   upload: Upload,
   onProgress: OnProgress,
-): Promise<Step[]> {
+): Promise<Decision[]> {
   const cells = plan.filter(({ kind }) => kind === "send").map(({ cell }) => cell);
   const failures = new Failures();
-  const outcomes = new Map<string, Step>();
+  const outcomes = new Map<string, Decision>();
   // Members of a group take turns, because each one's write changes the others' cells.
   await mapInParallel([...groupBy(cells, (cell) => cell.group ?? cell).values()], async (members) => {
     const group = plan.map(({ cell }) => cell).filter(({ group }) => group !== undefined && group === members[0].group);
-    let checked: Promise<Step[]> | undefined;
+    let checked: Promise<Decision[]> | undefined;
     for (const cell of members) {
       try {
-        const step = (await (checked ??= checkGroup(session, group, upload))).find(
+        const decision = (await (checked ??= checkGroup(session, group, upload))).find(
           (each) => each.cell.user === cell.user,
         );
-        outcomes.set(cell.user, step && step.kind !== "send" ? step : await deliver(session, cell.user, upload));
+        outcomes.set(
+          cell.user,
+          decision && decision.kind !== "send" ? decision : await deliver(session, cell.user, upload),
+        );
       } catch (error) {
         outcomes.set(cell.user, { cell, kind: "held", why: `failed: ${failures.explain(error)}` });
       }
@@ -60,15 +63,15 @@ async function sendAll(
 }
 
 /** Plans again for a group that gets one grade. The first write gives all members their points, so all are logged. */
-async function checkGroup({ service }: Session, group: readonly Cell[], upload: Upload): Promise<Step[]> {
-  const steps = planUpload(await mapInParallel(group, ({ user }) => service.readCell(user)), upload);
-  for (const step of steps)
-    if (step.kind === "send") upload.log.add({ user: step.cell.user, page: step.mark.page?.name ?? "" });
-  return steps;
+async function checkGroup({ service }: Session, group: readonly Cell[], upload: Upload): Promise<Decision[]> {
+  const decisions = planUpload(await mapInParallel(group, ({ user }) => service.readCell(user)), upload);
+  for (const decision of decisions)
+    if (decision.kind === "send") upload.log.add({ user: decision.cell.user, page: decision.mark.page?.name ?? "" });
+  return decisions;
 }
 
 /** Every try starts by reading, so a write whose answer was lost isn't repeated. */
-function deliver({ service, retry }: Session, user: string, upload: Upload): Promise<Step> {
+function deliver({ service, retry }: Session, user: string, upload: Upload): Promise<Decision> {
   return retry(async () => {
     const before = decide(await service.readCell(user), upload);
     if (before.kind !== "send") return before;
