@@ -29,5 +29,19 @@ export default scenario(
     cluster.disconnect(leader);
     if (others.length === 0) cluster.resume(paused);
     await demands.calm(ELECTION_GRACE_MS);
+
+    // A follower that has come back must count for the majority again, without an election in between.
+    cluster.heal();
+    if (others.length > 0) cluster.resume(paused);
+    await cluster.sleep(AWAY_MS);
+    const [returning, ...staying] = cluster.rng.shuffle(cluster.except(await demands.leader()));
+    cluster.disconnect(returning);
+    await cluster.sleep(ELECTION_GRACE_MS);
+    cluster.reconnect(returning);
+    await cluster.sleep(AWAY_MS);
+    const last = await demands.calm(0);
+    const leaving = staying.filter((id) => id !== last).slice(0, cluster.size - cluster.majority);
+    cluster.disconnect(...leaving);
+    await demands.keeps(last, ELECTION_GRACE_MS);
   },
 );
