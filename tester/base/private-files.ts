@@ -31,7 +31,7 @@ export const PRIVATE_NAMES: readonly string[] = [
   "/*.xlsx",
   "/*.ods",
   "/*.zip",
-  "/salt.txt",
+  "salt.txt*",
   "/.env",
 ];
 

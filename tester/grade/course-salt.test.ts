@@ -37,7 +37,7 @@ describe("a course", () => {
     const { "salt.txt": saved, ...others } = filesIn(mockRoot);
     expect([isSalt(salt), courseSalt(), saved]).toEqual([true, salt, `${salt}\n`]);
     expect(statSync(saltFile()).mode & 0o222).toBe(0);
-    expect(others[".gitignore"]).toContain("\n/salt.txt\n");
+    expect(others[".gitignore"]).toContain("\nsalt.txt*\n");
     expect(others["salt.fingerprint"]).toContain(fingerprintOfSalt(salt));
     expect(Object.values(others).join()).not.toContain(salt);
   });
