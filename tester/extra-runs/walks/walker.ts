@@ -148,7 +148,7 @@ export async function searchByWalks(
   /** The cost of each walk so far, by its edits. */
   const costs = new Map<string, number>();
   let failed: Run | undefined;
-  const playWalk = async (edit: EditOf<"walk">): Promise<number> => {
+  const tryWalk = async (edit: EditOf<"walk">): Promise<number> => {
     // Bypass `runOnce`, since a passing walk needs no outcome or trace hash.
     const edits = printEdits([edit]);
     if (costs.has(edits)) return costs.get(edits)!;
@@ -165,10 +165,10 @@ export async function searchByWalks(
   const search = async (tier: WalkOptions["walks"]): Promise<void> => {
     const rng = randomnessOf(seed).stream("search");
     for (let budgetLeft = budgetOf(test, tier); budgetLeft > 0 && failed === undefined;)
-      budgetLeft -= await playWalk(drawWalk(test, rng));
+      budgetLeft -= await tryWalk(drawWalk(test, rng));
     for (const size of extremeSizes(test))
-      if (failed === undefined) await playWalk(drawSmallWalk(test, rng.restart(size), [size]));
-    for (const edit of largestWalks(test, rng.restart(0, 1), tier)) if (failed === undefined) await playWalk(edit);
+      if (failed === undefined) await tryWalk(drawSmallWalk(test, rng.restart(size), [size]));
+    for (const edit of largestWalks(test, rng.restart(0, 1), tier)) if (failed === undefined) await tryWalk(edit);
   };
   await search(options.walks);
   // A walk or an audit broke a law without harm. Play the grade's larger budget, to see whether that would cost points.
