@@ -5,7 +5,8 @@
 import { runEvent } from "../engine/trace/run-event.fixture";
 import fc from "fast-check";
 import type { Diagnosis } from "../explain/diagnosis";
-import { formatClassFiles, FORMAT_NAMES, type FormatContext } from "../grade/formats/formats";
+import { formatClassFiles } from "../grade/formats/class-files";
+import { FORMAT_NAMES, type FormatContext } from "../grade/formats/formats";
 import { gradesCsv } from "../grade/formats/grades-csv";
 import { renderClassPage } from "../grade/pages/class-page";
 import { renderStudentPage } from "../grade/pages/student-page";

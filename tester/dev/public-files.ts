@@ -192,7 +192,6 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
     "roster/table/person",
     "roster/table/times",
     "students/adjustments/class-list",
-    "students/own-grade",
     "students/published",
     "students/row",
     "students/table",

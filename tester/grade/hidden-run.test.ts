@@ -1,7 +1,8 @@
 import fc from "fast-check";
 import { FAILED, resultWith, VIOLATION } from "../run/result.fixture";
 import { explainFailure } from "./execute/failure";
-import { formatClassFiles, FORMAT_NAMES, type FormatContext } from "./formats/formats";
+import { formatClassFiles } from "./formats/class-files";
+import { FORMAT_NAMES, type FormatContext } from "./formats/formats";
 import { withoutHiddenRuns, failedOnHiddenSeed } from "./hidden";
 import { renderReportFiles, withoutNames } from "./pages/reports";
 import { renderStudentPage } from "./pages/student-page";

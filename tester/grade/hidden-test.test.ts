@@ -1,4 +1,5 @@
-import { formatClassFiles, FORMAT_NAMES, formatGrade, buildFormatContext } from "./formats/formats";
+import { formatClassFiles } from "./formats/class-files";
+import { FORMAT_NAMES, formatGrade, buildFormatContext } from "./formats/formats";
 import type { Visibility } from "./formats/gradescope";
 import { faultGrade, gradeSoFar } from "./execute/unit";
 import { FAILED_TEST, gradeWith, labWith, testWith } from "./grade.fixture";

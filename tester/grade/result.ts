@@ -13,7 +13,7 @@ import { sumBy } from "../base/sum";
 import { deductionSchema, problemSchema, thoroughnessSchema, violationSchema } from "../report/results-schema";
 import { curveSchema } from "../report/performance/curve";
 import { provenanceSchema } from "./provenance";
-import { studentSchema, type Student } from "./student";
+import { studentKey, studentSchema, type Student } from "./student";
 import { FAMILIES } from "../score/families";
 import { roundPoints } from "../score/round-points";
 import type { Adjustment, Lateness } from "../score/corrections";
@@ -445,4 +445,9 @@ export function exitCodeOf(grades: readonly Grade[]): number {
   const hasFault = grades.some(({ labs }) => labs.some(({ status, isOpen }) => status === "fault" && !isOpen));
 
   return hasFault ? EXIT.testerError : !grades.every(isGraded) || grades.some(isUnsettled) ? EXIT.unknown : EXIT.pass;
+}
+
+/** Returns the name under which a grade's page is filed. No submission's name has a slash. */
+export function pageNameOf({ submission, member }: Grade): string {
+  return member === undefined ? submission : `${submission}/${studentKey(member)}`;
 }

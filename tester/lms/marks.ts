@@ -2,9 +2,8 @@
 import type { History } from "../grade/changes/history";
 import { changeNotice } from "../grade/pages/feedback/change-notice";
 import { standalonePage } from "../grade/pages/standalone-page";
-import type { Grade } from "../grade/result";
+import { pageNameOf, type Grade } from "../grade/result";
 import { scalePoints, sheetLines, sheetOf } from "../grade/sheet";
-import { pageNameOf } from "../grade/students/own-grade";
 import { todayIn } from "../grade/time/zone";
 import { renderDocument } from "../report/markup";
 import { pageName } from "./page-name";

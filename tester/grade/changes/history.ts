@@ -4,8 +4,8 @@
  */
 import * as z from "zod";
 import { indexBy } from "../../base/group-by";
-import type { Grade } from "../result";
-import { pageNameOf, splitByMember } from "../students/own-grade";
+import { pageNameOf, type Grade } from "../result";
+import { splitByMember } from "../students/own-grade";
 import type { Change, ChangeList } from "./change-list";
 
 const texts = z.array(z.string());

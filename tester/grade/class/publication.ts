@@ -20,27 +20,21 @@ import { deadlineInWords } from "../rules";
 import { type RememberedOptions, MEMORY_FILE, formatMemoryFile } from "../folder/memory-file";
 import type { SubmissionCopies, EarlierGrading } from "../folder/graded-folder";
 import { Backup, CANVAS_FILE, GRADEBOOK_FILE, GRADES_FILE, Outputs } from "../folder/outputs";
-import {
-  formatClassFiles,
-  type FormatContext,
-  canWrite,
-  type FormatName,
-  formatOf,
-  withholdsResults,
-} from "../formats/formats";
+import { formatClassFiles } from "../formats/class-files";
+import { type FormatContext, canWrite, type FormatName, formatOf, withholdsResults } from "../formats/formats";
 import { gradesCsv } from "../formats/grades-csv";
 import { LEDGER_FILE, ledgerCsv } from "../intake/ledger";
 import { describeDifferences } from "../provenance";
 import { pageFolder } from "../pages/markup";
 import { withoutNames, renderReportFiles } from "../pages/reports";
-import { type GradesFile, testsOf, type Grade } from "../result";
+import { pageNameOf, testsOf, type GradesFile, type Grade } from "../result";
 import { findStaleTimelines, removeStaleTimelines, TIMELINES, type PlannedTimeline } from "../pages/timelines";
 import { type Listener, emitNotice, reportList, warning } from "../listener";
 import { type Choices, optionsWithTrait } from "../options";
 import { someNames } from "../intake/handed-in";
 import type { Gradebook } from "../roster/gradebook-rows";
 import { quotedList } from "../roster/table/table";
-import { pageNameOf, splitByMember } from "../students/own-grade";
+import { splitByMember } from "../students/own-grade";
 import { withGradesPublished } from "../students/published";
 import { gradedPartsOf, partsIn, describeParts } from "../folder/one-assignment";
 import { EXIT } from "../../run/outcome";

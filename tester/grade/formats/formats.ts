@@ -2,7 +2,6 @@
  * The table of result formats for grading platforms (Gradescope, Autolab, JUnit and others), and the common code that
  * removes hidden details from a grade before it is formatted.
  */
-import { folderName } from "../candidate/folder-name";
 import { withoutCounterexamples } from "../counterexamples";
 import { withOwnPaths } from "../own-paths";
 import { withoutHiddenRuns, withoutHiddenTests } from "../hidden";
@@ -15,7 +14,6 @@ import { formatJunit } from "./junit";
 import { formatPrairieLearn } from "./prairielearn";
 import { sheetOf, type GradeSheet } from "../sheet";
 import { type GradingPlan, isHiddenSeed } from "../plan";
-import { pageNameOf, splitByMember } from "../students/own-grade";
 
 export interface FormatContext {
   gradescope: GradescopeOptions;
@@ -106,7 +104,7 @@ export function formatGrade(name: FormatName, grade: Grade, context: FormatConte
 }
 
 /** Removes the details that students must not see. Any of the formats may reach a student. */
-function redactForStudents(name: FormatName, grade: Grade, context: FormatContext): Grade {
+export function redactForStudents(name: FormatName, grade: Grade, context: FormatContext): Grade {
   // Only Gradescope can keep a counterexample back until it shows the results.
   const released = withholdsResults(context) && name !== "gradescope" ? withoutCounterexamples(grade) : grade;
   const redacted = withoutHiddenTests(context.showsHiddenRuns ? released : withoutHiddenRuns(released));
@@ -116,27 +114,4 @@ function redactForStudents(name: FormatName, grade: Grade, context: FormatContex
 /** Whether there are hidden seeds whose results students shouldn't see yet. */
 export function withholdsResults({ gradescope: { hidden }, showsHiddenRuns }: FormatContext): boolean {
   return hidden !== undefined && hidden.visibility !== "visible" && !showsHiddenRuns;
-}
-
-/**
- * Returns one file per submission and per member with a grade of her own, or one for the whole class if the format
- * supports that. Names are relative to its folder.
- */
-export function formatClassFiles(
-  name: FormatName,
-  stored: readonly Grade[],
-  context: FormatContext,
-): { name: string; text: string }[] {
-  const grades = splitByMember(stored);
-  const { ending, formatClass } = formatOf(name);
-  if (formatClass !== undefined) {
-    return [
-      { name: `${name}.${ending}`, text: formatClass(grades.map((grade) => redactForStudents(name, grade, context))) },
-    ];
-  }
-  const writable = grades.filter((grade) => canWrite(name, grade));
-  return writable.map((grade) => ({
-    name: `${folderName(pageNameOf(grade))}.${ending}`,
-    text: formatGrade(name, grade, context),
-  }));
 }

@@ -2,11 +2,10 @@
 import { escape } from "html-escaper";
 import { escapeDeep } from "../../base/text/displayed";
 import { applyStyle, joinShown, line, shown, shownLines, type Shown } from "../../base/text/shown";
-import type { Grade } from "../result";
+import { pageNameOf, type Grade } from "../result";
 import { itemsOf, type ScoreItem, type Status, oneLine } from "./item";
 import { labTitle } from "../../report/terminal/test-lines";
 import { sheetOf, sheetLines } from "../sheet";
-import { pageNameOf } from "../students/own-grade";
 
 const ELEMENT: Readonly<Record<Exclude<Status, "passed">, string>> = {
   failed: "failure",

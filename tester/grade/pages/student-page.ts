@@ -7,9 +7,9 @@ import { DEFAULT_IMPL, implOption, WHERE_TO_RUN } from "../../report/run-command
 import { renderDocument, escape, isolate, topBar } from "../../report/markup";
 import { withoutHiddenRuns } from "../hidden";
 import { shortHash } from "../candidate/submission";
-import { hasTotal, isOneOfSeveral, noGradeWords, testsOf, type Grade } from "../result";
+import { hasTotal, isOneOfSeveral, noGradeWords, pageNameOf, testsOf, type Grade } from "../result";
 import { severalSubmissionsInWords } from "../student";
-import { memberGradesOf, pageNameOf, recipientsOf } from "../students/own-grade";
+import { memberGradesOf, recipientsOf } from "../students/own-grade";
 import { scalePoints, sheetOf, type GradeSheet } from "../sheet";
 import { INSTRUCTOR_TAG, nameMarkup, pageLink, section, visibleName } from "./markup";
 import type { FailedTestOptions } from "./feedback/failed-tests";

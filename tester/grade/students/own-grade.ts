@@ -35,8 +35,3 @@ export function memberGradesOf(grade: Grade): Grade[] {
 export function splitByMember(grades: readonly Grade[]): Grade[] {
   return grades.flatMap((grade) => [...(recipientsOf(grade)?.length === 0 ? [] : [grade]), ...memberGradesOf(grade)]);
 }
-
-/** Returns the name under which a grade's page is filed. No submission's name has a slash. */
-export function pageNameOf({ submission, member }: Grade): string {
-  return member === undefined ? submission : `${submission}/${studentKey(member)}`;
-}

@@ -7,20 +7,21 @@ import { dependsOnMachine } from "../../execute/repetition";
 import {
   hasTotal,
   isGraded,
+  isOneOfSeveral,
+  isWithheld,
+  pageNameOf,
+  rowProblemsOf,
+  testsOf,
   untaken,
   whyOpen,
   type Grade,
-  isOneOfSeveral,
-  isWithheld,
-  rowProblemsOf,
-  testsOf,
 } from "../../result";
 import type { Student } from "../../student";
 import { faint, nameLink, section } from "../markup";
 import { sheetOf, deductionsOf } from "../../sheet";
 import { cell, headCells, tableRow } from "./section";
 import { labelOf } from "../../students/match/match";
-import { pageNameOf, recipientsOf, splitByMember } from "../../students/own-grade";
+import { recipientsOf, splitByMember } from "../../students/own-grade";
 import { shownLine } from "../../../base/text/shown";
 import type { Caution } from "../../listener";
 import { hasNoStudent, type FolderFacts } from "./next-section";

@@ -3,7 +3,7 @@ import { displayStatusOf } from "../../hand-graded";
 import { escape, isolate, table } from "../../../report/markup";
 import { statusOf } from "../../formats/grades-csv";
 import { TEAM_SEPARATOR } from "../../submission-names";
-import { hasTotal, noGradeWords, type Grade, type LabGrade, isLabGraded } from "../../result";
+import { hasTotal, isLabGraded, noGradeWords, pageNameOf, type Grade, type LabGrade } from "../../result";
 import { nameLink, visibleName, section, faint } from "../markup";
 import { hasAllPoints, sheetOf } from "../../sheet";
 import { cell, headCells, numberCell, scrollable, sortHead, tableRow } from "./section";
@@ -11,7 +11,7 @@ import { describeAdjustment } from "../../../score/corrections";
 import { plainSpellingsOf } from "../../../base/text/plain-spellings";
 import { groupBy } from "../../../base/group-by";
 import { labelOf } from "../../students/match/match";
-import { pageNameOf, recipientsOf, splitByMember } from "../../students/own-grade";
+import { recipientsOf, splitByMember } from "../../students/own-grade";
 
 export function submissionsSection(stored: readonly Grade[]): string {
   const grades = splitByMember(stored);
