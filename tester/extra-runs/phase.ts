@@ -15,7 +15,7 @@ export interface PhaseContext {
   options: RunOptions & FollowUpPlan & { suspicions: Suspicions };
 }
 
-export interface PhaseResults {
+interface PhaseResults {
   /** The runs that didn't pass, and that `Suspicions` has charged. */
   failed: Run[];
   runs: number;
