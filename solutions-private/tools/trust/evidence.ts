@@ -9,6 +9,7 @@ export const EVIDENCE_FILE = "solutions-private/evidence/trust.json";
 export const POINTS_FILE = "solutions-private/evidence/points.json";
 export const WALKS_FILE = "solutions-private/evidence/walks.json";
 const REPORTED_BUGS_FILE = "solutions-private/evidence/reported-bugs.json";
+const PROGRESS_BUGS_FILE = "solutions-private/evidence/reported-progress-bugs.json";
 
 /** The kinds of error that a campaign counts, named and ordered as on the trust page. */
 export const ERRORS = {
@@ -130,11 +131,19 @@ export function readWalks(): WalksEvidence {
   return walksSchema.parse(read(WALKS_FILE));
 }
 
-const reportedBugSchema = z.object({ kind: z.string(), caught: z.boolean() });
+const reportedBugSchema = z.object({
+  kind: z.string(),
+  caught: z.boolean(),
+  /** The stated requirement that a run showed it to break. Only the sample about progress has this field. */
+  breaks: z.string().nullish(),
+});
 
 /** A bug from a public report, and whether it lost points in its own lab part when it first ran. */
 export type ReportedBug = z.infer<typeof reportedBugSchema>;
 
+/** Returns the latest sample of each kind of bug. */
 export function readReportedBugs(): ReportedBug[] {
-  return z.object({ cases: z.array(reportedBugSchema) }).parse(read(REPORTED_BUGS_FILE)).cases;
+  const casesIn = (file: string): ReportedBug[] =>
+    z.object({ cases: z.array(reportedBugSchema) }).parse(read(file)).cases;
+  return [...casesIn(REPORTED_BUGS_FILE).filter(({ kind }) => kind === "safety"), ...casesIn(PROGRESS_BUGS_FILE)];
 }

@@ -20,8 +20,13 @@ test("the page matches the evidence, regardless of the kit's current hash", () =
 test("the first figures are on work that the tests hadn't seen", () => {
   const [first] = trustPage(readEvidence(), readPoints(), readWalks()).split("\n## ").slice(1);
   expect(first).toMatch(/^On work that the tests hadn't seen/);
-  const bugs = [true, true, false].map((caught, i) => ({ kind: i === 0 ? "safety" : "size", caught }));
-  expect(describeUnseenWork(bugs)).toMatch(/Safety bugs.*1 of 1.*\n.*progress or size.*1 of 2/);
+  const bugs = [
+    { kind: "safety", caught: true },
+    { kind: "progress", caught: true, breaks: "A leader stays." },
+    { kind: "progress", caught: false, breaks: "A leader stays." },
+    { kind: "progress", caught: false, breaks: null },
+  ];
+  expect(describeUnseenWork(bugs)).toMatch(/Safety bugs.*1 of 1.*\n.*progress.*1 of 3.*\n.*requirement.*1 of 2/);
 });
 
 test("the figure for public solutions is the sum of their evidence", () => {
