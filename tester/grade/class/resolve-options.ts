@@ -11,7 +11,7 @@ import { checkSeeds, chooseSalt } from "../folder/folder-salt";
 import { readGradesFile } from "../folder/grades-file";
 import { refreshInheritedAdjustments, inheritOptions } from "../folder/inheritance";
 import { AssignmentCheck, checkSameAssignment, isOtherAssignment, partsOf } from "../folder/one-assignment";
-import { reusedChoices, SavedOptions, type TypedOptions } from "../folder/saved-options";
+import { followedSettings, reusedChoices, SavedOptions, type TypedOptions } from "../folder/saved-options";
 import { warning, type Listener } from "../listener";
 import type { GradingPlan } from "../plan";
 import type { LateRule } from "../time/deadline";
@@ -206,7 +206,7 @@ function withPlatformsDeadline(
   { memory }: EarlierGrading,
 ): GradeOptions {
   const { due, forget = [] } = typed;
-  const saved = forget.includes("due") ? undefined : memory?.choices.due;
+  const saved = [...forget, ...followedSettings(memory)].includes("due") ? undefined : memory?.choices.due;
   // A saved deadline is the instructor's own if it differs from the one that the previous download gave.
   const isSetByInstructor =
     due !== undefined || (saved !== undefined && Date.parse(saved) !== memory?.assignment?.dueMs);

@@ -56,6 +56,7 @@ export function inheritOptions(
     memory: {
       choices,
       fromSettings: memory.fromSettings,
+      followsLateRule: memory.followsLateRule,
       writtenDue: memory.writtenDue,
       zoneSource: memory.zoneSource,
       salt: memory.salt,

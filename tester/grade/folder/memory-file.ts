@@ -42,6 +42,8 @@ export interface RememberedOptions {
   choices: Choices;
   /** The choices that came from raftlab.config.ts. */
   fromSettings: readonly ChoiceName[];
+  /** Whether the late rule's choices among those follow the settings. If this is absent, the folder keeps them. */
+  followsLateRule?: boolean | undefined;
   /** The deadline as the instructor wrote it. In `choices`, it has a UTC offset. Absent if it wasn't recorded. */
   writtenDue?: string | undefined;
   /** Where the time zone came from, unless the instructor typed it. The settings may then replace it. */
@@ -84,6 +86,7 @@ const fileSchema = z.object({
    */
   nearby: z.record(z.string(), z.string()),
   fromSettings: z.array(z.string()),
+  followsLateRule: z.boolean().optional(),
   writtenDue: z.string().optional(),
   zoneSource: z.enum(["settings", "machine"]).optional(),
   salt: z.string().optional(),
@@ -125,6 +128,7 @@ export function formatMemoryFile(memory: RememberedOptions, folder: string): str
     choices: texts,
     nearby,
     fromSettings,
+    followsLateRule: memory.followsLateRule,
     writtenDue,
     zoneSource: memory.zoneSource,
     salt,
@@ -181,6 +185,7 @@ export function readMemoryFile(folder: string, dropped: readonly string[] = []):
   return {
     choices,
     fromSettings: CHOICES.filter((name) => fromSettings.includes(name)),
+    followsLateRule: read.data.followsLateRule,
     writtenDue,
     zoneSource: read.data.zoneSource,
     salt,

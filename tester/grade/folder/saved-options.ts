@@ -32,6 +32,8 @@ import type { RegradeOptions } from "./regrading";
 /** The things that `--forget` can drop. */
 export type Forgettable = ChoiceName | "salt" | "adjustments";
 
+const LATE_RULE: readonly ChoiceName[] = ["due", "latePenalty", "graceMinutes"];
+
 /** The options as they were typed on the command line. */
 export interface TypedOptions extends Choices, RegradeOptions {
   out: string;
@@ -72,6 +74,7 @@ export class SavedOptions<T extends TypedOptions> {
 
     this.remembered =
       source.memory === undefined ? {} : withShortPaths(reusedChoices(source.memory, typed, this.forgotten));
+    for (const name of followedSettings(source.memory)) delete this.remembered[name];
     this.checkFiles();
     [this.zoneName, this.zoneSource] = this.chooseZone();
     if (this.remembered.timeZone !== this.zoneName) delete this.remembered.timeZone;
@@ -131,6 +134,7 @@ export class SavedOptions<T extends TypedOptions> {
     return {
       choices,
       fromSettings,
+      followsLateRule: !LATE_RULE.some((name) => this.isSavedFromSettings(name)),
       writtenDue,
       zoneSource: this.zoneSource,
       salt,
@@ -226,6 +230,11 @@ export class SavedOptions<T extends TypedOptions> {
       warning(this.listener).note(`${change} To use it, add --forget ${option}.`);
     }
   }
+}
+
+/** Returns the saved choices that a grading takes from the settings again: those of the late rule that nobody typed. */
+export function followedSettings(memory: RememberedOptions | undefined): ChoiceName[] {
+  return memory?.followsLateRule ? LATE_RULE.filter((name) => memory.fromSettings.includes(name)) : [];
 }
 
 /** Returns the matches of all these commands. A later one replaces an earlier one for its submission. */
