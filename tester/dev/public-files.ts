@@ -192,6 +192,7 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
     "roster/table/person",
     "roster/table/times",
     "students/adjustments/class-list",
+    "students/adjustments/unapplied",
     "students/published",
     "students/row",
     "students/table",

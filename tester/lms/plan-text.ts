@@ -23,13 +23,17 @@ function ofKind(decisions: readonly Decision[], kind: MarkedDecision["kind"]): M
   return decisions.filter((decision): decision is MarkedDecision => decision.kind === kind);
 }
 
+/** The next step for the decisions that have each flag. */
+const ADVICE = {
+  isStale: "To grade what has changed, download it if you haven't yet, and grade again.",
+  isByHand: "A grade entered by hand stays. To replace it, clear it and upload again.",
+};
+
 function leftAloneLines(heading: string, decisions: readonly Decision[]): string[] {
   const lines = decisions.flatMap((decision) =>
     "why" in decision ? [`  ${labelOf(decision.cell)} ${decision.why}.`] : [],
   );
-  const advice = decisions.some((decision) => "isStale" in decision)
-    ? ["To grade what has changed, download and grade again."]
-    : [];
+  const advice = Object.entries(ADVICE).flatMap(([flag, text]) => (decisions.some((each) => flag in each) ? text : []));
   return lines.length === 0 ? [] : [`${heading}:`, ...lines, ...advice];
 }
 

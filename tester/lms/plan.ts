@@ -39,7 +39,7 @@ export type Decision = { cell: Cell } &
     | { kind: "send" | "same"; mark: Mark }
     | { kind: "no submission" }
     /** `left`: the student is left alone for good. `held`: her grade waits until the instructor has done something. */
-    | { kind: "left" | "held"; why: string; isStale?: true }
+    | { kind: "left" | "held"; why: string; isStale?: true; isByHand?: true }
   );
 
 const NO_GRADE: Mark = { points: undefined, isFinal: false, comment: "" };
@@ -96,7 +96,7 @@ function decideOnMark(cell: Cell, wanted: Mark, upload: Upload): Decision {
   const replacesPoints = points !== undefined && points !== mark.points;
   // Points that differ from both the new mark and the last upload were entered by a person, and are never overwritten.
   if (replacesPoints && !hasUploadedPoints(cell, upload))
-    return { cell, kind: "left", why: `has ${points}, entered by hand; raftlab gives ${mark.points}` };
+    return { cell, kind: "left", why: `has ${points}, entered by hand; raftlab gives ${mark.points}`, isByHand: true };
   const obstacle = (replacesPoints ? whyNotOurs(cell, upload) : undefined) ?? whyRefused(cell, mark, upload.assignment);
   if (obstacle === undefined) return { cell, kind: "send", mark };
   const what = mark.points === undefined ? `keeps ${points}` : `doesn't get ${mark.points}`;
@@ -116,7 +116,8 @@ function whyNotOurs(cell: Cell, upload: Upload): string | undefined {
   const page = parsePageName(name);
   if (page?.maximum === undefined || upload.log.pagesOf(cell.user).includes(name)) return undefined;
   const start = `another graded folder has sent ${cell.points}`;
-  if (page.isAdjusted) return `${start}, with an adjustment. Use that folder, or clear the grade on the platform`;
+  if (page.isAdjusted)
+    return `${start}, with an adjustment. Copy that row of its adjustments into this folder, and grade again. If the points still differ, clear the grade on the platform`;
   return name === upload.results.get(cell.user)?.facts.page ? undefined : `${start} since the download`;
 }
 

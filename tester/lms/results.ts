@@ -7,6 +7,7 @@ import { readGradesFile } from "../grade/folder/grades-file";
 import { readMemoryFile } from "../grade/folder/memory-file";
 import { deadlineAt, originSchema, type Origin } from "../grade/platforms/downloaded/class-file";
 import { hasTotal } from "../grade/result";
+import { describeUnapplied } from "../grade/students/adjustments/unapplied";
 import { gradeFinder, hasLostSubmission } from "../grade/students/published";
 import type { StudentRow } from "../grade/students/row";
 import { personOf } from "../grade/students/table";
@@ -26,15 +27,18 @@ export interface GradedClass {
   results: Map<string, Result>;
 }
 
-/** @throws UsageError if the folder has no grades of a download */
+/** @throws UsageError if the folder has no grades of a download, or has adjustments that aren't applied */
 export function readGradedClass(out: string): GradedClass {
-  const { grades, students: rows = [], provenance } = readGradesFile(out);
+  const file = readGradesFile(out);
+  const { grades, students: rows = [], provenance } = file;
   const memory = readMemoryFile(out);
   const { data: origin } = originSchema.safeParse(memory?.assignment);
   if (origin === undefined)
     throw new UsageError(
       `The submissions in ${out} didn't come from raftlab download, so there is nowhere to upload to.`,
     );
+  const unapplied = describeUnapplied(out, file, memory!);
+  if (unapplied !== undefined) throw new UsageError(`Nothing was uploaded. ${unapplied}`);
   const { url, maximum } = origin;
   const late = provenance?.late ?? { percentADay: 0 };
   const grading = { out, maximum, isFinal: late.percentADay > 0, changes: memory?.history?.lastChanges ?? [] };

@@ -6,6 +6,7 @@ import { cpSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import type { GradeOptions } from "../grade/class/resolve-options";
 import { CLASS_FILE } from "../grade/platforms/downloaded/class-file";
+import { courseSettings } from "../grade/settings";
 import { ADJUSTMENTS, courseWith, RAFT } from "../grade/students/course.fixture";
 import { LATE, ON_TIME, pagesOf } from "./canvas/class.fixture";
 import { CanvasStandIn, type Student } from "./canvas/stand-in.fixture";
@@ -272,6 +273,50 @@ test("her page tells only of changes from a grade that she was sent", async () =
   expect(pagesOf(bob).map((page) => page.match(/changed from \d+ to \d+/g))).toEqual([null, ["changed from 14 to 10"]]);
 });
 
+test("nothing is sent until each change to the adjustments is applied", async () => {
+  await threeCommands();
+  for (const [rows, points] of [
+    ["bob,-2 of 20,Style\n", 14],
+    ["bob,-3 of 20,Style\nann,1 of 20,Bonus\n", 13],
+    ["bob,some,Style\n", 13],
+    ["", 16],
+  ] as const) {
+    course.write({ "out/adjustments.csv": ADJUSTMENTS + rows });
+    expect(send).toThrow(`To apply them, run: raftlab grade --out ${course.at("out")}`);
+    course.adjust();
+    await send();
+    expect(bob.entered).toBe(points);
+  }
+  course.write({ "out/adjustments.csv": `${ADJUSTMENTS}zed,1,Bonus\n` });
+  expect(send).toThrow(/^Nothing was uploaded.*zed.*Correct that row/);
+});
+
+describe("once the settings have a late penalty", () => {
+  const UNTYPED = { gradebook: PENALTY.gradebook, seeds: 5 };
+  const setPenalty = (): unknown => jest.replaceProperty(courseSettings().grading.late, "percentADay", 10);
+  afterEach(() => jest.restoreAllMocks());
+
+  test.each([
+    ["follows them", {}, false, 18],
+    ["keeps a typed one", { latePenalty: 0 }, false, 20],
+    ["of 0.12 keeps its own", {}, true, 20],
+  ])("a graded folder %s", async (_, typed, isOld, points) => {
+    canvas.submit(ann, earning(1), LATE);
+    await download(canvas.url, course.at("class"));
+    await course.grade({ ...UNTYPED, ...typed });
+    const memory = JSON.parse(readFileSync(course.at("out/grading.json"), "utf8"));
+    if (isOld) course.write({ "out/grading.json": JSON.stringify({ ...memory, followsLateRule: undefined }) });
+    setPenalty();
+    course.adjust();
+    await send();
+    expect(ann.entered).toBe(20);
+    await course.grade(UNTYPED);
+    await course.grade(UNTYPED);
+    await send();
+    expect(ann.entered).toBe(points);
+  });
+});
+
 test("a copy of the graded folder doesn't undo what the other has sent", async () => {
   await threeCommands();
   const copy = course.at("copy");
@@ -290,4 +335,5 @@ test("a copy of the graded folder doesn't undo what the other has sent", async (
   await course.grade({ ...PENALTY, out: copy });
   await send(canvas.url, copy);
   expect(bob.entered).toBe(18);
+  expect(course.said()).toMatch(/To publish the grades:\s+[A-Z]/);
 });

@@ -212,8 +212,10 @@ export class Publication {
         `${feedback.zip} has no folder for these students, so give them their pages by hand`,
         quotedList(feedback.unreached),
       );
-    const details = this.publishingSteps(this.options.out).map((step, i) => `${i + 1}. ${step}`);
-    if (details.length > 0)
+    const steps = this.publishingSteps(this.options.out);
+    const details = steps.map((step, i) => `${i + 1}. ${step}`);
+    if (steps.length === 1) emitNotice({ stream: "result", text: "To publish the grades:", details: steps }, listener);
+    else if (steps.length > 1)
       emitNotice({ stream: "result", text: "To publish the grades, in this order:", details }, listener);
   }
 

@@ -67,8 +67,9 @@ describe("with a marking workflow", () => {
     await begin({ markingworkflow: 1 });
     Object.assign(mira, { comment: "See me", feedback: { "notes.txt": "notes" }, state: "inmarking", saves: 1 });
     Object.assign(otto, { grade: 12, saves: 1 });
-    expect(planLines((await send()).plan).slice(-2)).toEqual([
+    expect(planLines((await send()).plan).slice(-3)).toEqual([
       "  otto (otto) has 12, entered by hand; raftlab gives 16.",
+      "A grade entered by hand stays. To replace it, clear it and upload again.",
       "1 page waits until you release the grades. Then upload again.",
     ]);
     expect([mira.grade, mira.state, filesOf(mira)]).toEqual([20, "inmarking", ["notes"]]);

@@ -19,6 +19,7 @@ import {
   adjustmentsOf,
   ADJUSTMENTS_FILES,
   AdjustmentsTable,
+  type RowProblem,
 } from "./adjustments-file";
 import { AppliedRows } from "./applied-rows";
 import { splitByMember } from "../own-grade";
@@ -223,16 +224,19 @@ export function reportUnusedAdjustments(
   listener: Listener,
 ): number {
   const byName = indexBy(grades, "submission");
-  const problemsWithoutGrade = (adjustments.problems ?? []).filter(
-    ({ submissions }) => !submissions.some((name) => byName.has(name)),
-  );
-  for (const { text } of problemsWithoutGrade) listener.result(`${text} That row has no effect.`);
+  const problems = problemsWithoutGrade(adjustments, grades);
+  for (const { text } of problems) listener.result(`${text} That row has no effect.`);
   for (const [reason, names] of groupBy([...adjustments.keys()], (name) =>
     whyUnused(name, adjustments.get(name)!, byName.get(name)),
   ))
     if (reason !== undefined)
       listener.result(`These adjustments have no effect, because ${reason}: ${quotedList(names)}.`);
-  return problemsWithoutGrade.length > 0 ? EXIT.unknown : EXIT.pass;
+  return problems.length > 0 ? EXIT.unknown : EXIT.pass;
+}
+
+/** Returns the unusable rows that withhold no grade. */
+export function problemsWithoutGrade({ problems = [] }: Adjustments, grades: readonly Grade[]): RowProblem[] {
+  return problems.filter(({ submissions }) => !grades.some(({ submission }) => submissions.includes(submission)));
 }
 
 function whyUnused(name: string, rows: readonly Adjustment[], grade: Grade | undefined): string | undefined {
