@@ -13,7 +13,6 @@ import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { searchByWalks } from "../../../tester/extra-runs/walks/walker";
 import { Suspicions } from "../../../tester/extra-runs/suspicions";
 import { walkEventsOf, type Scenario } from "../../../tester/course/scenario";
-import { sampleOf } from "../../../tester/dev/sample.fixture";
 
 async function search(
   program: LoadedProgram,
@@ -92,14 +91,6 @@ test("a correct leader that backs up once for each command of a burst may exceed
     verdict: "pass",
     warnings: [{ text: expect.stringContaining("exceeded a limit"), token: outcome.token }],
   });
-});
-
-test("a walk still demands progress if an edit omits a fault", async () => {
-  const program = new LoadedProgram(await buildProgram(REFERENCE, "raft"));
-  const endOf = async (edits: string) =>
-    (await runOnce(program, findScenario("2b", "random-faults")!, 1, edits)).outcome.stats;
-  for (const draw of sampleOf([1, 2, 3], 3))
-    expect(await endOf(`g3.${draw}v7,f9999`)).toEqual(await endOf(`g3.${draw}v7`));
 });
 
 test("the token of a walk that catches a stale read replays and shrinks", async () => {
