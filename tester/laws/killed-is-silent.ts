@@ -43,7 +43,10 @@ export function measureSilence(events: readonly TraceEvent[]): LimitUse[] {
     .map(({ n, atUs, server }) => {
       const later = events.slice(n).filter((event) => serverOf(event) === server);
       const reboot = later.findIndex(({ kind }) => kind === "boot");
-      const last = later.slice(0, reboot < 0 ? undefined : reboot).findLast(isWork);
+      const last = later
+        .slice(0, reboot < 0 ? undefined : reboot)
+        .filter(isWork)
+        .at(-1);
       return (last?.atUs ?? atUs) - atUs;
     });
   const what = "ms until a killed server is silent";

@@ -171,7 +171,7 @@ export class Demands {
   /** Notes how long after `sinceUs` the last of these servers changed its term or role. */
   private noteSettling(members: readonly NodeId[], sinceUs: number): void {
     const voters = this.votersAmong(members);
-    const last = this.cluster.events?.findLast((event) => event.kind === "state" && voters.includes(event.server));
+    const last = this.cluster.events?.filter((event) => event.kind === "state" && voters.includes(event.server)).at(-1);
     const value = Math.max(0, (last?.atUs ?? 0) - sinceUs) / 1_000;
     this.noteLimit({ what: "ms until all servers are in the leader's term", value, limit: SETTLE_MS });
   }

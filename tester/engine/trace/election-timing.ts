@@ -98,7 +98,7 @@ class TimingReader {
     const { server, trigger, effects } = turn;
     if (trigger.kind === "boot") this.nodes.delete(server);
     const node = getOrInsert(this.nodes, server, newNode);
-    const { term, isLeader } = effects.findLast((each) => each.kind === "state") ?? node;
+    const { term, isLeader } = effects.filter((each) => each.kind === "state").at(-1) ?? node;
     const sends = effects.filter((each) => each.kind === "send");
     const expiry = node.isLeader || sends.length === 0 ? undefined : this.expiryBehind(turn, node);
     if (expiry !== undefined || term !== node.term || isLeader) node.wait = undefined;
