@@ -68,8 +68,8 @@ test("a failure that wasn't saved is checked with the current code alone", async
 
 test("a long token is stored in a file, which commands accept in its place", async () => {
   const impl = await failedBy(EVERYONE_LEADS);
-  const waits = Array.from({ length: 40 }, (_, i) => `w${100 + 2 * i}`).join();
-  const replayed = await raftlab(["replay", `${TOKEN}+${waits}`, "--impl", impl]);
+  const losses = Array.from({ length: 40 }, (_, i) => `l0-1.${9000 + i}`).join();
+  const replayed = await raftlab(["replay", `${TOKEN}+${losses}`, "--impl", impl]);
   const [file] = /\S+\.token/.exec(replayed.stdout)!;
   expect(file).toMatch(new RegExp(`^\\.raftlab/failures/2a-initial-election-${SEED}-[0-9a-f]{8}\\.token$`));
   const again = await raftlab(["replay", file, "--impl", impl]);
