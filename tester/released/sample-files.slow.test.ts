@@ -185,7 +185,11 @@ describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals, wal
     const { token, law } = jsonOf<Record<string, { token: string; law: string }>>(name)[field];
     const replay = async () => (await play(await toyOf("ada"), token)).outcome;
     // The earlier shrinker's edits are no longer played.
-    if (token.endsWith("+s2")) await expect(replay()).rejects.toThrow("the token of the original failure");
+    if (token.endsWith("+s2"))
+      expect(await replay()).toMatchObject({
+        verdict: "unknown",
+        reason: expect.stringContaining("the token of the original failure"),
+      });
     else expect(await replay()).toMatchObject({ token, violation: { law } });
   });
 
