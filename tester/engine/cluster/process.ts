@@ -5,7 +5,7 @@
 import type { Effect, EventIn, Mailbox } from "../runtime/mailbox";
 import type { EventLoop } from "../runtime/event-loop";
 import type { NodeId } from "../trace/event";
-import type { Luck } from "../sim/luck";
+import type { Luck } from "../sim/unlucky-draw";
 
 export type { Effect } from "../runtime/mailbox";
 

@@ -39,6 +39,7 @@ test("finds the source files that run inside the realm", () => {
       "tester/engine/runtime/near-name.ts",
       "tester/engine/runtime/wire.ts",
       "tester/engine/sim/chacha.ts",
+      "tester/engine/sim/unlucky-draw.ts",
     ].sort(),
   );
   const libraries = [...bundledSources().keys()].filter((name) => name.includes("node_modules/"));

@@ -1,4 +1,5 @@
-import { drawCloseLuck, HASTY, takeUnlucky } from "./luck";
+import { drawCloseLuck, HASTY } from "./luck";
+import { takeUnlucky } from "./unlucky-draw";
 import { Randomness } from "./random";
 
 test("a series of unlucky draws ends, so a loop that waits for a high one does too", () => {

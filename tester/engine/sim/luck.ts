@@ -4,13 +4,7 @@
  * a leader, and its ids still differ.
  */
 import type { Stream } from "./random";
-
-/** The next `draws` fractions that a server draws lie in the interval of this `width` that starts at `low`. */
-export interface Luck {
-  draws: number;
-  low: number;
-  width: number;
-}
+import type { Luck } from "./unlucky-draw";
 
 export const FAIR: Readonly<Luck> = { draws: 0, low: 0, width: 1 };
 
@@ -47,11 +41,4 @@ export const SIMILAR_PARTS = 10;
 /** Returns luck for all servers that keeps their draws in one part of the range, for longer than a failover. */
 export function drawSimilarLuck(rng: Stream): Luck {
   return { draws: 1_000, low: rng.int(0, SIMILAR_PARTS - 1) / SIMILAR_PARTS, width: 1 / SIMILAR_PARTS };
-}
-
-/** Turns a fair fraction in [0, 1) into the next value of the series. Returns undefined once that has ended. */
-export function takeUnlucky(luck: Luck, fair: number): number | undefined {
-  if (luck.draws === 0) return undefined;
-  luck.draws--;
-  return luck.low + luck.width * fair;
 }

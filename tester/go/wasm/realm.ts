@@ -21,7 +21,8 @@ import {
   type Mailbox,
   type RunWarning,
 } from "../../engine/runtime/mailbox";
-import { FAIR, takeUnlucky, type Luck } from "../../engine/sim/luck";
+import { FAIR } from "../../engine/sim/luck";
+import { takeUnlucky, type Luck } from "../../engine/sim/unlucky-draw";
 import { GoClock } from "./clock";
 import { Descriptors } from "./descriptors";
 import { environmentWith } from "./environment";

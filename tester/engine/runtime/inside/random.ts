@@ -3,8 +3,8 @@
  * values.
  */
 import { BLOCK_WORDS, drawBlock, KEY_WORDS } from "../../sim/chacha";
-import { takeUnlucky } from "../../sim/luck";
 import type { Entropy } from "../../sim/random";
+import { takeUnlucky } from "../../sim/unlucky-draw";
 import { charCodeAt, ErrorBuiltin, install, put, realm, setHas, TypeErrorBuiltin } from "./builtins";
 import { BytesBuiltin, isView, byteRangeOf, typedArrayName } from "./views";
 import { node } from "./node";
