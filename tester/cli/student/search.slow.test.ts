@@ -16,8 +16,14 @@ test("a test without random faults is searched on further seeds", async () => {
   expect({ code, stdout }).toEqual({ code: 0, stdout: expect.stringContaining("No violation in") });
 });
 
-/** Presses Ctrl-C as soon as the command listens for it. A piped search prints nothing that a test could wait for. */
-const CTRL_C = `process.on("newListener", (name) => name === "SIGINT" && setImmediate(() => process.emit("SIGINT")));`;
+/**
+ * Presses Ctrl-C as soon as the command listens for it. A piped search prints nothing that a test could wait for. A
+ * listener that lasts only for the write of a file doesn't count.
+ */
+const CTRL_C = [
+  `const press = (listener) => process.listeners("SIGINT").includes(listener) && process.emit("SIGINT");`,
+  `process.on("newListener", (name, listener) => name === "SIGINT" && setImmediate(press, listener));`,
+].join("");
 
 test("an interrupted search prints its summary, and doesn't count as a pass", async () => {
   const args = ["search", "2b/basic-agreement", "--impl", "solutions-private/reference", "--fresh"];
