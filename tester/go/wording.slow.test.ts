@@ -21,6 +21,7 @@ const NEVER_FOR_GO = new RegExp(
     "/(px|vr)[-/]",
     "^tester/(build|dev|released|playground|live|history|realm)/",
     "^tester/cli/(instructor|live|own|library)/",
+    "^tester/cli/defaults-line",
     "^tester/course/(added|course|lab-law|service)\\.ts",
     "^tester/engine/runtime/(inside|node-modules)/",
     "^tester/grade/(class/|commands/|folder/|formats/gradebook|listener|options|provenance|settings)",
@@ -34,6 +35,7 @@ const NEVER_FOR_GO = new RegExp(
 /** The starts of the remaining texts about TypeScript. Each is a pattern, or its code first rules out Go. */
 const GUARDED = [
   "The grader can't tell which protocol replica.ts implements.",
+  "Set grading.late.timeZone in raftlab.config.ts",
   "also replay the run in another JavaScript engine",
   "A debugger can stop at the failure",
   "`await sleep(…)`; awaiting",
