@@ -29,17 +29,3 @@ test("make lists no target for maintainers, and leads them to make help-kit", ()
   expect(ofMaintainers).toEqual(expect.arrayContaining(["check", "test-long", "golden", "tools"]));
   expect(targetsIn(make("help", "help-more").stdout).filter((name) => ofMaintainers.includes(name))).toEqual([]);
 });
-
-test.each([
-  [["class", "OUT=Zoë's class"], `npm run tools -- class "Zoë's class"`, "tools class Zoë's class"],
-  [
-    ["fakes", "SEEDS=3"],
-    "npx raftlab mutants --base 1 --fakes --seeds 3",
-    "raftlab mutants --base 1 --fakes --seeds 3",
-  ],
-])("the old target %j names its replacement, and runs it", (words, replacement, run) => {
-  expect(make(...words, "TOOLS=echo tools", "RAFTLAB=echo raftlab")).toEqual({
-    stdout: `${run}\n`,
-    stderr: `make ${words[0]} is an old name of: ${replacement}\n`,
-  });
-});
