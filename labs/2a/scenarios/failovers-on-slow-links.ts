@@ -1,5 +1,6 @@
 import { reliable, scenario, type NetworkProfile } from "raftlab/kit";
 
+/** Links on which a round trip takes about as long as the time between two heartbeats. */
 const slowLinks: NetworkProfile = { ...reliable, name: "slow", minUs: 30_000, maxUs: 60_000, isSlow: true };
 
 /**
