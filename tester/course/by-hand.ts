@@ -1,6 +1,8 @@
 /**
  * The scenario that a user drives by hand in the playground: `2c/by-hand-5/7+u…`. It makes no demands, so only laws
  * check it.
+ *
+ * It is no extra run. Like the scenarios of `explore`, it is in this module because the registry finds it by name.
  */
 import type { Clerk } from "../engine/cluster/clerk";
 import { engineOf, type ClusterSetting } from "../engine/cluster/cluster";

@@ -38,17 +38,17 @@ const design = join(root, "docs", "internals", "design");
 const designIndex = readFileSync(join(design, "README.md"), "utf8");
 
 test("docs/internals/design lists each dependency with its kind", () => {
-  const table = designIndex.slice(designIndex.indexOf("## Dependencies"));
   const manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as Record<string, object | undefined>;
-  const kinds = {
-    dependencies: "runtime",
-    optionalDependencies: "optional",
-    devDependencies: "development",
-    overrides: "override",
+  const headings = {
+    dependencies: "Runtime",
+    optionalDependencies: "Optional",
+    devDependencies: "Development",
+    overrides: "Overrides",
   };
-  const missing = Object.entries(kinds).flatMap(([section, kind]) => {
+  const missing = Object.entries(headings).flatMap(([section, heading]) => {
+    const list = designIndex.split("\n### ").find((part) => part.startsWith(`${heading}\n`)) ?? "";
     const isListed = (name: string): boolean =>
-      new RegExp(`[|,] ${name.replace(/^@types\/(?!node$).*/, "@types/…")} [^|]*\\| ${kind} `).test(table);
+      new RegExp(`^- (.*, )?${name.replace(/^@types\/(?!node$).*/, "@types/…")} `, "m").test(list);
     return Object.keys(manifest[section] ?? {}).filter((name) => !isListed(name));
   });
   expect(missing).toEqual([]);

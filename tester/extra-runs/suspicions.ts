@@ -12,6 +12,9 @@
  * student's command goes on to a grade's walks. But a walk isn't followed by more of the same size, because those would
  * repeat its rare situation, and with it any bound that is unfair there. So a harmless violation that appears only in
  * the largest walks usually stays a warning.
+ *
+ * A harmless violation costs points in its third run. With two, chance would decide more often. With four, too many
+ * real bugs would get only a warning.
  */
 import { getOrInsert } from "../base/get-or-insert";
 import type { Scenario } from "../course/scenario";

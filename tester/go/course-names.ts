@@ -1,6 +1,11 @@
 /**
  * Lists, by package, the names that the files of MIT's Go labs declare in any edition from 2020 to 2026. A student's
  * code can use any of them, so a compile error about one is the kit's fault.
+ *
+ * `go test` compiles a package together with the course's tester, so any file may use the tester's names. If such a
+ * name is undefined, the build drops the code that needs it. If a server can reach that code, the submission gets no
+ * grade instead. The kit doesn't compile the submitted tester, because many submissions lack it, and it needs the
+ * course's whole network. Stubs that panic would turn a gap in the kit into a failed test.
  */
 
 const PERSISTER = `Persister MakePersister Persister.Copy Persister.Checkpoint Persister.Save Persister.SaveRaftState

@@ -2,6 +2,11 @@
  * Detects which skeleton a Go submission was written for, and which lab parts the kit can test with it. A skeleton is
  * the starter code of one edition of a course. A gap is a reason why the kit can't grade the submission, which then
  * gets no grade instead of a zero.
+ *
+ * In MIT's edition of 2020, students invented their own snapshot messages. So in Lab 3 the kit recognizes only
+ * commands, and in a test with snapshots any other message excuses a gap. A snapshot without a named index thus shows
+ * only at the next command, and a skipped entry shows as a wrong answer. Lab 2 still finds the gap itself. Explanations
+ * say nothing about a log whose indices differ from those that the service saw.
  */
 import { posix } from "node:path";
 import type { RoleInterface } from "../engine/runtime/entries";

@@ -4,6 +4,11 @@
  * other seeds. A clone of the kit keeps a salt.txt too, but no fingerprint, which would be committed to the kit.
  *
  * The files are found from the kit's location. In the current folder, a submission could bring its own salt.
+ *
+ * The first grading creates the salt, not `init`, so that a salt.txt that the instructor brings never competes with
+ * ours. `RAFTLAB_SALT` must match the course's fingerprint, because a shell may still export last term's. `--salt`
+ * needn't, as it is typed. The kit's own suites set `RAFTLAB_SALT=none`, so that they are repeatable and leave no salt
+ * in the checkout.
  */
 import { chmodSync, existsSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { hostname } from "node:os";

@@ -1,4 +1,9 @@
-/** `make mutate-judge`: plants faults in the code that decides a grade, and lists those that its direct tests miss. */
+/**
+ * `make mutate-judge`: plants faults in the code that decides a grade, and lists those that its direct tests miss.
+ *
+ * Each part is scored only on its own quick suites. The golden trace hashes don't count, because they show that a run
+ * has changed, not that it is wrong.
+ */
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";

@@ -6,6 +6,9 @@
  * microtask queue. Node drains it before the next `setImmediate` callback, and then emits `unhandledRejection` for each
  * rejected promise without a handler. Only one realm runs at a time, so a rejection belongs to the realm that received
  * the last event.
+ *
+ * A queue for each context (`microtaskMode: "afterEvaluate"`) costs about the same, but makes unhandled rejections
+ * harder to see.
  */
 
 /** The rejection handler of the realm that received the last event. */

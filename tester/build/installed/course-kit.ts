@@ -2,6 +2,10 @@
  * Builds a course's kit, which is the installed raftlab package combined with the course's own labs and settings, into
  * a folder named after the hash of its sources. The folder appears atomically and never changes, so two commands can
  * run at once, and an edit can't affect a grading in progress.
+ *
+ * Loading a course's files at run time would save the build. But each sandbox would have to read them, and a handout
+ * would need a second way to find them. The package ships what it knows about its own files (../precomputed.ts), so a
+ * course parses, hashes and type-checks only its own.
  */
 import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";

@@ -42,7 +42,7 @@ test("each folder of tester/ has a row in docs/internals/architecture.md", () =>
 
 test("the glossary defines each word once", () => {
   const glossary = readFileSync(join(root, "docs", "internals", "glossary.md"), "utf8");
-  const words = [...glossary.matchAll(/^\| ([a-z][a-z, -]*?) +\|/gm)].map(([, word]) => word).slice(1);
+  const words = [...glossary.matchAll(/^- \*\*(.+?)\*\*:/gm)].map(([, word]) => word);
   expect(words.length).toBeGreaterThan(20);
   expect(new Set(words).size).toBe(words.length);
 });

@@ -26,6 +26,10 @@ export const AGREE_UNDER_LOSS_WITHIN_MS: number = bounds.agreeUnderLossWithinMs.
 /**
  * Extra time for each entry by which a leader may have to move a follower's `nextIndex` back. One entry per heartbeat
  * is slow but correct (Figure 2 decrements `nextIndex` by one), and heartbeats may be 250 ms apart.
+ *
+ * Only outstanding entries count, because a leader never has to go back past an entry that the follower has applied. A
+ * leader that jumps further back, to the start of a term, saves round trips by doing so. The count is fixed when the
+ * clock starts, so a program can't push its deadline away by adding entries.
  */
 export const BACKUP_PER_ENTRY_MS = 250;
 

@@ -4,6 +4,15 @@
  *
  * The leader is paused, and not cut off: a paused server has no events, so a failover costs the same however long it
  * takes. To the other servers, it is a peer that doesn't answer.
+ *
+ * The sample stops at 100 unless there is a miss, or the median is over half of the limit. In that case, a single split
+ * vote means a miss, and on ordinary links that happens too rarely for 100 failovers to show it. Timeouts of 3,000 to
+ * 3,300 ms miss in about 0.8 % of failovers, and so pass 1,000 of them in 1 grade of 100.
+ *
+ * If such a program also polls, all its servers later draw from the same random tenth of their range. Fair draws do
+ * that once in ten times, so each such failover counts as ten, and the rate that is judged stays the same. Curves and
+ * margins leave these failovers out. Ending a sample early can only save a program. One with such long timeouts may
+ * still pass, with advice, if it polls every millisecond, or polls and has its own random generator.
  */
 import { medianOf } from "../../base/median";
 import { drawSimilarLuck, SIMILAR_PARTS } from "../sim/luck";

@@ -3,6 +3,11 @@
  * only once it applies entries again, or once the README's time limit has passed.
  *
  * A fixed wait would fail a slow program for the wrong reason, and a longer one would slow down every run.
+ *
+ * A replica must apply again everything that it had applied before. If it hasn't shown that after 300 ms, the tester
+ * submits a command. Under a service, the tester can't, so a replica with nothing to apply counts as recovered at the
+ * limit. The limit applies only while the network is reliable, and the replica can reach a healthy majority that has
+ * its logs and one primary. It restarts with each new view.
  */
 import { reliable } from "../net/profile";
 import type { NodeId } from "../trace/event";

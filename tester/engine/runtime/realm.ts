@@ -2,6 +2,11 @@
  * Runs a compiled submission in V8. A realm holds one boot of one server, or one clerk, in a `node:vm` context that
  * isolates it from the host (the tester's own code) and from all other nodes. For speed, realms may instead share one
  * frozen context (inside/freeze.ts).
+ *
+ * Freezing makes a few operations up to ten times slower, such as matching a regular expression, or growing an array by
+ * assigning to an index. But sharing without freezing, even for audits and walks only, would let a program avoid their
+ * deductions by keeping its state in a prototype. And a context for each server, checked for changes before it is
+ * reused, is slow, because V8 optimizes code separately in each context.
  */
 import { builtPath } from "../../base/outputs";
 import { readFileSync } from "node:fs";

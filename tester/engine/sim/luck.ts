@@ -2,6 +2,10 @@
  * Unlucky values for a server's next random draws. A few bugs about timeouts show only after a rare series of draws, so
  * some runs supply one. Each series ends, and its values keep their random low bits. So a correct program still elects
  * a leader, and its ids still differ.
+ *
+ * Equal draws would fail correct programs that use one as a seed or an id. Servers under a service are never hasty.
+ * Only one server is hasty at a time, because two would split the vote in any program. In Go, the build wraps each draw
+ * that shows its range (tester/go/inside/adapter/rewrite/draws.go).
  */
 import type { Stream } from "./random";
 import type { Luck } from "./unlucky-draw";

@@ -5,6 +5,10 @@
  * must never fail a correct program. So a move names nothing that is specific to one program. It identifies a message
  * by its position, such as the latest from S0 to S1. To fire a timer, it lets a server's clock run ahead until the
  * server sends something, which also works for a server that polls `Date.now()`.
+ *
+ * Moves aren't a list of steps (steps.ts). They can be written as steps only by playing them on one program, and that
+ * list says nothing about the student's next version. Stored tokens and saved tests would change their meaning, so both
+ * formats stay.
  */
 import { bytesToHex, hexToBytes, utf8ToBytes } from "@noble/hashes/utils";
 import type { Json } from "./json-value";

@@ -2,6 +2,13 @@
  * Chooses the audits of a passing run. Each replays the run up to one event, and then cuts the power or leaves only a
  * bare majority connected. Audits start at each kind of suspicious event (moments.ts), and at a sample of the other
  * events.
+ *
+ * A power cut needs a protocol that saves its state, and a run in which the test itself crashes a server. So no audit
+ * depends on saved state in Labs 2A and 2B, or in the crash-free tests of Lab 3A. In Labs 2C, 2D and PX-2, an entry
+ * that is applied before a majority has saved it causes a power cut in any run.
+ *
+ * A power cut is cheap. Every other audit must first repeat the run up to its moment. Reconsider that if a realm can be
+ * copied.
  */
 import { groupBy } from "../../base/group-by";
 import type { Stream } from "../../engine/sim/random";

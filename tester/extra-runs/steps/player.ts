@@ -2,6 +2,11 @@
  * Plays an explicit list of steps, such as a counterexample. Each step is one action, such as delivering a message,
  * firing a timer or crashing a server. A step that doesn't apply is skipped, so whatever the list says, the run is one
  * that the lab part allows.
+ *
+ * There is one clock, so a lease stays safe. A server whose timer comes due out of turn is paused, but clerks and
+ * servers without a replica never are. A message takes at least 0.5 ms. A call fails at its deadline, or earlier if its
+ * request or reply is lost. Restarts, commands, snapshots and duplicates happen only where the test, its audits or its
+ * walks may cause them. A list has no verdict if the test or the scope forbids its number of servers.
  */
 import type { ClusterEngine } from "../../engine/cluster/cluster";
 import type { Host } from "../../engine/cluster/host";

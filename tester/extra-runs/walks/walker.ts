@@ -5,6 +5,9 @@
  *
  * Most walks are small. A few are large in one dimension, such as the delay of messages, up to the end of that
  * dimension's allowed range.
+ *
+ * A larger budget keeps catching more bugs, so the limit is the cost: 100,000 events take 1.5 to 3 s of CPU time. On so
+ * small a budget, guidance by coverage finds no more, and random lists of steps find fewer.
  */
 import { walkEventsOf, type Scenario } from "../../course/scenario";
 import { traitsOf } from "../../course/test-traits";

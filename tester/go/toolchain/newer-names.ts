@@ -5,6 +5,9 @@
  * An unknown library name is a mistake if it is one letter off a known one, such as `fmt.Printn`. Other compile errors
  * are mistakes unless they match the table of new syntax below. If go.mod names a Go that is newer than both the
  * compiler and that table, any error that may be new syntax gives no grade.
+ *
+ * About one in ten of Go's new names looks like a typo, so this file lists those too. They give no grade, and neither
+ * does a typo that happens to be a name in MIT's tester. Extend both lists with each release of Go.
  */
 import { existsSync, readdirSync } from "node:fs";
 import { join, posix } from "node:path";

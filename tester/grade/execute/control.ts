@@ -8,6 +8,8 @@
  * One control run covers a whole lab part, since one for each test would triple the cost of a submission that exhausts
  * memory. A failed control run stops the grading. If it only marked single submissions, the result would look like a
  * grading that had worked.
+ *
+ * After a submission times out, the control must also compile within half of the usual time limit.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";

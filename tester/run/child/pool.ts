@@ -8,6 +8,9 @@
  * again. Once is enough if another run has just failed that way. If the repeat passes, the shared realms may have been
  * the cause, so the seed starts over without them. If it is then stopped once and passes once, its verdict is
  * `unknown`.
+ *
+ * A hung process is a problem of the machine. If a child has work but uses no CPU time for a minute, the parent kills
+ * it and repeats the run. A second hang is an internal error, and not a failure.
  */
 import pLimit from "p-limit";
 import type { Program } from "../../engine/runtime/program";

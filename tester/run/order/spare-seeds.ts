@@ -8,6 +8,10 @@
  *
  * A schedule's `afterFailure` is the test's public seed. It runs only after a hidden seed has failed, in the hope of a
  * failure that the student can replay.
+ *
+ * Passing tests get spare seeds too, because a test that fails half the time passes its first seed half the time. Spare
+ * seeds are hidden. Public ones would remove the salt's effect, but an unused call of `Math.random` would still move
+ * the score.
  */
 import { sumBy } from "../../base/sum";
 import { SEEDS_MAX, type SeedSchedule } from "../../course/tiers";

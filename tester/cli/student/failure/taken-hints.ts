@@ -1,4 +1,9 @@
-/** Records which hints a student has used, in case an instructor asks. The file is stored next to the code. */
+/**
+ * Records which hints a student has used, in case an instructor asks. The file is stored next to the code.
+ *
+ * This relies on honesty. The tester runs without a server, so a student can edit the file, or undo `--no-hints`. That
+ * gains little, because a hint quotes only the README and the student's code.
+ */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";

@@ -10,6 +10,10 @@
  * Once a list fails on several public seeds, a smaller one must fail on them too. Otherwise, it would come to rely on
  * lucky timeouts. A library such as fast-check can't do this shrinking, because only a run shows which steps still
  * apply.
+ *
+ * A guess must break the same law, or throw at the same place. All failures to make progress count as one. The budget
+ * counts events, so every machine finds the same list. The exceptions are a guess that exceeds a limit on time or
+ * memory, and the short search of `test --all`, which has a time limit.
  */
 import { allowsServers, findScenario } from "../../../course/registry";
 import type { RunName } from "../../../course/run-name";

@@ -1,6 +1,9 @@
 /**
  * A walk may be large in one dimension, such as the length of the log or the number of restarts. This file says how a
  * walk grows in each dimension, and which tests allow that.
+ *
+ * The longest delay makes a round trip longer than the suggested heartbeat interval, but shorter than the paper's
+ * shortest election timeout.
  */
 import type { DimensionName } from "../../../engine/trace/dimensions";
 import type { NodeId } from "../../scripting/kit";

@@ -1,4 +1,9 @@
-/** Kills the servers, which ends a run. A law checks that they fall silent. */
+/**
+ * Kills the servers, which ends a run. A law checks that they fall silent.
+ *
+ * A killed server hears from live ones for at most 150 ms, because many correct programs go on handling requests, and
+ * may save. The replicas' laws end at the kill.
+ */
 import { KILL_GRACE_MS } from "../../../engine/cluster/bounds";
 import { HEARTBEAT_MS, type NodeId, type ScriptContext } from "../../scripting/kit";
 

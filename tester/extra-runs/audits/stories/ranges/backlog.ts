@@ -1,6 +1,9 @@
 /**
  * A story that checks the upper limits in the labs' READMEs: the most commands in one term, and the most that a
  * follower may miss.
+ *
+ * A heavy load stops growing once it has cost enough bytes (docs/students/limits.md#ranges), because saving the whole
+ * log at each change takes quadratic time.
  */
 import { goal, HEARTBEAT_MS, type NodeId, type ScriptContext, type Story } from "../../../scripting/kit";
 

@@ -1,6 +1,18 @@
 /**
  * Checks that a stall, a delay of one thread, does no harm. Each round plays a story that stalls some threads, releases
  * them, and demands that their work finishes.
+ *
+ * These rules keep stalls fair:
+ *
+ * - Progress is demanded only between rounds. The 2 s limit for a call from the tester starts when the server's last
+ *   stall ends.
+ * - An audit has no result if it exceeds a budget or loops during a stall, exceeds a limit of time or memory, or
+ *   crashes its process. The test keeps its points, and gets a warning.
+ * - `GetState` and `Start` may be stalled, so the tester's view of a server can be outdated. Laws with `endsAtStall`
+ *   end at the first stall, as do a lab's laws that watch `state` or aren't about safety.
+ * - The Lab 2 service reads nothing from `applyCh` while its call to `Snapshot` or `CondInstallSnapshot` is stalled, as
+ *   in MIT's tests.
+ * - Constructors and clerks are never stalled.
  */
 import { THREAD } from "../../../../engine/trace/stalls";
 import { playStory, type Story } from "../story";
