@@ -217,7 +217,7 @@ test.each([
   ["5a", "my-move-all"],
 ])("the manual's example %s/%s passes", async (lab, name) => {
   const root = projectWith({ "4b/put-while-cut-off.ts": PUT_WHILE_CUT_OFF });
-  follow(root, parseRecipe(readFileSync(join(kitRoot(), "docs/students/own-tests.md"), "utf8")));
+  follow(root, parseRecipe(readFileSync(join(kitRoot(), "docs/students/own-service-tests.md"), "utf8")));
   const compiled = await compile(assembleVersionedReference(), labPart(lab).role);
   if (!compiled.ok) throw new Error(compiled.problems[0].text);
   const { outcome } = await runOnce(new LoadedProgram(compiled.program), findTestByName(lab, name, root), 1, "");

@@ -33,11 +33,7 @@ export function expectOwnTests(handout: string, cli: string): void {
     spawnSync(process.execPath, [...V8_OPTIONS, ...words], { cwd: handout, encoding: "utf8", env });
   const env = { ...process.env, NO_COLOR: "1", FORCE_COLOR: undefined };
   const recipe = parseRecipe(readFileSync(join(handout, "docs/students/own-tests.md"), "utf8"));
-  // The handout has no Lab 5, so own-files.slow.test.ts runs its example.
-  follow(
-    handout,
-    recipe.filter(({ file }) => !/^my-tests\/[45]/.test(file)),
-  );
+  follow(handout, recipe);
   cpSync(join(kitRoot(), "solutions-private/reference"), join(handout, "starter"), { recursive: true });
   writeFileSync(join(handout, "my-tests/2b/stray.ts"), STRAY);
   writeFileSync(join(handout, "starter/half.ts"), HALF);

@@ -13,8 +13,8 @@ import { parseRecipe } from "./recipe";
 const root = kitRoot();
 const read = (path: string): string => readFileSync(join(root, path), "utf8");
 
-/** The page whose code belongs in `my-tests/`. All other code belongs in a submission. */
-const OWN_TESTS = "docs/students/own-tests.md";
+/** The pages whose code belongs in `my-tests/`. All other code belongs in a submission. */
+const OWN_TESTS = ["docs/students/own-tests.md", "docs/students/own-service-tests.md"];
 
 const snippetsOf = (page: string): string[] =>
   [...read(page).matchAll(/^```(?:ts|typescript)\n([\s\S]*?)^```/gm)].map(([, code]) => code);
@@ -47,7 +47,7 @@ function problemsInOwnTests(files: readonly { file: string; block: string }[]): 
 }
 
 test("the snippets for a submission compile without a warning", () => {
-  const pages = pagesOf(root).filter((page) => /^(labs|docs\/students)\//.test(page) && page !== OWN_TESTS);
+  const pages = pagesOf(root).filter((page) => /^(labs|docs\/students)\//.test(page) && !OWN_TESTS.includes(page));
   const snippets = pages.flatMap(snippetsOf);
   expect(snippets.length).toBeGreaterThan(5);
   expect(problemsInSubmission(snippets)).toEqual([]);
@@ -59,8 +59,8 @@ test("a snippet that takes every message for a command doesn't compile", () => {
 });
 
 test("the examples of a student's own tests compile, and a wrong one doesn't", () => {
-  const examples = parseRecipe(read(OWN_TESTS));
-  expect(examples.map(({ block }) => block)).toEqual(snippetsOf(OWN_TESTS));
+  const examples = OWN_TESTS.flatMap((page) => parseRecipe(read(page)));
+  expect(examples.map(({ block }) => block)).toEqual(OWN_TESTS.flatMap(snippetsOf));
   const wrong = { file: "my-tests/wrong.ts", block: 'import { myScenario } from "raftlab/kit";\nmyScenario();' };
   expect(problemsInOwnTests([...examples, wrong])).toEqual([expect.stringContaining("wrong.ts(2,")]);
 });

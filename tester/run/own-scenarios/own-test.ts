@@ -73,7 +73,7 @@ export function loadOwnTest(lab: string, name: string, script: OwnScript, listen
     const inherited = inheritedFields(lab, name);
     if (inherited.service?.hasGroups && definition.groups === undefined)
       throw new Error(
-        `A scenario of Lab ${lab.toUpperCase()} needs the "groups" setting. See docs/students/own-tests.md.`,
+        `A scenario of Lab ${lab.toUpperCase()} needs the "groups" setting. See docs/students/own-service-tests.md.`,
       );
     const body: Scenario["body"] = (context) => {
       const printed: string[] = [];
