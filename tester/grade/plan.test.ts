@@ -52,7 +52,7 @@ test("a lab requires half the points of its prerequisites, except those that are
   expect(failedPrerequisitesOf("2b", { ...plan, runsAll: true }, new Map([["2a", 0]]))).toEqual([]);
 });
 
-/** The table in docs/instructors/how-grades-work.md. */
+/** The dependencies in docs/instructors/how-grades-work.md. */
 const DEPENDS_ON: Record<string, string> = {
   "1b": "1a",
   "2b": "2a",

@@ -32,12 +32,12 @@ const GRADE: Required<Omit<Grade, "member">> = {
   worth: { "2a": 50 },
 };
 
-/** Returns the names in the first column of the page's table. */
+/** Returns the names that begin the items of the page's list of columns. */
 function documentedColumns(): string[] {
   const page = readText(kitRoot(), "docs/instructors/grading.md");
-  const [table] = /^\| column .*(\n\|.*)+/m.exec(page)!;
-  const firstCells = table.split("\n").map((row) => row.split("|")[1]);
-  return firstCells.flatMap((cell) => [...cell.matchAll(/`([^`]+)`/g)].map(([, name]) => name));
+  const [list] = /^- `submission`:.*(\n- .*)+/m.exec(page)!;
+  const beginnings = list.split("\n").map((item) => item.split(":")[0]);
+  return beginnings.flatMap((names) => [...names.matchAll(/`([^`]+)`/g)].map(([, name]) => name));
 }
 
 test("grading.md lists all columns of grades.csv, in order", () => {
