@@ -6,33 +6,43 @@
  * the worker's own context would take about half the CPU time. But they would then share `Math`, `Date` and every
  * prototype, and the kit replaces parts of those for each server.
  */
+import { getOrInsert } from "../base/get-or-insert";
 import { QuickJSProgram } from "../engine/runtime/quickjs";
 import { handleRequest } from "../extra-runs/handle-request";
 import type { RunRequest } from "../run/child/child-messages";
 import type { FromRunner, ToRunner } from "./messages";
 
-let plainProgram: Promise<QuickJSProgram>;
+let toLoad: Extract<ToRunner, { kind: "load" }>;
 /**
- * Returns the instrumented build, which a report needs to show the failing code with its values. Only a worker that
- * inspects a run loads it.
+ * The loaded builds, by whether they are instrumented. A report needs that build to show the failing code with its
+ * values, and only a worker that inspects a run loads it.
  */
-let withProbes: () => Promise<QuickJSProgram>;
+const builds = new Map<boolean, Promise<QuickJSProgram>>();
 
-function load({ program, inside, quickjs }: Extract<ToRunner, { kind: "load" }>): void {
-  let probed: Promise<QuickJSProgram> | undefined;
-  plainProgram = QuickJSProgram.load(program, inside, quickjs);
-  withProbes = () => (probed ??= QuickJSProgram.load({ ...program, ...program.inspected }, inside, quickjs));
+function buildFor(inspects: boolean): Promise<QuickJSProgram> {
+  const { program, inside, quickjs } = toLoad;
+  return getOrInsert(builds, inspects, () =>
+    QuickJSProgram.load(inspects ? { ...program, ...program.inspected } : program, inside, quickjs),
+  );
+}
+
+function load(message: typeof toLoad): void {
+  toLoad = message;
+  builds.clear();
+  void buildFor(false);
 }
 
 async function executeRun(request: RunRequest): Promise<FromRunner> {
+  const inspects = request.inspects === true;
   let loaded: QuickJSProgram | undefined;
   try {
-    loaded = await (request.inspects ? withProbes() : plainProgram);
+    loaded = await buildFor(inspects);
     return { kind: "reply", reply: await handleRequest(loaded, request), residentMb: 0 };
   } catch (error) {
     return { kind: "fault", text: error instanceof Error ? (error.stack ?? error.message) : String(error) };
   } finally {
-    loaded?.end();
+    if (loaded?.isSpent) builds.delete(inspects);
+    else loaded?.end();
   }
 }
 

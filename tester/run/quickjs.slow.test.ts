@@ -86,15 +86,26 @@ test("an error in an async function fails the run, unless it is handled within i
   expect((await onlyInQuickJS(`${failing} ${late}`)).violation?.law).toBe("leader");
 });
 
-test("a runaway regular expression and infinite recursion both fail the run", async () => {
-  const slow = await onlyInQuickJS(`begin() { /^(a+)+$/.test("a".repeat(60) + "b"); }`);
-  expect(slow.verdict).toBe("fail");
-  expect(JSON.stringify(slow.violation)).toContain("QuickJS ended the event");
-  const deep = await onlyInQuickJS(`begin() { const f = (n) => f(n + 1) + 1; f(0); }`);
-  expect(deep.verdict).toBe("fail");
+test.each([
+  ["time", `const ids = Array(20).fill(1); while (this.me === 0) ids.filter((id) => id > 1);`],
+  ["memory", `this.log = []; while (this.me === 0) this.log.push(new ArrayBuffer(200));`],
+])("an endless loop is named even if QuickJS would run out of %s before the last step", async (_, body) => {
+  expect((await onlyInQuickJS(`begin() { ${body} }`)).violation).toMatchObject({
+    law: "endless-event",
+    what: expect.stringMatching(/^S0 is stuck in a loop at raft\.ts:\d+: while \(this\.me === 0\)$/),
+  });
 });
 
-/** Runs a program only in QuickJS, since V8 would take hours. */
+test.each([
+  [`begin() { /^(a+)+$/.test("a".repeat(60) + "b"); }`, "endless-event", /at raft\.ts:\d+: code that never/],
+  [`getState() { /^(a+)+$/.test("a".repeat(60) + "b"); }`, "endless-event", /at raft\.ts:\d+: code that never/],
+  [`async begin() { await 0; this.log = new Uint8Array(2 ** 30); }`, "budget", /more than 256 MB of memory/],
+  [`begin() { const f = (n) => f(n + 1) + 1; f(0); }`, "submission", /Maximum call stack size exceeded/],
+])("%s breaks the same law as under V8", async (members, law, what) => {
+  expect((await onlyInQuickJS(members)).violation).toMatchObject({ law, what: expect.stringMatching(what) });
+});
+
+/** Runs a program only in QuickJS, since V8 has no limits in this process. */
 async function onlyInQuickJS(members: string) {
   const quickjs = await loadInQuickJS(await raft(members));
   const { outcome } = await runOnce(quickjs, findScenario("2a", "initial-election")!, 1, "");

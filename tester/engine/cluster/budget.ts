@@ -141,6 +141,12 @@ export class Budget implements Record<MeteredName, BudgetMeter> {
     this.record({ kind: "overrun", server: this.server, budget: name, limit, unit, hint: "" });
   }
 
+  /** Memory isn't counted here, because its use depends on the engine. */
+  outOfMemory(limitMb: number): void {
+    const unit = "MB of memory";
+    this.record({ kind: "overrun", server: this.server, budget: "memory", limit: limitMb, unit, hint: "" });
+  }
+
   /** The seconds so far in which the server sent at least {@link STORM_PER_SECOND} RPCs. */
   get busy(): readonly BusySecond[] {
     return [...this.earlierBusySeconds, ...this.currentBusySecond()];

@@ -428,6 +428,8 @@ export class Host implements Nodes {
     const inspection = this.options.inspected && inspect(realm);
     if (this.onlySetsTimer(server, effects)) this.effect(server, effects[0]);
     else if (effects.length > 0) this.performEffects(server, event, effects);
+    if (realm.exceededMemoryMb !== undefined && !this.stopped)
+      this.budgets[server.id].outOfMemory(realm.exceededMemoryMb);
     if (this.stalls.isOn) this.stalls.afterTurn(server, event, effects);
     if (inspection !== undefined) this.options.inspected!({ server: server.id, ...inspection });
     return this.options.afterEvent();

@@ -171,6 +171,8 @@ export interface Mailbox {
    * In an inspected realm, returns the evaluations of probes since the last call, in the form of `Inspected.probed`.
    */
   probed?(): string;
+  /** After {@link collect}: the limit, if the realm has run out of memory. Under V8, the whole process does. */
+  readonly exceededMemoryMb?: number | undefined;
   /** Called when the realm's server crashes, just before the host discards the realm. */
   ended?: (() => void) | undefined;
   /**

@@ -13,8 +13,10 @@
 // @ts-expect-error -- the package is an ES module, which esbuild turns into CommonJS with this file
 import { JSValueHandle, QuickJS, type QuickJSOptions } from "quickjs-wasi";
 
-/** The memory limit of one server, in bytes. */
-const MEMORY_MAX = 256 * 1_048_576;
+const MB = 1_048_576;
+
+/** The memory limit of one server. */
+export const MEMORY_MAX_MB = 256;
 
 /**
  * The stack limit of one server, in bytes. It is lower than under V8, because WebAssembly calls use the host's stack,
@@ -26,12 +28,18 @@ const STACK_MAX = 192 * 1_024;
  * The number of bytes reserved for the allocator at startup. Reserved pages cost nothing until they are used. If the
  * memory had to grow later, the added pages would leak on each {@link QuickJSEngine.restore}.
  */
-const RESERVED = 128 * 1_048_576;
+const RESERVED = 128 * MB;
 
 /**
- * The maximum number of interrupt checks per event. It stops runaway code that has no step counter, such as a regex.
+ * QuickJS is slower than V8 and needs more memory, so an endless loop may exhaust it before it has taken `STEPS_MAX`
+ * steps. A call is therefore a suspect after this many interrupt checks, of 10,000 jumps each, or once it has made the
+ * memory grow by this many bytes.
  */
-const INTERRUPT_CHECKS_MAX = 2_000;
+const SUSPECT_CHECKS = 4_000;
+const SUSPECT_GROWTH = 64 * MB;
+
+/** The number of checks after which a call is interrupted. That stops code without counted steps, such as a regex. */
+const CHECKS_MAX = 6_000;
 
 /** The addresses of an isolated QuickJS runtime and its context. */
 export type Runtime = readonly [runtime: number, context: number];
@@ -41,7 +49,11 @@ export class QuickJSEngine {
   vm!: QuickJS;
   /** The unhandled rejections, by promise id. Holding on to the promise keeps its id from being reused. */
   private readonly rejections = new Map<number, { promise: JSValueHandle; reason: JSValueHandle }>();
-  private interruptChecks = 0;
+  private checks = 0;
+  /** The size of the memory when it was reserved, and at the current call's first interrupt check. */
+  private loadedBytes = 0;
+  private firstCheckBytes = 0;
+  private onSuspect: (() => void) | undefined;
   private image = new Uint8Array();
 
   /** @param wasm the package's `quickjs.wasm`, as bytes or as a module that a browser has compiled */
@@ -50,14 +62,20 @@ export class QuickJSEngine {
     engine.vm = await QuickJS.create({
       wasm,
       timezoneOffset: 0,
-      interruptHandler: () => ++engine.interruptChecks > INTERRUPT_CHECKS_MAX,
+      interruptHandler: () => engine.shouldInterrupt(),
       onUnhandledRejection: (promise, reason, isHandled) => engine.trackRejection(promise, reason, isHandled),
     } satisfies QuickJSOptions);
     // The package creates this handle lazily and caches it, so it must exist before any memory image is saved.
     void engine.vm.undefined;
     engine.exports.free(engine.exports.malloc(RESERVED));
     engine.keep();
+    engine.loadedBytes = engine.memoryBytes;
     return engine;
+  }
+
+  /** Whether the memory has outgrown what was reserved. Only a new engine gets the added pages back. */
+  get hasGrown(): boolean {
+    return this.memoryBytes > this.loadedBytes;
   }
 
   /** Creates a runtime, and makes it the current one. */
@@ -65,15 +83,17 @@ export class QuickJSEngine {
     const { exports } = this;
     this.enter([0, 0]);
     if (exports.qjs_init() !== 0) throw new Error("QuickJS has no memory for another server");
-    exports.qjs_set_memory_limit(MEMORY_MAX);
+    exports.qjs_set_memory_limit(MEMORY_MAX_MB * MB);
     exports.qjs_set_max_stack_size(STACK_MAX);
     exports.qjs_set_interrupt_handler(1);
     exports.qjs_set_promise_rejection_handler(1);
     return [exports.qjs_get_runtime_ptr(), exports.qjs_get_context_ptr()];
   }
 
-  enter([runtime, context]: Runtime): void {
-    this.interruptChecks = 0;
+  /** Begins a call into a runtime. `onSuspect` is called from within it, once, if it seems to be endless. */
+  enter([runtime, context]: Runtime, onSuspect?: () => void): void {
+    this.checks = 0;
+    this.onSuspect = onSuspect;
     this.exports.qjs_set_runtime_and_context(runtime, context);
   }
 
@@ -114,6 +134,20 @@ export class QuickJSEngine {
 
   private get exports(): ReturnType<QuickJS["_getExports"]> {
     return this.vm._getExports();
+  }
+
+  private get memoryBytes(): number {
+    return this.exports.memory.buffer.byteLength;
+  }
+
+  private shouldInterrupt(): boolean {
+    if (++this.checks === 1) this.firstCheckBytes = this.memoryBytes;
+    if (this.checks > SUSPECT_CHECKS || this.memoryBytes > this.firstCheckBytes + SUSPECT_GROWTH) {
+      const { onSuspect } = this;
+      this.onSuspect = undefined;
+      onSuspect?.();
+    }
+    return this.checks > CHECKS_MAX;
   }
 
   private trackRejection(promise: JSValueHandle, reason: JSValueHandle, isHandled: boolean): void {

@@ -12,8 +12,8 @@ import { JSException, type JSValueHandle, type QuickJSOptions } from "quickjs-wa
 import type { Program } from "./program";
 import { EffectReader } from "./effect-reader";
 import { INSIDE_NAME, SUBMISSION_NAME, TAKE_ENTRY_POINTS } from "./entries";
-import { misuse, type Bootable, type Effect, type EventIn, type Mailbox } from "./mailbox";
-import { QuickJSEngine, type Runtime } from "./quickjs-engine";
+import type { Bootable, Effect, EventIn, Mailbox } from "./mailbox";
+import { MEMORY_MAX_MB, QuickJSEngine, type Runtime } from "./quickjs-engine";
 
 /**
  * The maximum number of realms kept loaded between runs. Restoring all of them takes a few milliseconds, about as long
@@ -48,6 +48,11 @@ export class QuickJSProgram implements Bootable {
     return this.preloaded[this.used++] ?? this.newRealm();
   }
 
+  /** Whether runs have used so much memory that a caller with more runs should load the program again. */
+  get isSpent(): boolean {
+    return this.engine.hasGrown;
+  }
+
   /** Resets the engine at the end of a run, and preloads realms for the next one. */
   end(): void {
     this.engine.restore();
@@ -76,15 +81,22 @@ const ENTRY_POINTS = [
   "ran",
   "probed",
   "rejected",
+  "exhaustSteps",
+  "interrupted",
 ] as const;
 type EntryPoint = (typeof ENTRY_POINTS)[number];
+
+/** What QuickJS throws if an allocation fails. If it has no memory left for that error either, it throws null. */
+const OUT_OF_MEMORY = "InternalError: out of memory";
+const THROWN_NULL = "null, which is not an Error";
 
 class QuickJSRealm implements Mailbox {
   readonly hasOwnMicrotasks = true;
   private readonly runtime: Runtime;
   private readonly entryPoints: ReadonlyMap<EntryPoint, JSValueHandle>;
-  /** The error message, if QuickJS or one of its limits aborted the event. */
-  private abortMessage: string | undefined;
+  exceededMemoryMb: number | undefined;
+  /** Whether an event was cut short. The microtasks that it left behind never run. */
+  private isAborted = false;
 
   constructor(
     private readonly engine: QuickJSEngine,
@@ -100,13 +112,16 @@ class QuickJSRealm implements Mailbox {
   }
 
   deliver(nowUs: number, event: EventIn): void {
-    this.abortMessage = undefined;
     this.invoke("deliverJson", JSON.stringify([nowUs, ...event]));
   }
 
   collect(): Effect[] {
-    const effects = this.reader.readJson(this.invoke("collectJson") || "[]");
-    return this.abortMessage === undefined ? effects : [...effects, misuse(this.abortMessage)];
+    // If `getState` is interrupted, the first call returns nothing, and the second one leaves `getState` out.
+    const effects = this.reader.readJson(this.invoke("collectJson") || this.invoke("collectJson") || "[]");
+    const failedAt = effects.findIndex((effect) => effect[0] === "throw" && this.isOutOfMemory(effect[2]));
+    if (failedAt < 0) return effects;
+    this.exceededMemoryMb = MEMORY_MAX_MB;
+    return effects.slice(0, failedAt);
   }
 
   inspect(): string {
@@ -136,23 +151,38 @@ class QuickJSRealm implements Mailbox {
   /** Calls an entry point, and runs the microtasks that it queued. Returns "" if the result isn't a string. */
   private invoke(entryPoint: EntryPoint, text?: string): string {
     const { engine } = this;
-    engine.enter(this.runtime);
+    engine.enter(this.runtime, this.watchSteps);
     try {
       const answer =
         text === undefined
           ? this.call(entryPoint)
           : engine.newString(text).consume((given) => this.call(entryPoint, given));
-      engine.vm.executePendingJobs();
+      if (!this.isAborted) engine.vm.executePendingJobs();
       for (const reason of engine.takeRejections()) this.call("rejected", reason);
       return answer;
     } catch (error) {
       if (!(error instanceof JSException)) throw error;
-      this.abortMessage ??= `QuickJS ended the event: ${error.name}: ${error.message}`;
+      this.abort(error);
       return "";
     } finally {
       // Discard this runtime's remaining rejections, so that they don't reach another runtime.
       engine.takeRejections();
     }
+  }
+
+  /** Lets the step counter find the endless loop now, as it would have in the end. */
+  private readonly watchSteps = (): void => void this.call("exhaustSteps");
+
+  /** The kit's script catches every error, unless it is an interrupt or there is no memory left to report it. */
+  private abort(error: JSException): void {
+    const isFirst = !this.isAborted;
+    this.isAborted = true;
+    if (error.message !== "interrupted") this.exceededMemoryMb = MEMORY_MAX_MB;
+    else if (isFirst) this.invoke("interrupted", error.stack ?? "");
+  }
+
+  private isOutOfMemory(thrown: string): boolean {
+    return thrown === OUT_OF_MEMORY || (thrown === THROWN_NULL && this.engine.hasGrown);
   }
 
   private call(entryPoint: EntryPoint, ...given: JSValueHandle[]): string {

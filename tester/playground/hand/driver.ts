@@ -48,7 +48,8 @@ export async function drive(
   try {
     onResult(await run(loaded, request));
   } finally {
-    loaded.end();
+    if (loaded.isSpent) latest = undefined;
+    else loaded.end();
   }
 }
 

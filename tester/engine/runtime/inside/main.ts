@@ -20,7 +20,7 @@ import { effectsAsJson, outbox, takeEffects } from "./outbox";
 import { takeProbed } from "./inspection/probes";
 import { serve, settle } from "./rpc";
 import { writeStack, type CallSite } from "./stack";
-import { resetSteps, takeRan } from "./steps";
+import { endSteps, exhaustSteps, resetSteps, takeRan } from "./steps";
 import {
   ask,
   pollState,
@@ -34,7 +34,7 @@ import {
   start,
 } from "./submission";
 import { setLuck } from "./random";
-import { reportError } from "./thrown";
+import { extractFrames, reportEndless, reportError } from "./thrown";
 import { fire } from "./timers";
 
 /** Handles one event. Its fields are in the order of {@link EventIn}. The most frequent kinds are checked first. */
@@ -112,6 +112,12 @@ const entryPoints = {
   /** Called for a rejected promise that still has no handler at the end of its turn. */
   rejected(reason: unknown): void {
     reportError("rejection", reason);
+  },
+  exhaustSteps,
+  /** Called if the engine has stopped code that took too long, with that code's stack. */
+  interrupted(stack: string): void {
+    endSteps();
+    reportEndless("endless", "code that never finishes", extractFrames({ stack }));
   },
   /** Formats stack traces while this realm runs. base/platform/stack-writer.ts explains why the host can't do that. */
   writeStack(_realm: unknown, error: unknown, sites: readonly CallSite[]): string {
