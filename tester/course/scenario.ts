@@ -322,3 +322,8 @@ export const OLD_WALKS = /^walk-[345]$/;
 export function walkEventsOf({ abilities }: Pick<Scenario, "abilities">): number {
   return abilities?.walkEvents ?? 0;
 }
+
+/** Whether a passing run of a test may be followed by extra runs. */
+export function mayHaveFollowUps({ abilities }: Pick<Scenario, "abilities">): boolean {
+  return abilities?.isAudited === true || abilities?.race !== undefined || walkEventsOf({ abilities }) > 0;
+}

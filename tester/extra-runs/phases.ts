@@ -7,7 +7,7 @@
  * shows exactly what a replay will. The exception is a long one that was played from that very token.
  */
 import { cpuMs } from "../base/platform/cpu-clock";
-import type { Scenario } from "../course/scenario";
+import { mayHaveFollowUps, type Scenario } from "../course/scenario";
 import type { Bootable } from "../engine/runtime/mailbox";
 import type { FollowUpPlan } from "../run/child/child-messages";
 import type { RunOutcome } from "../run/outcome";
@@ -50,7 +50,7 @@ export async function runFollowUps(
   const options = { ...requested, ignoresUnchecked: unchecked.length > 0, begins: stopping(requested) };
   const suspicions = new Suspicions(loaded, scenario, original.outcome.seed, options, options.audits !== "all");
   const context = { loaded, scenario, passed, options: { ...options, suspicions } };
-  if (!PHASES.some((phase) => phase.applies(context))) return original;
+  if (!mayHaveFollowUps(scenario) || !PHASES.some((phase) => phase.applies(context))) return original;
   const startCpuMs = cpuMs();
   const { failed, warned, statistics } = await playPhases(context);
   failed.push(...unchecked);

@@ -81,11 +81,12 @@ function createListener(
 ): SuiteListener {
   const endsPart = (result: ScenarioResult): boolean =>
     scenarios.filter(({ lab }) => lab === result.lab).at(-1)!.name === result.scenario || endsAfter?.(result) === true;
-  const saveThenReport = (report: (result: ScenarioResult) => void) => (result: ScenarioResult, program: Program) => {
+  // Saving a program of several megabytes takes a while, so the report comes first.
+  const reportThenSave = (report: (result: ScenarioResult) => void) => (result: ScenarioResult, program: Program) => {
+    report(result);
     if (!compiled.has(result.lab)) compiled.set(result.lab, hashCompiledProgram(program));
     saveFailure(impl, result, program);
     if (result.smaller !== undefined) saveRun(impl, result.smaller.token);
-    report(result);
   };
   return {
     problems: (problems) => output.problems(problems),
@@ -101,11 +102,11 @@ function createListener(
       saveFailure(impl, failure, program);
       output.savedRuns?.(failure);
     },
-    early: saveThenReport((result) => output.early(result)),
-    scenario: saveThenReport((result) => {
+    early: reportThenSave((result) => output.early(result)),
+    scenario: reportThenSave((result) => {
       output.scenario(result);
       if (endsPart(result) && !signal?.aborted) output.endPart();
     }),
-    shrunk: saveThenReport((result) => output.reportSmaller(result)),
+    shrunk: reportThenSave((result) => output.reportSmaller(result)),
   };
 }

@@ -2,6 +2,7 @@ import "../../load-course";
 import { GivenUp } from "../../base/fault";
 import type { Program } from "../../engine/runtime/program";
 import { chooseFirstToFix } from "../../explain/first-to-fix";
+import { defer } from "../../base/deferred";
 import type { RunRequest } from "../child/child-messages";
 import type { RunOutcome } from "../outcome";
 import { FAILED, outcomeWith, VIOLATION } from "../result.fixture";
@@ -125,4 +126,56 @@ test.each<[FakeEnding[], number]>([
 ])("a long failure skips other tests only for its RPCs: %j leaves out %s", async (endings, count) => {
   const { leftOut } = await suiteOf(endings, { seeds: { kind: "tier", tier: "quick" }, needsOnlyScore: () => true });
   expect(leftOut).toBe(count);
+});
+
+const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+
+/** Runs tests of Lab 2A on two workers. Each request takes a turn of the event loop, or as long as `wait` says. */
+async function suiteOnTwoWorkers(endings: Record<string, FakeEnding>, wait?: (run: string) => Promise<void> | false) {
+  made = [];
+  const runner: Runner = {
+    async run(request) {
+      const run = `${request.scenario}${request.followUpPlan ? "+audits" : ""}${request.inspects ? "+lines" : ""}`;
+      made.push(run);
+      await (wait?.(run) || nextTurn());
+      return { outcome: outcomeOf(endings[request.scenario], request), trace: "a trace" };
+    },
+    beside: () => runner,
+    close: () => undefined,
+  };
+  const scenarios = Object.keys(endings).map((name) => ({ lab: "2a", name, title: "", points: 1, quick: 1 }));
+  const plan = { impl: "", scenarios, seeds: { kind: "tier", tier: "quick" }, base: 1, jobs: 2 } as const;
+  const chooseFirst: Chooser = async ({ failure }) => failure;
+  const student = { chooseFirst, keepGoing: false, isOneScreen: true, inspects: "failed" } as const;
+  const suite = await runSuiteWith(
+    { ...plan, ...student, gated: {} as Program, newRunner: () => runner },
+    { early: () => made.push("shown") },
+  );
+  expect(suite.fault).toBeUndefined();
+  return suite.scenarios.map(({ verdict }) => verdict);
+}
+
+test("walks start beside the last ordinary runs, and a test without extra runs is requested once", async () => {
+  const verdicts = await suiteOnTwoWorkers({ "random-faults": "audit", heartbeats: "pass", failovers: "pass" });
+  expect(made.filter((run) => run !== "shown" && !run.endsWith("+lines"))).toEqual([
+    "random-faults",
+    "heartbeats",
+    "random-faults+audits",
+    "failovers",
+    "heartbeats+audits",
+  ]);
+  expect(verdicts).toEqual(["fail", "pass", "pass"]);
+});
+
+test("walks that flood neither delay a later test's failure nor count beside it", async () => {
+  const endings = { "random-faults": "audit", heartbeats: "pass", failovers: "law" } as const;
+  const flood = defer<void>().promise;
+  expect(await suiteOnTwoWorkers(endings, (run) => run.endsWith("+audits") && flood)).toEqual(["pass", "pass", "fail"]);
+  expect(made).toContain("random-faults+audits");
+});
+
+test("no run starts while the first failure is recorded", async () => {
+  const endings = { a: "law", b: "pass", c: "pass", d: "pass" } as const;
+  await suiteOnTwoWorkers(endings, (run) => run.endsWith("+lines") && nextTurn().then(nextTurn).then(nextTurn));
+  expect(made.slice(0, 4)).toEqual(["a", "b", "a+lines", "shown"]);
 });

@@ -67,6 +67,7 @@ export class FirstFailure {
   /** Resolves at the next change to the list above, or to `isOver`. */
   private changed = defer<void>();
   private isChoosing = false;
+  private isReporting = false;
 
   constructor(private readonly suite: SearchedSuite) {
     this.unresolved = suite.rounds.flatMap(({ early, tallies }) => [...early, ...tallies]);
@@ -82,14 +83,17 @@ export class FirstFailure {
 
   /**
    * A worker awaits this after each run. The one that finds the failure thus lends its core and child process to the
-   * choice.
+   * choice. The others rest while the chosen failure is recorded and explained: they would slow that down, and once it
+   * is shown, their runs need no traces, or aren't needed at all.
    */
   async afterRun(): Promise<void> {
+    if (this.isReporting) return this.ended;
     if (this.isOver || this.isChoosing) return;
     const lead = this.findLead();
     if (lead === undefined) return this.wakeWaiting();
     this.isChoosing = true;
     const chosen = await this.suite.choose!({ ...lead, others: this.others(lead) });
+    this.isReporting = true;
     if (chosen !== undefined) await this.suite.report(chosen);
     this.end();
   }

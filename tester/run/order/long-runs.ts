@@ -7,7 +7,7 @@ import { findScenario } from "../../course/registry";
 import type { Round } from "./run-order";
 import type { Tally } from "./tally";
 
-function hasWalks({ scenario: { lab, name } }: Tally): boolean {
+export function hasWalks({ scenario: { lab, name } }: Tally): boolean {
   return walkEventsOf(findScenario(lab, name) ?? {}) > 0;
 }
 

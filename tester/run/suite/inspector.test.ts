@@ -14,3 +14,14 @@ test("a canceled replay or a machine error only costs the report its code", asyn
 test("the kit's suites see any other error of a replay", async () => {
   await expect(inspect(new TypeError("a bug"))).rejects.toThrow("a bug");
 });
+
+test("a build that was started ahead is used once, and canceled if no failure needs it", async () => {
+  const signals: AbortSignal[] = [];
+  const inspector = new Inspector({} as Runnable, (signal) => {
+    signals.push(signal);
+    return new Promise((resolve) => signal.addEventListener("abort", () => resolve(undefined)));
+  });
+  const prepared = [inspector.prepare(), inspector.prepare()];
+  await Promise.all([inspector.close(), ...prepared]);
+  expect(signals.map(({ aborted }) => aborted)).toEqual([true]);
+});

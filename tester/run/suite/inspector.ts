@@ -23,12 +23,12 @@ export class Inspector {
   /** By token. An early failure is reported twice, and shouldn't be rerun twice. */
   private readonly cache = new Map<string, Promise<StatesAndCode | undefined>>();
   private instrumented: Promise<Runnable | undefined> | undefined;
-  private isClosed = false;
+  private readonly closing = new AbortController();
 
   /** @param instrument builds the program again, in a language whose first build doesn't record its lines */
   constructor(
     private readonly graded: Runnable,
-    private readonly instrument: () => Promise<Runnable | undefined>,
+    private readonly instrument: (signal: AbortSignal) => Promise<Runnable | undefined>,
   ) {}
 
   /** Returns undefined if the run can't be repeated. Its verdict stands, and the reports omit what is missing. */
@@ -37,14 +37,29 @@ export class Inspector {
     return this.cache.get(run.token)!;
   }
 
-  close(): void {
-    this.isClosed = true;
-    void this.instrumented?.then((built) => built?.runner.close());
+  /** Starts the second build ahead of the first inspection. Resolves when it has ended. */
+  async prepare(): Promise<void> {
+    if (!this.isClosed) await Promise.allSettled([this.buildOnce()]);
+  }
+
+  /** Cancels the second build, and resolves once its files are gone. */
+  async close(): Promise<void> {
+    this.closing.abort();
+    const built = await this.instrumented?.catch(() => undefined);
+    built?.runner.close();
+  }
+
+  private get isClosed(): boolean {
+    return this.closing.signal.aborted;
+  }
+
+  private buildOnce(): Promise<Runnable | undefined> {
+    return (this.instrumented ??= this.instrument(this.closing.signal).catch(this.onError));
   }
 
   private async inspect(run: RunOutcome): Promise<StatesAndCode | undefined> {
     if (this.isClosed) return undefined;
-    const instrumented = await (this.instrumented ??= this.instrument().catch(this.onError));
+    const instrumented = await this.buildOnce();
     const replay = (runnable: Runnable): Promise<StatesAndCode | undefined> =>
       replayForStates(run, runnable).catch(this.onError);
     return (instrumented && (await replay(instrumented))) ?? replay(this.graded);

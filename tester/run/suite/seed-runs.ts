@@ -8,6 +8,8 @@
  */
 import { GivenUp } from "../../base/fault";
 import { getOrInsert } from "../../base/get-or-insert";
+import { findScenario } from "../../course/registry";
+import { mayHaveFollowUps } from "../../course/scenario";
 import { passesCheckedLaws } from "../../score/run";
 import { languageOf } from "../../submission/languages";
 import type { FollowUpPlan, RunReply, RunRequest } from "../child/child-messages";
@@ -17,10 +19,19 @@ import { isOrdinaryFailure } from "../order/spare-seeds";
 import type { PlannedScenario, Tally } from "../order/tally";
 import { isQuick, needsOnlyCounts, type RoleJob } from "./options";
 
+type Replies = Map<PlannedScenario, Map<number, Promise<RunReply | undefined>>>;
+
+function hasFollowUps({ lab, name }: PlannedScenario): boolean {
+  const test = findScenario(lab, name);
+  return test === undefined || mayHaveFollowUps(test);
+}
+
 export class SeedRuns {
   coverage: Coverage | undefined;
   /** The twins' runs, by test and seed. A test asks for one again only to follow it up. */
-  private readonly twinRuns = new Map<PlannedScenario, Map<number, Promise<RunReply | undefined>>>();
+  private readonly twinRuns: Replies = new Map();
+  /** The follow-ups that were started before their test asked for them. */
+  private readonly startedAhead: Replies = new Map();
   /** The lab parts in which a twin's run has failed. */
   private readonly failedLabs = new Set<string>();
 
@@ -39,13 +50,24 @@ export class SeedRuns {
   }
 
   /**
+   * Plays the follow-ups of a twin's passing run before its test asks for them, unless an ordinary run has failed. The
+   * reply counts only if the test does ask, so no result depends on this. Never rejects.
+   */
+  async runAhead(tally: Tally, seed: number): Promise<void> {
+    if (this.failedLabs.has(tally.scenario.lab)) return;
+    const runs = getOrInsert(this.startedAhead, tally.scenario, () => new Map());
+    await Promise.allSettled([getOrInsert(runs, seed, () => this.execute(tally, this.buildRequest(tally, seed)))]);
+  }
+
+  /**
    * Plays a seed without its follow-ups, and asks the child process to cache the run for them.
    *
    * @param tally the test's own tally, not its twin. It shapes the request and counts the time, since it takes over the
    *   run.
    */
   private async runOrdinary(tally: Tally, seed: number): Promise<RunReply | undefined> {
-    const request = { ...this.buildRequest(tally, seed), followUpPlan: undefined, awaitsFollowUps: true } as const;
+    const awaitsFollowUps = hasFollowUps(tally.scenario) || undefined;
+    const request = { ...this.buildRequest(tally, seed), followUpPlan: undefined, awaitsFollowUps };
     const reply = await this.execute(tally, request);
     if (reply?.outcome.verdict === "fail" && isOrdinaryFailure(reply.outcome)) this.failedLabs.add(tally.scenario.lab);
     return reply;
@@ -61,9 +83,11 @@ export class SeedRuns {
     const request = this.buildRequest(tally, seed);
     const twinRun = this.twinRuns.get(tally.scenario)?.get(seed);
     const twinReply = twinRun && (await twinRun);
-    const canReuseTwinReply =
-      twinReply !== undefined && (request.followUpPlan === undefined || !passesCheckedLaws(twinReply.outcome));
-    const reply = canReuseTwinReply ? twinReply : await this.execute(tally, request);
+    const followsUp = request.followUpPlan !== undefined && hasFollowUps(tally.scenario);
+    const canReuseTwinReply = twinReply !== undefined && (!followsUp || !passesCheckedLaws(twinReply.outcome));
+    const reply = canReuseTwinReply
+      ? twinReply
+      : await (this.startedAhead.get(tally.scenario)?.get(seed) ?? this.execute(tally, request));
     if (reply?.branches !== undefined)
       addRun((this.coverage ??= emptyCoverage(this.runnable.program)), `${lab}/${scenario}`, reply.branches);
     return reply;

@@ -21,7 +21,7 @@ import { whyUntestableInLab, preferTscErrors } from "../gate/gate";
 import { Typecheck } from "../gate/typecheck";
 import { Inspector, type Runnable } from "./inspector";
 import { buildInstrumented } from "./instrumented";
-import { FirstFailure } from "../order/first-failure";
+import { FirstFailure, type Chooser } from "../order/first-failure";
 import { planSingleRound, planOrdinaryRunsFirst, twinsIn, type Round } from "../order/run-order";
 import { isOrdinaryFailure } from "../order/spare-seeds";
 import { Tally, totalOf, type PlannedScenario } from "../order/tally";
@@ -188,7 +188,7 @@ class RoleSuite {
       gated === undefined ? new Typecheck(impl, this.role, confinement.sandbox, { protocol, checker }) : undefined;
     const stop = () => {
       typecheck?.stop();
-      this.started?.inspector.close();
+      void this.started?.inspector.close();
       this.started?.runnable.runner.close();
     };
     this.options.signal?.addEventListener("abort", stop);
@@ -202,10 +202,10 @@ class RoleSuite {
       throw error;
     } finally {
       this.isOver = true;
-      this.started?.inspector.close();
       // A runner that the caller supplied stays open, unless the suite was canceled or threw.
       if (!hasSucceeded || this.options.runner === undefined) stop();
       this.options.signal?.removeEventListener("abort", stop);
+      await this.started?.inspector.close();
     }
   }
 
@@ -228,9 +228,11 @@ class RoleSuite {
       program,
       runner: this.options.runner ?? this.options.newRunner(program, confinement),
     });
+    // A run that failed last time will probably fail again.
+    const prepared = this.rounds.some(({ early }) => early.length > 0) && this.prepareInspection(started);
     const saved = await this.playSavedFirst(started);
     const firstFailure = this.createFirstFailure(started);
-    const work = this.createWorkers(started, firstFailure).runAll(typecheck?.problems);
+    const work = this.createWorkers(started, firstFailure).runAll(Promise.allSettled([typecheck?.problems, prepared]));
     // Avoid an unhandled rejection if it fails before it is awaited below.
     void Promise.allSettled([work]);
     const problems = (await typecheck?.problems) ?? [];
@@ -302,18 +304,29 @@ class RoleSuite {
   }
 
   private start(runnable: Runnable): StartedSuite {
-    const inspector = new Inspector(runnable, () => buildInstrumented(runnable.program, this.role, this.options));
+    const inspector = new Inspector(runnable, (signal) =>
+      buildInstrumented(runnable.program, this.role, { ...this.options, signal }),
+    );
     const reports = new Reports(runnable, inspector, this.options, this.listener);
     const runs = new SeedRuns(runnable, this.options, (lab) => reports.isCapped(lab));
     this.started = { runnable, inspector, runs, reports, savedRuns: this.selectSavedRuns(runnable.program) };
     return this.started;
   }
 
-  private createFirstFailure({ runs, reports }: StartedSuite): FirstFailure {
+  private async prepareInspection({ inspector }: StartedSuite): Promise<void> {
+    if (this.options.inspects !== undefined) await inspector.prepare();
+  }
+
+  private createFirstFailure(started: StartedSuite): FirstFailure {
+    const { runs, reports } = started;
     const { chooseFirst, endsAfter = () => false } = this.options;
+    const choose: Chooser = (failures) => {
+      void this.prepareInspection(started);
+      return chooseFirst!(failures);
+    };
     return new FirstFailure({
       rounds: this.rounds,
-      choose: chooseFirst,
+      choose: chooseFirst && choose,
       run: (twin, seed) => runs.run(twin, seed),
       endsAfter,
       report: (failure) => reports.reportEarly(failure, this.typechecked.promise),
@@ -327,6 +340,7 @@ class RoleSuite {
       first: firstFailure,
       eventWeight: languageOf(started.runnable.program)?.eventWeight,
       run: (tally, seed) => started.runs.run(tally, seed),
+      runAhead: (tally, seed) => started.runs.runAhead(tally, seed),
       afterOrdinaryRuns: (lab) => this.playSavedRest(started, firstFailure, lab),
       progress: (done, total) => {
         if (!this.isOver) this.listener.progress?.(done, total);

@@ -6,12 +6,13 @@
  * A `Tally` tracks one test's seeds. Its twin plays the same seeds without audits and walks, in an earlier round
  * (order/run-order.ts).
  */
+import { defer } from "../../base/deferred";
 import { getOrInsert } from "../../base/get-or-insert";
 import type { ScheduledEarlyRun } from "../order/early-runs";
 import type { RunReply } from "../child/child-messages";
 import type { FirstFailure } from "../order/first-failure";
 import type { Round } from "../order/run-order";
-import { longTestsBefore } from "../order/long-runs";
+import { hasWalks, longTestsBefore } from "../order/long-runs";
 import { addSpareSeeds, totalOf, type Tally } from "../order/tally";
 import type { RoleJob } from "./options";
 
@@ -35,12 +36,17 @@ export interface Work {
   eventWeight: number | undefined;
   /** Executes a seed. Returns undefined if the suite was canceled. */
   run(tally: Tally, seed: number): Promise<RunReply | undefined>;
+  /** Plays the follow-ups of a twin's run ahead of their round. `tally` is the test's own. */
+  runAhead(tally: Tally, seed: number): Promise<void>;
   /** Called between a lab part's ordinary runs and its audits and walks. The workers wait for it. */
   afterOrdinaryRuns(lab: string): Promise<void>;
   progress(done: number, total: number): void;
 }
 
-/** An early failure can't be reported until the type check ends, so one worker leaves its core to the check. */
+/**
+ * An early failure can't be reported until the type check ends, or in another language the instrumented build. So one
+ * worker leaves its core to that preparation.
+ */
 export function initialWorkerCount(jobs: number, rounds: readonly Round[]): number {
   return rounds.every(({ early }) => early.length === 0) ? jobs : Math.max(1, jobs - 1);
 }
@@ -50,6 +56,7 @@ export class Workers {
   private skipsEarlyRuns = false;
   /** The worker that has played the twin's run, by the test and the position of its seed. */
   private readonly playedBy = new Map<Tally, number[]>();
+  private isWalkingAhead = false;
   private finishedRuns = 0;
   private finishedTwinRuns = 0;
 
@@ -59,11 +66,11 @@ export class Workers {
   ) {}
 
   /** Executes all runs. Seeds are handed out one at a time, so even a million seeds need no memory up front. */
-  async runAll(typechecked: Promise<unknown> | undefined): Promise<void> {
+  async runAll(prepared: Promise<unknown> | undefined): Promise<void> {
     const { tallies, rounds, first, eventWeight } = this.work;
     for (const round of rounds) {
       if (round.follows !== undefined) await this.work.afterOrdinaryRuns(round.follows);
-      const running = this.runRound(this.queuesOfRound(round), typechecked);
+      const running = this.runRound(this.queuesOfRound(round), prepared);
       // Once the first failure is known, a twin's slow run must not hold up the results before it.
       await (round.isOrdinary ? Promise.race([running, first.ended]) : running);
     }
@@ -75,20 +82,19 @@ export class Workers {
   }
 
   /**
-   * Runs all workers until their queues are empty. A worker that was held back for the type check starts when that
-   * check or another worker ends.
+   * Runs all workers until their queues are empty. A worker that was held back for the preparation starts when that
+   * or another worker ends.
    */
-  private async runRound(
-    queueOf: (worker: number) => RunQueue,
-    typechecked: Promise<unknown> | undefined,
-  ): Promise<void> {
+  private async runRound(queueOf: (worker: number) => RunQueue, prepared: Promise<unknown> | undefined): Promise<void> {
     const { jobs } = this.options;
-    const start = (worker: number): Promise<void> => this.runQueue(worker, queueOf(worker));
+    const emptied = defer<void>();
+    const start = (worker: number): Promise<void> =>
+      this.runQueue(worker, queueOf(worker), emptied.promise).then(emptied.resolve);
     const initialWorkers = Array.from({ length: initialWorkerCount(jobs, this.work.rounds) }, (_, worker) =>
       start(worker),
     );
     const delayedWorkers = Array.from({ length: jobs - initialWorkers.length }, (_, i) =>
-      Promise.race([typechecked, ...initialWorkers]).then(() => start(initialWorkers.length + i)),
+      Promise.race([prepared, ...initialWorkers]).then(() => start(initialWorkers.length + i)),
     );
     await Promise.all([...initialWorkers, ...delayedWorkers]);
   }
@@ -145,7 +151,8 @@ export class Workers {
     return tally.isTwin && this.work.first.isOver ? undefined : tally.take(position);
   }
 
-  private async runQueue(worker: number, queue: RunQueue): Promise<void> {
+  /** @param emptied resolves when another worker has run out of runs */
+  private async runQueue(worker: number, queue: RunQueue, emptied: Promise<void>): Promise<void> {
     for (let current = queue.next().value; current !== undefined;) {
       // `original` is set only in a twin. Remember which worker plays the seed, so that it also gets the follow-ups.
       const { original } = current.tally;
@@ -155,8 +162,26 @@ export class Workers {
       const further: NextRun | undefined = this.finish(current, reply);
       if (reply === undefined) return;
       await this.work.first.afterRun();
+      if (further === undefined && this.shouldWalkAhead(current, reply))
+        await Promise.race([this.walkAhead(original!, current.seed), emptied]);
       current = further ?? queue.next().value;
     }
+  }
+
+  /**
+   * Whether a twin's run is followed by its walks at once, while another worker plays the last ordinary runs. Walks
+   * take longest, so that worker would otherwise sit idle at the end. The round never waits for them: they may flood.
+   */
+  private shouldWalkAhead({ tally, seed, early }: NextRun, { outcome }: RunReply): boolean {
+    const isFirstSeed = tally.isTwin && early === undefined && tally.positionOf(seed) === 0;
+    const canSpareWorker = this.options.jobs > 1 && !this.isWalkingAhead && !this.work.first.isOver;
+    return isFirstSeed && canSpareWorker && outcome.verdict === "pass" && hasWalks(tally);
+  }
+
+  private async walkAhead(tally: Tally, seed: number): Promise<void> {
+    this.isWalkingAhead = true;
+    await this.work.runAhead(tally, seed);
+    this.isWalkingAhead = false;
   }
 
   /** Records a run's reply. Returns its test's next run, if the test now needs a retry or a spare seed. */

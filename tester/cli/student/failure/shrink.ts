@@ -88,7 +88,7 @@ export async function searchAndSave(
       diagnosed: searched.counterexample && (await saveCounterexample(searched, impl, program, inspector)),
     };
   } finally {
-    inspector.close();
+    await inspector.close();
     runner.close();
   }
 }
