@@ -10,9 +10,9 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
 import { inScratchFolder } from "../../base/platform/scratch-folder";
 import { KitGap, MachineError } from "../../base/fault";
-import { withClockNotes } from "../wasm/clock-notes";
 import { withDirectJumps } from "../wasm/direct-jumps";
 import type { GoProgram } from "../wasm/program";
+import { withRuntimeNotes } from "../wasm/runtime-notes";
 import { byName } from "../../submission/tree";
 import { checksumOf } from "../../submission/compiler/checksum";
 import { isSubstitute } from "../../submission/substitute-file";
@@ -163,10 +163,10 @@ async function buildPlan(
     points: rewritten.points,
     skeleton: { title: plan.skeleton.title, parts: plan.skeleton.parts },
     environment,
-    instrumented: instrumented && withClockNotes(instrumented.bytes).toString("base64"),
+    instrumented: instrumented && withRuntimeNotes(instrumented.bytes).toString("base64"),
   };
   const texts = Object.fromEntries(studentSources.map(({ name, text }) => [name, text]));
-  const script = (instrumented === undefined ? module.bytes : withClockNotes(module.bytes)).toString("base64");
+  const script = (instrumented === undefined ? module.bytes : withRuntimeNotes(module.bytes)).toString("base64");
   const code = {
     script,
     map: NO_MAP,

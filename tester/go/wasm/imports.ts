@@ -9,6 +9,7 @@ import { fileImports } from "./file-imports";
 import { gobSize } from "./gob-size";
 import type { RawEffect } from "./protocol";
 import type { NoteArguments } from "./recorder";
+import { RUNTIME_POINTS } from "./schedule";
 import { wasm, type WasmImports, type WasmModule } from "./web-assembly";
 
 /** The state behind the imports, for one boot of a server. */
@@ -42,7 +43,10 @@ export interface BootState {
   effect(kind: number, raw: RawEffect): void;
   /** Called at a scheduling point. Returns the number of a stall, or 0 if the goroutine may continue. */
   pass(point: number, goroutine: number): number;
-  /** Called only by an instrumented module. */
+  /** Called at one of `RUNTIME_POINTS`. */
+  passInRuntime?(point: number, stackPointer: number, caller: CallingInstance): void;
+  /** These two are called only by an instrumented module (inside/probe/). */
+  choose?(runnable: number): number;
   note?(note: NoteArguments, bytes: Buffer): void;
 }
 
@@ -52,8 +56,9 @@ export interface CallingInstance {
   /** The instance's memory. The buffer is replaced whenever the memory grows. */
   readonly bytes: Buffer;
   readonly words: DataView;
+  randomState: bigint;
   /**
-   * 1 while the program, and not Go's runtime, reads the clock. Only a module that clock-notes.ts has patched has it.
+   * 1 while the program, and not Go's runtime, reads the clock. Only a module that runtime-notes.ts has patched has it.
    */
   readonly isTimeAsked: { value: number } | undefined;
 }
@@ -207,7 +212,11 @@ function kitImports(caller: CallingInstance): Functions {
     ) {
       caller.world.effect(kind, [a, b, c, text(at, length), text(nextAt, nextLength)]);
     },
-    pass: (point: number, goroutine: number) => caller.world.pass(point, goroutine),
+    pass(point: number, address: number) {
+      if (point > RUNTIME_POINTS.casgstatus) return caller.world.pass(point, address);
+      return caller.world.passInRuntime?.(point, address, caller);
+    },
+    choose: (runnable: number) => caller.world.choose?.(runnable),
     unlucky: (fair: number) => caller.world.unlucky(fair),
     note: (...note: NoteArguments) => caller.world.note?.(note, caller.bytes),
     textSize: (position: number) => Buffer.byteLength(given(position)),

@@ -29,7 +29,7 @@ export class Instance implements CallingInstance {
   private readonly exports: GoExports;
   private view: Buffer;
   private wordView: DataView;
-  private randomStateAt: number | undefined;
+  private randomStateAt = 0;
 
   constructor(
     module: WasmModule,
@@ -61,13 +61,18 @@ export class Instance implements CallingInstance {
     this.exports._initialize();
   }
 
-  /** The state of the runtime's cheap random numbers. See inside/realm/random.go. */
+  /** Must be called once between two steps, before `randomState` is used. See inside/realm/random.go. */
+  findRandomState(): void {
+    this.randomStateAt ||= this.exports.findRandomState();
+  }
+
+  /** The state of the runtime's cheap random numbers. */
   get randomState(): bigint {
-    return this.words.getBigUint64((this.randomStateAt ??= this.exports.findRandomState()));
+    return this.words.getBigUint64(this.randomStateAt);
   }
 
   set randomState(state: bigint) {
-    this.words.setBigUint64((this.randomStateAt ??= this.exports.findRandomState()), state);
+    this.words.setBigUint64(this.randomStateAt, state);
   }
 
   /** See inside/realm/review.go. */

@@ -2,19 +2,20 @@
  * Runs the instrumented build of a Go server beside the graded one, to learn which lines ran and which values they
  * read. Go's runtime reads the clock and draws random numbers for its own bookkeeping, and how often depends on the
  * code, so a second build can't repeat a run by itself. The graded instance therefore makes the run, and its
- * instrumented copy repeats each step (one call into the module) with the times and stalls that the graded one got. The
- * copy's reports count only as long as both have the same effects.
+ * instrumented copy repeats each step (one call into the module) without deciding anything: it gets the graded one's
+ * times, stalls and schedule (schedule.ts).
  *
- * A `select` with several ready cases draws from the same numbers as that bookkeeping, so each step of the copy begins
- * with the graded instance's random state. The copy can still diverge if the runtime draws more numbers within the
- * step, or orders two goroutines differently. It also stops after `EFFECTS_MAX` effects.
+ * The copy's reports count only as long as both run the same goroutines and have the same effects. They may not if the
+ * program depends on addresses, as the order of a map with pointers as keys does. The copy also stops after
+ * `EFFECTS_MAX` effects.
  */
 import { Descriptors } from "./descriptors";
-import type { BootState } from "./imports";
+import type { BootState, CallingInstance } from "./imports";
 import type { Instance, InstancePool } from "./instances";
 import type { GoProbe } from "./program";
 import { EFFECTS, type RawEffect } from "./protocol";
 import { GoRecorder, type NoteArguments } from "./recorder";
+import { Schedule } from "./schedule";
 
 /** A time that the graded instance's program asked for, or the time at which all its goroutines were blocked. */
 interface Anchor {
@@ -57,7 +58,7 @@ export class InstrumentedCopy implements BootState {
   readonly skewNs: number;
   readonly environment: readonly string[];
   private readonly instance: Instance;
-  private isRunning = false;
+  private readonly schedule = new Schedule();
   private script = new StepScript();
   /** The position in the script's anchors. */
   private nextAnchor = 0;
@@ -90,6 +91,8 @@ export class InstrumentedCopy implements BootState {
       draw: (bytes: number) => appendTo(this.script.draws, graded.draw(bytes)),
       unlucky: (fair: number) => appendTo(this.script.fractions, graded.unlucky(fair)),
       pass: (point: number, goroutine: number) => appendTo(this.script.stalls, graded.pass(point, goroutine)),
+      passInRuntime: (point, stackPointer, caller) =>
+        this.schedule.record(point, stackPointer, caller, this.script.lastNs),
       effect: (kind: number, raw: RawEffect) => {
         this.script.effects.push(keyOf(kind, raw));
         graded.effect(kind, raw);
@@ -105,9 +108,7 @@ export class InstrumentedCopy implements BootState {
    */
   callBoth<Result>(graded: Instance, nowUs: number, call: (instance: Instance) => Result): Result {
     this.script = new StepScript();
-    // The first call starts the runtime.
-    if (this.isRunning) this.instance.randomState = graded.randomState;
-    this.isRunning = true;
+    this.schedule.beginStep(graded, this.instance);
     let hasCrashed = true;
     try {
       const result = call(graded);
@@ -115,9 +116,10 @@ export class InstrumentedCopy implements BootState {
       return result;
     } finally {
       this.nowUs = nowUs;
-      // The copy has diverged if only one of the two crashed, or if their effects differ.
       this.isAbandoned ||=
-        this.replayAndDetectCrash(call) !== hasCrashed || this.effects.join() !== this.script.effects.join();
+        this.replayAndDetectCrash(call) !== hasCrashed ||
+        !this.schedule.isRepeated ||
+        this.effects.join() !== this.script.effects.join();
       this.effectsLeft -= this.effects.length;
       if (this.effectsLeft < 0) this.isAbandoned = true;
     }
@@ -159,6 +161,16 @@ export class InstrumentedCopy implements BootState {
     const stall = this.script.stalls.shift() ?? 0;
     if (stall !== 0) this.recorder.stall(stall);
     return stall;
+  }
+
+  passInRuntime(point: number, stackPointer: number, caller: CallingInstance): void {
+    this.schedule.repeat(point, stackPointer, caller);
+  }
+
+  choose(runnable: number): number {
+    // The next goroutine may need a timer that has expired by then.
+    this.nowNs = Math.max(this.nowNs, this.schedule.nextAtNs - 1);
+    return this.schedule.choose(runnable);
   }
 
   effect(kind: number, raw: RawEffect): void {
