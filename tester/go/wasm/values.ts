@@ -5,7 +5,18 @@
 
 /** A Go type, as described by inside/adapter/rewrite/shapes.go. */
 export interface ValueShape {
-  kind: "bool" | "int" | "uint" | "float" | "duration" | "string" | "interface" | "pointer" | "slice" | "struct";
+  kind:
+    | "bool"
+    | "int"
+    | "uint"
+    | "float"
+    | "duration"
+    | "time"
+    | "string"
+    | "interface"
+    | "pointer"
+    | "slice"
+    | "struct";
   size: number;
   elem?: ValueShape;
   fields?: [name: string, offset: number, shape: ValueShape][];
@@ -52,6 +63,8 @@ function formatValue(bytes: Buffer, at: number, shape: ValueShape): string | und
       return `${bytes.readDoubleLE(at)}`;
     case "duration":
       return `${Math.round(Number(bytes.readBigInt64LE(at)) / 1e3) / 1e3}ms`;
+    case "time":
+      return formatTime(bytes.readBigUInt64LE(at), bytes.readBigInt64LE(at + WORD_BYTES));
     case "struct":
       return formatList("{}", shape.fields!.length, (i) => {
         const [name, offset, field] = shape.fields![i];
@@ -60,6 +73,16 @@ function formatValue(bytes: Buffer, at: number, shape: ValueShape): string | und
     default:
       return formatIndirect(bytes, [bytes.readUInt32LE(at), at + WORD_BYTES], shape);
   }
+}
+
+/**
+ * Returns the time of day, which a run begins at 00:00:00.000. The low 30 bits of `wall` are nanoseconds. If its top
+ * bit is set, the bits between are the seconds, and otherwise `ext` is. Both count from a midnight.
+ */
+function formatTime(wall: bigint, ext: bigint): string {
+  if (wall === 0n && ext === 0n) return "time.Time{}";
+  const seconds = wall >> 63n === 1n ? BigInt.asUintN(33, wall >> 30n) : ext;
+  return new Date(Number(seconds) * 1e3 + Number(BigInt.asUintN(30, wall)) / 1e6).toISOString().slice(11, -1);
 }
 
 function formatInteger(bytes: Buffer, at: number, { kind, size, names }: ValueShape): string {

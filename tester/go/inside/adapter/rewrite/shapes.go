@@ -31,6 +31,14 @@ func shapeOf(typ types.Type) *Shape {
 	return shapeWithin(typ, shapeDepth)
 }
 
+// writtenShapeOf also knows time.Time, so that the writes of a deadline have values.
+func writtenShapeOf(typ types.Type) *Shape {
+	if typ.String() == "time.Time" {
+		return &Shape{Kind: "time", Size: wasmSizes.Sizeof(typ)}
+	}
+	return shapeOf(typ)
+}
+
 func shapeWithin(typ types.Type, depth int) *Shape {
 	if typ == nil || depth == 0 || !hasSize(typ) {
 		return nil

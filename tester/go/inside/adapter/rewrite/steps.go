@@ -83,27 +83,42 @@ func (n *instrumenter) callStep(call *ast.CallExpr, before func(string, ast.Node
 	}
 }
 
-// writeAfter reports a write after its statement. It includes the new value if the target is a number, a string or a
-// boolean, and reading it again has no effect.
+// writeAfter reports a write after its statement, with the new value if it is safe to read the target again. A local
+// variable has a value only if that is a number, a string or a boolean. A probe could move any other to the heap.
 func (n *instrumenter) writeAfter(statement ast.Stmt, target ast.Expr) {
-	canReread := n.TypeOf(target) != nil && len(assignmentsIn(statement)) == 1
-	for node := range ast.Preorder(target) {
-		switch node := node.(type) {
-		case *ast.IndexExpr:
-			// The write may have changed an element that the index reads.
-			canReread = canReread && !isA[*ast.IndexExpr](node.Index) && !isA[*ast.BinaryExpr](node.Index)
-		case *ast.Ident, *ast.SelectorExpr, *ast.StarExpr, *ast.BasicLit:
-		default:
-			canReread = false
-		}
-	}
 	number := n.addProbe("write", target, nil)
 	report := fmt.Sprintf(";raftlabProbe.Step(%d)", number)
-	if canReread && types.ExprString(target) != "_" {
-		if _, is := n.underlying(target).(*types.Basic); is {
-			n.Probes[number].Shape = shapeOf(n.TypeOf(target))
+	if n.TypeOf(target) != nil && canReread(statement, target) {
+		_, isPlain := n.underlying(target).(*types.Basic)
+		if shape := writtenShapeOf(n.TypeOf(target)); shape != nil && (isPlain || !isA[*ast.Ident](target)) {
+			n.Probes[number].Shape = shape
 			report = fmt.Sprintf(";raftlabProbe.Read(%d,%s)", number, types.ExprString(target))
 		}
 	}
 	n.file.follow(statement, report)
+}
+
+// canReread reports whether evaluating a target after its statement has no effect, and gives the place that was written.
+func canReread(statement ast.Stmt, target ast.Expr) bool {
+	for node := range ast.Preorder(target) {
+		switch node := node.(type) {
+		case *ast.IndexExpr:
+			// The write may have changed an element that the index reads.
+			for inner := range ast.Preorder(node.Index) {
+				if isA[*ast.IndexExpr](inner) {
+					return false
+				}
+			}
+		case *ast.Ident, *ast.SelectorExpr, *ast.StarExpr, *ast.BasicLit, *ast.BinaryExpr, *ast.ParenExpr:
+		default:
+			return false
+		}
+		// In i, list[i] = 1, 2, one target is a part of another.
+		for _, each := range assignmentsIn(statement) {
+			if each.target != target && types.ExprString(each.target) == types.ExprString(node.(ast.Expr)) {
+				return false
+			}
+		}
+	}
+	return types.ExprString(target) != "_"
 }
