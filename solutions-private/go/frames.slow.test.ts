@@ -13,7 +13,7 @@ import { compileIn } from "../../tester/run/gate/compile-in-child";
 import { runOnce } from "../../tester/run/run-once";
 import { runSuite } from "../../tester/run/suite-in-children";
 import { loadProgram } from "../../tester/submission/load";
-import { HAS_GO, writeForm } from "./forms.fixture";
+import { changedReference, HAS_GO, writeForm } from "./forms.fixture";
 import type { GoChange } from "./wrong-forms";
 import { testIf } from "../../tester/dev/skip.fixture";
 
@@ -36,9 +36,20 @@ withGo("an instrumented build makes the same run, and reports its values and wai
     const operands = `
 func reached() bool { return false }
 func skipped() bool { return true }
+type record struct { list []int; since time.Time; a, b int }
+func writes(r *record) {
+	r.list = append(r.list, 4, 5)
+	r.a, r.b = 0, 7
+	r.list[r.a+1] = 6
+	r.since = time.Unix(3, 250e6)
+	r.a, r.list[r.a] = 9, 8
+}
 func operands(n int) bool { return n < 0 && skipped() || reached() || n > 0 || skipped() }
 `;
-    writeForm(adding(awkward + operands, 'func() { operands(1); awkward(make(chan int), "text") }()'), folder);
+    writeForm(
+      adding(awkward + operands, 'func() { operands(1); writes(&record{}); awkward(make(chan int), "text") }()'),
+      folder,
+    );
     const run = async (isInstrumented: boolean) => {
       const compiled = await compileIn({ kind: "none" }, folder, "raft", { isInstrumented });
       if (!compiled.ok) throw new Error(JSON.stringify(compiled.problems));
@@ -65,6 +76,9 @@ func operands(n int) bool { return n < 0 && skipped() || reached() || n > 0 || s
         expect.stringMatching(/\.Call\(.*: \+reply 1$/),
       ]),
     );
+    const written = reports.filter(({ probe }) => probe.kind === "write" && probe.text.startsWith("r."));
+    const values = ["[4, 5]", "0", "7", "6", "00:00:03.250", "9", ""];
+    expect(written.slice(0, values.length).map(({ result }) => result)).toEqual(values);
     expect(said).toContain("reached: ");
     expect(said).not.toContain("skipped: ");
     expect(said.filter((each) => each.startsWith("range ch: ")).at(-1)).toMatch(/: -/);
@@ -118,6 +132,55 @@ withGo(
     const inHelper = stalls.find(({ place }) => place === "raft/added.go:6")!;
     expect(locateStall(run, inHelper)?.probe).toMatchObject({ line: 20, text: "rf.right" });
   },
+);
+
+/** Only the instrumented copy allocates in `boxed`. The first collection lets the notes overtake `count++`. */
+const LITTERER = `package raft
+import "time"
+type box struct{ Count int }
+var garbage []byte
+func boxed(count int) *box { return &box{count} }
+func (rf *Raft) litter() {
+	for count := 0; ; count++ {
+		time.Sleep(20 * time.Millisecond)
+		for peer := range rf.peers {
+			go func(peer int) { rf.peers[peer].Call("Raft.Note", &box{count}, &box{}) }(peer)
+		}
+		for i := 0; i < 300; i++ { count += boxed(0).Count }
+		garbage = make([]byte, 400_000)
+		count++
+	}
+}
+func (rf *Raft) Note(args, reply *box) {}
+`;
+
+withGo("a recording follows a program whose garbage is collected at other times in the copy", async () => {
+  const run = await recordingWith(LITTERER, "rf.litter()");
+  expect(run.events.filter(({ kind }) => kind === "send").length).toBeGreaterThan(300);
+  expect(run.events.filter(({ n }) => run.lines.turnAt(n)?.isLost).length).toBe(0);
+});
+
+withGo("a log behind an interface is read", () =>
+  inScratchFolder(async (folder) => {
+    const store = `package raft
+type journal interface{ size() int }
+type store struct { owner *Raft; entries []LogEntry }
+func (s *store) size() int { return len(s.entries) }`;
+    const files = changedReference([
+      ["raft/store.go", "", store],
+      ["raft/raft.go", "\tlog               []LogEntry", "\tlog journal"],
+      ["raft/raft.go", "\trf.committed = ", "\trf.log = &store{owner: rf}\n\trf.committed = "],
+    ]);
+    const opened = (text: string): string => text.replaceAll(/rf\.log\b(?! = &)/g, "rf.log.(*store).entries");
+    const changes = files.map(({ name, text }): GoChange => [name, "", opened(text)]);
+    const compiled = await compileIn({ kind: "none" }, writeForm(changes, folder), "raft");
+    if (!compiled.ok) throw new Error(JSON.stringify(compiled.problems));
+    const states: Inspected[] = [];
+    await runOnce(await loadProgram(compiled.program), findScenario("2b", "basic-agreement")!, 1, "", { states });
+    const fields = states.map((state) => state.fields).join();
+    expect(fields).toMatch(/"log":\[1,\{[^}]*"command":"set /);
+    expect(new Set(fields.match(/Raft\.log[\w.]*/g))).toEqual(new Set(["Raft.log.entries"]));
+  }),
 );
 
 withGo.each([

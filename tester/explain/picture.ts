@@ -59,11 +59,11 @@ export function formatKnown<T>({ value, isInferred }: Known<T>, format: (value: 
 }
 
 /** Describes the end of a log: `to 7, last term 2`. */
-export function logWords({ value }: ObservedState["log"]): Known<string> {
-  if (value === undefined) return {};
-  const { first, length, entries } = value;
-  if (length === 0) return { value: first === 1 ? "empty" : `snapshot to ${first - 1}` };
-  return { value: `to ${first + length - 1}, last term ${entries[length - 1].term ?? "?"}` };
+export function logWords(log: ObservedState["log"]): Known<string> {
+  return formatKnown(log, ({ first, length, entries }) => {
+    if (length === 0) return first === 1 ? "empty" : `snapshot to ${first - 1}`;
+    return `to ${first + length - 1}, last term ${entries[length - 1].term ?? "?"}`;
+  });
 }
 
 /** Labels a message of an unknown format with the start of its JSON. */

@@ -4,27 +4,15 @@
  * standard fields, such as `currentTerm`, as JSON; the log; and, if the code isn't secret, every field as text.
  */
 import type { ReplicaClass } from "../../engine/runtime/entries";
+import { behindInterface, type GoType, type MemoryValue } from "./layout";
+import { RuntimeTypes, WORD_BYTES } from "./runtime-types";
 import { ServiceFields, type Receiver } from "./service-fields";
 import { valueText, type ValueShape } from "./values";
-
-/** A Go type, as described by inside/realm/layout.go. */
-interface GoType {
-  kind: string;
-  size: number;
-  elem?: GoType;
-  fields?: [name: string, offset: number, shape: GoType][];
-}
 
 /**
  * A Raft's address, the type pointers that tag a string and an int in a Go interface value, and the Raft's `GoType`.
  */
 export type MemoryLayout = [address: number, stringType: number, intType: number, shape: string];
-
-/** A value in memory. */
-interface MemoryValue {
-  at: number;
-  shape: GoType;
-}
 
 type NamedValue = [name: string, place: MemoryValue];
 
@@ -96,6 +84,9 @@ export class GoInspection {
   layout: MemoryLayout | undefined;
   private readonly receivers = new Map<string, Receiver>();
   private readonly service = new ServiceFields();
+  private readonly types = new RuntimeTypes();
+  /** What the Raft's interfaces hold, by their addresses. */
+  private readonly held = new Map<number, MemoryValue>();
   private readonly reported = new Map<string, string>();
   private texts = new Map<string, string>();
   private reportedLog: string[] | undefined;
@@ -135,9 +126,10 @@ export class GoInspection {
     if (this.cachedLocations?.pointers.every(([at, target]) => this.word(at) === target)) return this.cachedLocations;
     const pointers: FieldLocations["pointers"] = [];
     const raft = { at: this.layout[0], shape: JSON.parse(this.layout[3]) as GoType };
-    const candidates = this.collectFields(raft, pointers);
+    const own = this.collectFields(raft, pointers);
+    const candidates = [...own, ...this.openInterfaces(own, pointers)];
     const fields = this.replica.fields.flatMap((name): NamedValue[] => {
-      const found = candidates.find(([own]) => own.toLowerCase() === name.toLowerCase());
+      const found = candidates.find(([each]) => each.toLowerCase() === name.toLowerCase());
       return found === undefined ? [] : [[name, found[1]]];
     });
     const log = candidates.find(([name, { shape }]) => LOG.test(name) && shape.kind === "slice")?.[1];
@@ -151,13 +143,35 @@ export class GoInspection {
   }
 
   /**
+   * Fills `held`, and returns the values behind an interface that is named like a log. Any other, such as a role's
+   * state, may be replaced by a value with other fields.
+   */
+  private openInterfaces(fields: readonly NamedValue[], pointers: FieldLocations["pointers"]): NamedValue[] {
+    this.types.bytes = this.bytes;
+    this.held.clear();
+    return fields.flatMap(([name, { at, shape }]): NamedValue[] => {
+      if (shape.kind !== "interface") return [];
+      pointers.push([at, this.word(at)]);
+      const value = behindInterface(this.types, at);
+      if (value === undefined) return [];
+      this.held.set(at, value);
+      pointers.push([at + WORD_BYTES, value.at]);
+      const inner = this.collectFields(value, pointers);
+      return LOG.test(name) ? [[name, value], ...inner] : [];
+    });
+  }
+
+  /**
    * Lists the fields to show as text. Those of a nested struct are listed one by one, and a sync/atomic type as its
    * value.
    */
   private listTextFields(name: string, { at, shape }: MemoryValue): TextField[] {
     const { kind, elem, fields } = shape;
-    if (kind === "pointer" && elem?.fields !== undefined && this.word(at) !== 0)
-      return this.listTextFields(name, { at: this.word(at), shape: elem });
+    const isRaft = (address: number): boolean => address === this.layout![0];
+    const isInterface = kind === "interface" && this.held.has(at);
+    const isFollowed = kind === "pointer" && elem?.fields !== undefined && this.word(at) !== 0;
+    const target = isInterface ? this.held.get(at) : isFollowed ? { at: this.word(at), shape: elem } : undefined;
+    if (target !== undefined) return isRaft(target.at) ? [] : this.listTextFields(name, target);
     if (fields === undefined)
       return kind === "map" || valueShapeOf(shape) ? [{ name, at, shape: valueShapeOf(shape) }] : [];
     // The types of sync/atomic start with a field named `_`, and store their value last.

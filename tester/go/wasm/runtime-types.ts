@@ -103,3 +103,12 @@ export class RuntimeTypes {
     return this.bytes.toString("utf8", at + 2, at + 2 + length);
   }
 }
+
+/** Whether a type has no private fields, or has them in one of the submission's packages. */
+export function isSubmissionType({ owner }: RuntimeType): boolean {
+  return owner === "" || owner.startsWith("submission");
+}
+
+export function isAtomic({ owner }: RuntimeType): boolean {
+  return owner === "sync/atomic";
+}

@@ -3,7 +3,7 @@
  * visualization of a run. No Go code executes, so the run isn't affected.
  */
 import { findSlots, findSyncEntries, isSyncMap } from "./map-slots";
-import { RuntimeTypes, WORD_BYTES, type RuntimeType } from "./runtime-types";
+import { isAtomic, isSubmissionType, RuntimeTypes, WORD_BYTES, type RuntimeType } from "./runtime-types";
 import { valueText } from "./values";
 
 /** A value whose methods are RPCs: the name of its type, its address, and the address of its pointer's type. */
@@ -166,15 +166,6 @@ export class ServiceFields {
     const texts = pairs.map((pair) => pair.map((part) => this.format(part, depth + 1)).join(": ")).sort();
     return `map[${joinItems(size, depth, (i) => texts.at(i))}]`;
   }
-}
-
-/** Whether a type has no private fields, or has them in one of the submission's packages. */
-function isSubmissionType({ owner }: RuntimeType): boolean {
-  return owner === "" || owner.startsWith("submission");
-}
-
-function isAtomic({ owner }: RuntimeType): boolean {
-  return owner === "sync/atomic";
 }
 
 /** Channels, functions, and the private structs of the library and the kit say nothing about a service's state. */

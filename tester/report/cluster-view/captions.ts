@@ -116,12 +116,14 @@ export function groupNote(groups: readonly AnimatedGroup[], server: NodeId): str
 function describeLogChange(animation: RunAnimation, place: number, indexWord: string): string | undefined {
   const event = animation.events[place];
   if (!("server" in event) || event.server >= animation.servers) return undefined;
-  const [before, after] = [place - 1, place].map((at) => animation.states.at(at)[event.server].log.value);
+  const [{ value: before }, { value: after, isInferred }] = [place - 1, place].map(
+    (at) => animation.states.at(at)[event.server].log,
+  );
   if (before === undefined || after === undefined) return undefined;
   const [endBefore, endAfter] = [before, after].map(({ first, length }) => first + length - 1);
   return endBefore === endAfter
     ? undefined
-    : `${animation.name(event.server)}'s log now ends at ${indexWord} ${endAfter}`;
+    : `${animation.name(event.server)}'s log now ${isInferred ? "seems to end" : "ends"} at ${indexWord} ${endAfter}`;
 }
 
 /** Describes the latest change at or before event index `place`. */

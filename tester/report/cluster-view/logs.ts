@@ -121,7 +121,8 @@ export class GroupLogs {
         index === 0 ? "…" : isShortened ? `…${String(index).slice(-2)}` : String(index),
       );
     });
-    const heading = text("row", 0, 12, logs.every(({ isApplied }) => isApplied) ? "applied" : "log");
+    const source = logs.some(({ isInferred }) => isInferred) ? "inferred" : "log";
+    const heading = text("row", 0, 12, logs.every(({ isApplied }) => isApplied) ? "applied" : source);
     const rows = servers.flatMap((server) => [
       this.buildServerRow(server, columns),
       ...(server.id === disk?.server ? [this.buildOnDiskRow(columns)] : []),
@@ -267,11 +268,12 @@ function cellShapes(log: LogRow, columns: readonly number[], snapshotWord: strin
 
 function describeRow(animation: RunAnimation, id: number, log: LogRow): string {
   const { index, snapshot, committed } = logWordsOf(animation);
-  const { isApplied, last } = log;
-  if (last === 0) return `${animation.name(id)} has ${isApplied ? "applied nothing" : "an empty log"}`;
+  const { isApplied, isInferred, last } = log;
+  const has = `${animation.name(id)} ${isInferred ? "seems to have" : "has"}`;
+  if (last === 0) return `${has} ${isApplied ? "applied nothing" : "an empty log"}`;
   const command = log.knownAt(last)?.command;
   return [
-    `${animation.name(id)} ${isApplied ? "has applied" : "has a log"} up to ${index} ${last}`,
+    `${has} ${isApplied ? "applied" : "a log"} up to ${index} ${last}`,
     ...(isApplied ? [] : [`${committed} up to ${Math.min(last, log.committed)}`]),
     ...(log.snapshot > 0 ? [`${snapshot} up to ${log.snapshot}`] : []),
     ...(command ? [`last command ${brief(command)}`] : []),

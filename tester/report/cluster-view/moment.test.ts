@@ -177,6 +177,8 @@ describe("logs", () => {
     const wanted = termsOf(at(RunAnimation.of(events, states)).servers[0].log);
     expect(wanted.length).toBeGreaterThan(3);
     expect(termsOf(at(animation).servers[0].log)).toEqual(wanted);
+    const marks = [animation, RunAnimation.of(events, states)].map((each) => at(each).servers[0].log.isInferred);
+    expect(marks).toEqual([true, undefined]);
   });
 
   test("VR's op-number is read from a log wrapped in a custom class", () => {

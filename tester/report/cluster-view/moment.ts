@@ -20,6 +20,8 @@ export interface Cursor {
 export interface LogRow {
   /** True if the program's log is unreadable, so that the row shows the applied entries instead. */
   isApplied: boolean;
+  /** True if the row comes from the server's messages or saves, so that its real log may differ. */
+  isInferred?: true | undefined;
   /** The last index in the snapshot, the last committed index, and the last index of the log. */
   snapshot: number;
   committed: number;
@@ -221,7 +223,8 @@ function buildLogRow(
   const { first, length, entries } = log;
   const snapshot = isInferred ? applied.snapshot : first - 1;
   const last = Math.max(snapshot, first + length - 1);
-  return { isApplied: false, snapshot, committed, last, knownAt: (at) => entries[at - first] ?? appliedAt(at) };
+  const knownAt = (index: number) => entries[index - first] ?? appliedAt(index);
+  return { isApplied: false, isInferred, snapshot, committed, last, knownAt };
 }
 
 /**

@@ -147,7 +147,8 @@ export function renderMoment(run: PageRun, moment: Moment, selection: StepSelect
   });
   const committed = animation.picture.logWords?.committed ?? "committed";
   const key = `<span class="entry on term0">1</span> ${committed}, of ${run.describer.numbers.term} 1 <span class="entry term0">1</span> not yet${rows.some((row) => row.includes(SNAPSHOT)) ? `${SNAPSHOT} snapshot` : ""}`;
-  const content = servers.every(({ log }) => log.isApplied) ? "State and applied entries" : "State and log";
+  const source = servers.some(({ log }) => log.isInferred) ? "inferred log" : "log";
+  const content = `State and ${servers.every(({ log }) => log.isApplied) ? "applied entries" : source}`;
   return `<div class="head"><b>${title}</b><small>${formatSeconds(moment.atUs)}</small><small class="end">${hasLogs ? key : "The logs are empty"}</small></div>
 <div class="picture ${step?.kind ?? "event"}">${renderRing(run, moment, lanes, blamed)}
 <table${hasLogs ? ' class="logs"' : ""}><thead><tr><th colspan="2">${hasLogs ? content : "State"}</th>${heads}</tr></thead><tbody>${rows.join("")}</tbody></table></div>`;
