@@ -36,7 +36,10 @@ export function pathInProject(file: string, project = projectRoot()): string {
  * is random faults from the start. `auditedAtUs` is set for an audit, which replays a passing run up to that time and
  * then injects new faults.
  */
-export function describeTest({ lab, scenario, edits, auditedAtUs }: RunOutcome): Shown | undefined {
+export function describeTest(
+  { lab, scenario, edits, auditedAtUs }: RunOutcome,
+  pathOf: (file: string) => string = pathInProject,
+): Shown | undefined {
   const kinds = parseEdits(edits).map(({ kind }) => kind);
   if (kinds.includes("moves")) return undefined;
   if (kinds.includes("list")) return line`This run is a counterexample: a list of steps replaces the test's script.`;
@@ -53,6 +56,6 @@ export function describeTest({ lab, scenario, edits, auditedAtUs }: RunOutcome):
   const file = findTestFile(test);
   const summary = auditedAtUs === undefined ? test.summary : undefined;
   if (file === undefined) return summary === undefined ? undefined : shownLine(summary);
-  const path = shownLine(pathInProject(file));
+  const path = shownLine(pathOf(file));
   return summary === undefined ? line`Test: ${path}` : line`${shownLine(summary)} (${path})`;
 }

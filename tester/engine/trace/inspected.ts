@@ -38,7 +38,8 @@ export interface Inspected {
    * - The line `stall 2` stands where the tester's stall 2 stopped the running thread.
    *
    * A busy turn or a long run may leave out other reports, but never waits. A turn that has lost all reports of a probe
-   * starts with a line that lists those probes: `?12,14`.
+   * starts with a line that lists those probes: `?12,14`. The line `skipped 12` says that reports are missing just
+   * before that probe's last one.
    */
   probed?: string | undefined;
 }

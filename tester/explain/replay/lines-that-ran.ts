@@ -8,14 +8,22 @@
  * steps of one run of a statement.
  */
 import { getOrInsert } from "../../base/get-or-insert";
-import type { Branch, Code } from "../../engine/runtime/program";
+import type { Branch, Code, Probe } from "../../engine/runtime/program";
 import { type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import { mapEventsToTurns, type LoggedTurn } from "./logged-turns";
 import { ProgramStructure } from "./program-structure";
-import { splitIntoExecutions, parseReports, valuesIn, type ProbedValue, type RecordedStep } from "./probed";
+import {
+  splitIntoExecutions,
+  parseGaps,
+  parseReports,
+  valuesIn,
+  type Gaps,
+  type ProbedValue,
+  type RecordedStep,
+} from "./probed";
 import { isSameFunction, type ListedLine } from "./ran-line";
-import { hasFrameAt } from "../../engine/trace/stack-frame";
+import { hasFrameAt, parseFrame } from "../../engine/trace/stack-frame";
 
 /** A line that ran. */
 export interface RanLine extends ListedLine {
@@ -60,6 +68,7 @@ export class RunLines {
   private readonly paths = new Map<string, Branch[]>();
   private readonly linesByPath = new Map<string, RanLine[]>();
   private readonly steps = new Map<LoggedTurn, RecordedStep[]>();
+  private readonly gaps = new Map<LoggedTurn, Gaps>();
 
   constructor(events: readonly TraceEvent[], states: readonly Inspected[], code: Code) {
     const { branches = [] } = code;
@@ -110,12 +119,28 @@ export class RunLines {
     );
   }
 
-  /** Returns each execution, in a turn, of the statement that starts or continues at a line. */
-  executionsOf(turn: LoggedTurn, place: SourceLine): RecordedStep[][] {
+  gapsOf(turn: LoggedTurn): Gaps {
+    return getOrInsert(this.gaps, turn, () => parseGaps(turn.probed, this.structure.probes));
+  }
+
+  /** Returns a filter for the probes of the statement that starts or continues at a line. */
+  statementAt(place: SourceLine): (probe: Probe) => boolean {
     const last = this.lastLineOf(place);
-    const isOwn = ({ probe: { file, line } }: RecordedStep): boolean =>
-      file === place.file && line >= place.line && line <= last;
-    return splitIntoExecutions(this.stepsOf(turn).filter((step) => isOwn(step) && !endsWait(step)));
+    return ({ file, line }) => file === place.file && line >= place.line && line <= last;
+  }
+
+  /**
+   * Returns each execution, in a turn, of the statement that starts or continues at a line. Steps beside a gap may be
+   * of different passes, so they are left out.
+   */
+  executionsOf(turn: LoggedTurn, place: SourceLine): RecordedStep[][] {
+    const isOwn = this.statementAt(place);
+    const { lost, skipped } = this.gapsOf(turn);
+    const steps = this.stepsOf(turn).filter((step) => isOwn(step.probe) && !endsWait(step));
+    if (lost.some(isOwn)) return splitIntoExecutions(steps.filter(({ probe }) => probe.kind === "wait"));
+    const busiest = steps.find(({ probe }) => skipped.includes(probe))?.probe;
+    const [from, until] = steps.flatMap(({ probe }, i) => (probe === busiest ? i : [])).slice(-2);
+    return splitIntoExecutions(until === undefined ? steps : steps.toSpliced(from, until - from));
   }
 
   /** Returns the steps of the same execution of a step's statement. A field of a new object counts as a statement. */
@@ -147,13 +172,52 @@ export class RunLines {
    */
   lastExecution(turn: LoggedTurn, place: SourceLine): RecordedStep[] | undefined {
     // A long loop may also report the end of an earlier pass, which starts with another probe.
-    const executions = this.executionsOf(turn, place).filter(([{ probe }], _, all) => probe === all.at(-1)![0].probe);
+    const executions = this.executionsOf(turn, place)
+      .filter(([{ probe }], _, all) => probe === all.at(-1)![0].probe)
+      .filter((execution) => !this.isBeforeThrow(execution, place));
     const hasThrown = hasFrameAt(turn.frames, place);
-    const isFinal = executions.at(-1)?.includes(this.stepsOf(turn).findLast((step) => !endsWait(step))!);
-    if (!hasThrown || executions.length === 1 || isFinal) return executions.at(-1);
+    if (!hasThrown || executions.length <= 1 || this.isFinal(executions.at(-1)!)) return executions.at(-1);
     const [least, ...others] = executions.sort((a, b) => a.length - b.length);
     const isAlike = (steps: RecordedStep[]): boolean => steps.every(({ result }, i) => result === least[i].result);
     return others.some(({ length }) => length > least.length) || others.every(isAlike) ? least : undefined;
+  }
+
+  private isFinal(execution: readonly RecordedStep[]): boolean {
+    return execution.includes(this.stepsOf(execution[0].turn).findLast((step) => !endsWait(step))!);
+  }
+
+  /**
+   * Whether a line threw, and this execution of it may have ended well. The one that threw may have reported nothing,
+   * as when it begins with a field of a nil pointer.
+   */
+  private isBeforeThrow(execution: readonly RecordedStep[], place: SourceLine): boolean {
+    const { structure } = this;
+    const { probe, turn } = execution.at(-1)!;
+    const top = turn.frames.map(parseFrame).find((frame) => frame && structure.texts.has(frame.file));
+    const text = structure.textAt(place);
+    if (top?.file !== place.file || top.line !== place.line || /\b(throw|panic)\b/.test(text)) return false;
+    if (probe.kind === "test" || probe.kind === "write") return true;
+    const unreported = structure.probes
+      .filter(this.statementAt(place))
+      .filter((each) => !execution.some((step) => step.probe === each));
+    const mayBeWhole = /&&|\|\||\?/.test(text)
+      ? unreported.every(({ kind }) => kind !== "test" && kind !== "write")
+      : unreported.length === 0;
+    return mayBeWhole && (!this.isFinal(execution) || structure.repeatedPartOf(probe)?.name === undefined);
+  }
+
+  /**
+   * Whether an execution is in another pass of its loop, or another call of its function, than the step at a position.
+   */
+  isInOtherPass([{ turn, probe, position }]: readonly RecordedStep[], other = Infinity): boolean {
+    const { structure } = this;
+    const part = structure.repeatedPartOf(probe);
+    const steps = this.stepsOf(turn);
+    const first = part && steps.find((step) => structure.repeatedPartOf(step.probe) === part && !endsWait(step));
+    const between = steps.slice(Math.min(position, other) + 1, Math.max(position, other) + 1);
+    // A pass may have begun in an earlier turn, so its first step here needn't be the part's first.
+    const starts = between.filter((step) => step.probe === first?.probe && step !== first && !endsWait(step));
+    return starts.length > 0 && first!.probe.line <= probe.line;
   }
 
   /** Returns the last of the further indented lines that continue a line. */

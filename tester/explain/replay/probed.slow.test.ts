@@ -41,6 +41,23 @@ test("a line that ran again after it threw reports the execution that threw", as
   expect(lines.valuesOf(turn, { file: "raft.ts", line: 15 })).toEqual([{ text: "i", value: "-1" }]);
 });
 
+test.each([
+  "for (const each of [{ x: 1 }, null]) {\nthis.sum = each.x; }",
+  "for (const each of [{ x: 1 }, null]) {\nif (each.x > 5) return; }",
+  "for (const each of [{ x: 1 }, null]) {\nout.push(each.x); }",
+])("a line that throws before its first read has no values of an earlier pass: %j", async (loop) => {
+  const { events, states, code } = await inspectLines(`begin() { const out = [];\n${loop} }`);
+  const lines = new RunLines(events, states, code);
+  const turn = lines.turnAt(events.find(({ kind }) => kind === "throw")!.n)!;
+  const place = { file: "raft.ts", line: 15 };
+  expect([lines.executionsOf(turn, place).length, lines.valuesOf(turn, place)]).toEqual([1, []]);
+});
+
+test("the last pass of a long loop has its own reads, also of an operand that seldom runs", async () => {
+  const body = `for (let i = 0; i < 40; i++) { const late = i + 100;\nthis.x = i > 37 && late; // here\n}`;
+  expect(await valuesOf(body)).toEqual(["i = 39", "late = 139"]);
+});
+
 test("an operand that was skipped has no value, and a getter runs once", async () => {
   const body = `let other = 2;\nif (this.count === 0 && other > 0) return; // here\nconsole.log(this.count);`;
   expect(await valuesOf(body, "n = 0; get count() { return ++this.n; }")).toEqual(["this.count = 1"]);

@@ -32,6 +32,21 @@ export function parseReports(probed: string, probes: readonly Probe[]): Report[]
   });
 }
 
+/** The probes whose reports are missing from a turn: all of them, or some before the last one. */
+export interface Gaps {
+  lost: Probe[];
+  skipped: Probe[];
+}
+
+export function parseGaps(probed: string, probes: readonly Probe[]): Gaps {
+  const probesIn = (numbers: string[] | null | undefined): Probe[] =>
+    (numbers ?? []).flatMap((number) => probes[Number(number)] ?? []);
+  return {
+    lost: probesIn(/^\?([\d,]+)/.exec(probed)?.[1].split(",")),
+    skipped: probesIn(probed.includes("\nskipped ") ? probed.match(/(?<=^skipped )\d+/gm) : []),
+  };
+}
+
 /**
  * Splits the reports of one statement into its executions. A probe reports once in each, and the first probe always
  * starts one.
@@ -60,7 +75,7 @@ function asWritten(text: string, source: string): string | undefined {
 const CLOCK_RANGE_MS = 1e9;
 
 /** Turns a reading of `Date.now()` into its distance from the present. */
-function asDuration(value: string, nowUs: number): string {
+export function asDuration(value: string, nowUs: number): string {
   const aheadMs = Math.round(Number(value) - EPOCH_MS - Math.floor(nowUs / 1_000));
   if (!(Math.abs(aheadMs) < CLOCK_RANGE_MS)) return value;
   return aheadMs === 0 ? "now" : aheadMs < 0 ? `${-aheadMs} ms ago` : `in ${aheadMs} ms`;

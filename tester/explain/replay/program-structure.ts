@@ -2,6 +2,7 @@
  * A submission's structure, as its instrumentation shows it: what encloses a piece of code, and what calls a function.
  * A branch is a function or a block of the source, and a probe is an expression that reports its value in a replay.
  */
+import { getOrInsert } from "../../base/get-or-insert";
 import { groupBy } from "../../base/group-by";
 import type { Branch, Code, Probe } from "../../engine/runtime/program";
 import { changedField, pathOf } from "./names";
@@ -22,6 +23,7 @@ export class ProgramStructure {
   private readonly byFunction: ReadonlyMap<Branch, Branch[]>;
   private readonly byName: ReadonlyMap<string, [string, Probe][]>;
   private readonly numbers: ReadonlyMap<Probe, number>;
+  private readonly repeatedParts = new Map<Probe, Branch | undefined>();
 
   constructor({ branches = [], probes = [], texts = {} }: Code) {
     this.branches = branches;
@@ -112,6 +114,15 @@ export class ProgramStructure {
 
   isLoop({ kind, file, decidedAt }: Branch): boolean {
     return kind === "block" && LOOP.test(this.textAt({ file, line: decidedAt }));
+  }
+
+  /** Returns the innermost loop or function around a probe. A loop's header is in neither. */
+  repeatedPartOf(probe: Probe): Branch | undefined {
+    return getOrInsert(this.repeatedParts, probe, () =>
+      LOOP.test(this.textAt(probe))
+        ? undefined
+        : this.around(probe).find((branch) => branch.kind === "function" || this.isLoop(branch)),
+    );
   }
 
   /** Returns the probes that match the first filter that matches any. */

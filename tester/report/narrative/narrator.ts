@@ -398,3 +398,8 @@ export class Narrator {
     return `, but ${run.name(rival.server)} ${verb} that ${run.numbers.term} too`;
   }
 }
+
+/** Removes the phrases of `stepReference` that name one of the first steps. */
+export function withoutStepsUpTo(last: number, text: string): string {
+  return text.replace(/ from step (\d+)/g, (phrase, step: string) => (Number(step) <= last ? "" : phrase));
+}

@@ -12,6 +12,7 @@ import type { RecordedStep } from "../../explain/replay/probed";
 import { conditionNote } from "../../explain/replay/ran-line";
 import type { Recording } from "../../explain/replay/recording";
 import { formatValues } from "../html-frame";
+import { explainMissingValues } from "./line-values";
 import { linesWithoutOtherEntries, type EndLine } from "./service-lines";
 import type { MessageEnd } from "./step-ends";
 
@@ -31,7 +32,7 @@ const PRINT = /^\s*((console|log|fmt)\.(log|info|warn|error|f?print\w*)|(\w+\.)?
 
 /**
  * Returns the lines that ran in the end's turn, each with its values and a note. The values come from the last
- * execution within the chosen pass, or else from the turn's last execution.
+ * execution within the chosen pass, or else from the turn's last execution, unless that is in another pass.
  */
 export function collectEndLines(recording: Recording, end: MessageEnd, site: Site | undefined): EndLine[] {
   const runLines = recording.lines;
@@ -46,10 +47,12 @@ export function collectEndLines(recording: Recording, end: MessageEnd, site: Sit
     const executions = inPass.length > 0 ? inPass : allExecutions;
     const valuesIn = (execution: RecordedStep[] | undefined): string =>
       formatValues(runLines.valuesOf(turn, ran, execution ?? []));
-    const values = allExecutions.length === 0 ? "" : valuesIn(inPass.at(-1) ?? runLines.lastExecution(turn, ran));
+    const shown = allExecutions.length === 0 ? undefined : (inPass.at(-1) ?? runLines.lastExecution(turn, ran));
+    const missing = part === "continuation" ? undefined : explainMissingValues(runLines, turn, ran, shown, pass?.until);
+    const values = missing === undefined ? valuesIn(shown) : "";
     const varies = values !== "" && executions.some((each) => valuesIn(each) !== values);
     const outcome = conditionNote(ran)?.replace("this was ", "");
-    const note = [varies && "the last of several passes", outcome].filter(Boolean).join("; ");
+    const note = [varies && "the last of several passes", missing, outcome].filter(Boolean).join("; ");
     return { file, line, text, within, part, values, note };
   });
 }
@@ -94,6 +97,6 @@ function passOfSite(runLines: RunLines, { turn }: MessageEnd, site: Site): Pass 
   const isFramed = (execution: RecordedStep[]): boolean =>
     runLines.valuesOf(turn, site, execution).every(({ value }, i) => site.values?.at(i)?.value.startsWith(value));
   const i = executions.findLastIndex(isFramed);
-  if (i < 0 || executions.length === 1) return undefined;
+  if (i < 0 || (executions.length === 1 && !runLines.isInOtherPass(executions[i]))) return undefined;
   return { after: i === 0 ? -1 : executions[i - 1].at(-1)!.position, until: executions[i].at(-1)!.position };
 }

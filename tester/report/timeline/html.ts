@@ -136,6 +136,12 @@ ${renderCodeCard(report)}
 </main>`;
 }
 
+const WRITES = `<dialog id="writes" aria-labelledby="writes-title">
+<form method="dialog" class="head"><h2 id="writes-title"></h2><button class="end" autofocus>Close</button></form>
+<ol id="write-list"></ol>
+<p class="foot">These lines name the field, or another field of that name. A change through another variable isn’t listed.</p>
+</dialog>`;
+
 function renderHelp(numbers: Numbers): string {
   return `<dialog id="help" aria-label="Keys and symbols">
 <div class="columns">
@@ -149,7 +155,7 @@ function renderHelp(numbers: Numbers): string {
 /** Returns a run's timeline page, as one self-contained HTML file. */
 export function renderTimelinePage(report: TimelineReport, parts: PageParts): string {
   const { numbers = RAFT_NUMBERS } = pictureOf(report.data.protocol);
-  const body = [renderTopBar(report), renderMain(numbers, report), renderHelp(numbers)].join("\n");
+  const body = [renderTopBar(report), renderMain(numbers, report), renderHelp(numbers), WRITES].join("\n");
   const data = deflate(packTimeline(report.data));
   const title = `${report.isFailure ? "✕" : "✓"} ${report.token}`;
   const packedData = `<script type="application/octet-stream" id="data">${data}</script>`;

@@ -3,9 +3,10 @@
  * from probes (instrumentation in a replay), and a budget keeps the page small and quick to write.
  */
 import type { LoggedTurn } from "../../explain/replay/logged-turns";
-import type { RunLines } from "../../explain/replay/lines-that-ran";
+import type { RunLines, SourceLine } from "../../explain/replay/lines-that-ran";
+import type { RecordedStep } from "../../explain/replay/probed";
 import { formatValues } from "../html-frame";
-import { VALUES_LEFT_OUT, type Listings } from "./timeline-data";
+import { NOT_RECORDED, TURN_LOST, VALUES_LEFT_OUT, type Listings } from "./timeline-data";
 
 /** The budget, in characters of probe reports. A turn that reports the same as another costs nothing. */
 const REPORTS_MAX = 250_000;
@@ -19,6 +20,29 @@ const REPORTS_MAX = 250_000;
  */
 function keyOf({ ran, probed, frames, n }: LoggedTurn): string {
   return `${ran} ${frames.join()} ${/ \d{13}/.test(probed) ? n : ""}\n${probed.replace(/^\d+ (\+\d.*)?\n/gm, "")}`;
+}
+
+/**
+ * Says why a line that ran can't show the values of an execution, or returns undefined if it can.
+ *
+ * @param position that of a step in the pass that is shown. The default is the turn's last pass.
+ */
+export function explainMissingValues(
+  run: RunLines,
+  turn: LoggedTurn,
+  line: SourceLine,
+  execution: readonly RecordedStep[] | undefined,
+  position?: number,
+): string | undefined {
+  const { lost } = run.gapsOf(turn);
+  if (lost.length > 0 && lost.some(run.statementAt(line))) return `values ${NOT_RECORDED.toLowerCase()}`;
+  const hasValues = execution?.some(({ probe }) => probe.kind === "read");
+  return hasValues && run.isInOtherPass(execution!, position) ? "ran in another pass" : undefined;
+}
+
+function describeValues(run: RunLines, turn: LoggedTurn, line: SourceLine): string {
+  const execution = run.lastExecution(turn, line);
+  return explainMissingValues(run, turn, line, execution) ?? formatValues(run.valuesOf(turn, line, execution ?? []));
 }
 
 /**
@@ -36,13 +60,14 @@ export function collectLineValues(
   const indexByKey = new Map<string, number>();
   let spent = 0;
   const valuesIndexOf = (turn: LoggedTurn | undefined): number => {
+    if (turn?.isLost) return TURN_LOST;
     if (turn === undefined || turn.probed === "") return 0;
     const key = keyOf(turn);
     if (indexByKey.has(key) || spent > REPORTS_MAX) return indexByKey.get(key) ?? VALUES_LEFT_OUT;
     spent += key.length;
     const texts = run
       .linesOf(turn)
-      .map((each) => (each.part === "continuation" ? "" : formatValues(run.valuesOf(turn, each))));
+      .map((each) => (each.part === "continuation" ? "" : describeValues(run, turn, each)));
     indexByKey.set(key, values.push(texts) - 1);
     return values.length - 1;
   };

@@ -26,6 +26,7 @@ import type { NarrativeStep } from "../narrative/step";
 import { createPaint } from "../terminal/paint";
 import { describeTest } from "../test-note";
 import { ClientKinds } from "../cluster-view/client-kinds";
+import { collectFieldWrites } from "./field-writes";
 import { isServiceRun } from "./service-lines";
 import { buildListings } from "./listings";
 import { collectStepCode } from "./step-code";
@@ -53,7 +54,7 @@ export interface DrawnRun {
   states?: readonly Inspected[] | undefined;
   /** The source code whose lines the page may show. */
   code?: Code | undefined;
-  /** Set if the page shows only the code of its steps, and no whole files. */
+  /** Set for a grader's page. It has no whole files, and names a test's file by its path in the handout. */
   omitsFiles?: boolean | undefined;
   codeContext?: CodeContext | undefined;
   /** The type check's warnings. */
@@ -64,11 +65,16 @@ export interface DrawnRun {
 
 type Heading = Pick<TimelineReport, "headline" | "rule" | "notes" | "verdict">;
 
+function describeDrawnTest({ runReport, omitsFiles }: DrawnRun): Shown | undefined {
+  return describeTest(runReport.run, omitsFiles ? (file) => file : undefined);
+}
+
 /**
  * Divides a failure's text between the top of the page (`headline` and `rule`), the `notes` below the code, and the
  * rows of the failing step (`verdict`).
  */
-function buildHeading({ runReport, codeContext = {}, warnings = [] }: DrawnRun, kinds: ClientKinds): Heading {
+function buildHeading(drawnRun: DrawnRun, kinds: ClientKinds): Heading {
+  const { runReport, codeContext = {}, warnings = [] } = drawnRun;
   const { run, failure } = runReport;
   if (failure === undefined) {
     const headline = run.verdict === "pass" ? "No law was broken" : shown(run.reason ?? run.verdict);
@@ -91,7 +97,7 @@ function buildHeading({ runReport, codeContext = {}, warnings = [] }: DrawnRun, 
     often,
     earlierLab,
     readAgain,
-    describeAudit(run) ?? describeTest(run),
+    describeAudit(run) ?? describeDrawnTest(drawnRun),
   ];
   const { expected, got, title } = violation;
   // Two values that differ only in a part that was cut off look equal, so neither is shown.
@@ -126,11 +132,9 @@ function withDisk(step: NarrativeStep, events: readonly TraceEvent[], { diagnosi
 }
 
 /** Returns the terminal's report as plain text. The page has its own code frame, so the terminal's is left out. */
-function renderReportTab(
-  { runReport, codeContext, warnings = [], impl }: DrawnRun,
-  getNarrative: () => RunNarrative,
-): string {
-  const test = runReport.failure && describeTest(runReport.run);
+function renderReportTab(drawnRun: DrawnRun, getNarrative: () => RunNarrative): string {
+  const { runReport, codeContext, warnings = [], impl } = drawnRun;
+  const test = runReport.failure && describeDrawnTest(drawnRun);
   const problems = warnings.map((each) => clickableLine(each, impl));
   const context = { ...codeContext, site: undefined, tell: getNarrative };
   const options = { impl, paint: createPaint(false), width: Infinity, codeContext: context };
@@ -170,6 +174,13 @@ export function buildTimelineReport(drawnRun: DrawnRun, eventsMax = EVENTS_MAX):
       states: allStates.filter(({ n, fields }) => n >= omitted && fields !== "{}"),
       sources: collectSourcePositions(events.slice(omitted), states),
       listings,
+      writes:
+        recording &&
+        collectFieldWrites(
+          recording,
+          omitted,
+          steps.map(({ n }) => n),
+        ),
       waitUs: measureFailedWaitUs(events),
       steps,
       stepCode: collectStepCode(recording, steps, site),

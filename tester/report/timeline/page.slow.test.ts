@@ -27,8 +27,8 @@ import { describeIf } from "../../dev/skip.fixture";
 
 const EVENTS = 50_000;
 const SIZE_MAX_BYTES = 5_000_000;
-/** The budget is 85 kB for the timeline, 60 kB for the cluster view and 35 kB for the story. */
-const EMPTY_MAX_BYTES = 180_000;
+/** The budget is 85 kB for the timeline, 60 kB for the cluster view, 35 kB for the story and 6 kB for the writes. */
+const EMPTY_MAX_BYTES = 186_000;
 const ELEMENTS_MAX = 1_000;
 
 const folder = mkdtempSync(join(tmpdir(), "timeline-"));
@@ -78,6 +78,17 @@ function nastyRun(): string {
       parts,
     ),
   );
+  return file;
+}
+
+/** Writes a page with two steps: a request, which has the frame, and a throw. */
+async function writeGreeterPage(): Promise<string> {
+  const file = join(folder, "steps.html");
+  const result = await inspectLines(GREETER);
+  const { n } = result.events.find(({ kind }) => kind === "deliver")!;
+  const within = { name: "hello", first: 1, last: 1 };
+  const site = { file: "raft.ts", source: ["framed();"], within, line: 1, n, when: "on S1", isUnmarked: true };
+  writeFileSync(file, renderRunPage(result, "starter", readPageParts("timeline-page"), { site })!);
   return file;
 }
 
@@ -223,18 +234,49 @@ describeIf(hasChromium, "no Chromium")("in Chromium", () => {
   });
 
   test("the page opens at the frame's step, and selecting another step shows its code", async () => {
-    const file = join(folder, "steps.html");
-    const result = await inspectLines(GREETER);
-    const { n } = result.events.find(({ kind }) => kind === "deliver")!;
-    const within = { name: "hello", first: 1, last: 1 };
-    const site = { file: "raft.ts", source: ["framed();"], within, line: 1, n, when: "on S1", isUnmarked: true };
-    writeFileSync(file, renderRunPage(result, "starter", readPageParts("timeline-page"), { site })!);
-    const page = await open(file, [], "Story");
+    const page = await open(await writeGreeterPage(), [], "Story");
     expect(await page.innerText("#step-code")).toMatch(/step 1[^]*S0 sends the request[^]*framed\(\)/);
     await page.locator("#steps .violation").click();
     expect(await page.innerText("#step-code")).toMatch(/step 2[^]*throw new Error/);
     expect(await page.locator("#step-code .frame").count()).toBe(0);
     expect(await graveFaults(page)).toEqual([]);
+    await page.close();
+  });
+
+  test("a field's writes open by keyboard, from the code and from the state, and each leads to its line", async () => {
+    const file = join(folder, "writes.html");
+    writeFileSync(file, renderRunPage(await inspectLines(FORGETFUL), "starter", readPageParts("timeline-page"))!);
+    const page = await open(file, [], "Story");
+    const stored = () => page.locator("#write-list .head samp").allInnerTexts();
+    await page.locator("#step-code").getByRole("button", { name: "term" }).first().press("Enter");
+    expect(await page.innerText("#writes-title")).toMatch(/^Writes to term on S\d, up to 0\.3\d\d s$/);
+    expect(await stored()).toEqual(["this.term = 0", "this.term = 1"]);
+    expect(await page.innerText("#write-list > :last-child")).toMatch(/2 times since 0\.1[^]*raft.ts:25/);
+    expect(await graveFaults(page)).toEqual([]);
+    await page.locator("#write-list > :last-child .link").first().press("Enter");
+    expect(await page.innerText("#source .ran[aria-current] code")).toBe("this.term = 1;");
+    await page.getByRole("tab", { name: "Servers" }).click();
+    await page.locator(".fields[open]").getByRole("button", { name: "ticks" }).press("Enter");
+    expect(await stored()).toEqual(["this.ticks = 2", "this.ticks = 1", "this.ticks = 0"]);
+    await page.keyboard.press("Escape");
+    expect(await page.evaluate("document.activeElement.textContent")).toBe("ticks");
+    await page.close();
+  });
+
+  test("a step outlasts the whole file and a reload, and on a phone its code follows the steps", async () => {
+    const page = await open(await writeGreeterPage(), [], "Story");
+    await page.setViewportSize({ width: 400, height: 700 });
+    await page.locator("#steps .violation").click();
+    await page.reload();
+    await page.waitForSelector("#steps .violation :checked", { state: "attached" });
+    await page.locator("#steps label").first().click();
+    const [steps, code] = await Promise.all(["#steps", "#step-code"].map((each) => page.locator(each).boundingBox()));
+    expect(code!.y - steps!.y).toBeLessThan(400);
+    await page.getByRole("button", { name: "Whole file" }).first().click();
+    await page.reload();
+    await page.waitForSelector("#source .ran");
+    await page.getByRole("tab", { name: "Story" }).click();
+    expect(await page.locator("#steps input").first().isChecked()).toBe(true);
     await page.close();
   });
 

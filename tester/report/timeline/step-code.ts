@@ -10,6 +10,7 @@ import { shouldThrowHiddenErrors } from "../../base/fault";
 import { groupBy } from "../../base/group-by";
 import { formatSeconds, serverOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Site } from "../../explain/locate/site";
+import type { LoggedTurn } from "../../explain/replay/logged-turns";
 import type { Recording } from "../../explain/replay/recording";
 import { buildFrame, type FrameLine } from "../html-frame";
 import type { NarrativeStep } from "../narrative/step";
@@ -59,7 +60,13 @@ function codeOfStep(recording: Recording, step: NarrativeStep, site: Site | unde
     .map(([node, nodeEnds]) => codeOnNode(recording, nodeEnds, node === siteTurn?.server ? site : undefined))
     .filter(({ sections }) => sections.length > 0);
   // No code ran in the step itself, so the ends show the last code that ran before it.
-  if (lines.turnAt(step.n) === undefined) for (const end of codeEnds) end.when = `earlier, ${end.when}`;
+  for (const end of lines.turnAt(step.n) === undefined ? codeEnds : []) {
+    end.when = `earlier, ${end.when}`;
+    const node = serverOf(events[end.n]);
+    const lost = events.slice(end.n, step.n).find(({ n }) => lines.turnAt(n)?.isLost && serverOf(events[n]) === node);
+    if (lost !== undefined && !end.sections.at(-1)!.isGap)
+      end.sections.push(...gapAt(recording, lines.turnAt(lost.n)!));
+  }
   if (site !== undefined && siteTurn === undefined) return [...codeEnds, ...frameAlone(site)];
   const isAtServer = ({ n }: CodeEnd): boolean =>
     lines.turnAt(n)!.n <= step.n && serverOf(events[n]) < recording.servers;
@@ -80,6 +87,7 @@ function codeOnNode(recording: Recording, ends: readonly MessageEnd[], site: Sit
   const requestLines = collectRequestLines(recording, last.event);
   const lists = requestLines === undefined ? ends.map((end) => collectEndLines(recording, end, site)) : [requestLines];
   const sections = lists.map((lines, i) => groupByFunction(lines, lists.length > 1 ? times[i] : undefined));
+  const lost = ends.find(({ turn }) => turn.isLost);
   const linesOfSiteTurn =
     site && lists.find((_, i) => lists.length === ends.length && ends[i].turn === recording.lines.turnAt(site.n));
   const frame = site && frameSection(site, linesOfSiteTurn ?? []);
@@ -89,8 +97,18 @@ function codeOnNode(recording: Recording, ends: readonly MessageEnd[], site: Sit
     n: last.event.n,
     title: `${name(last.turn.server)} ${ends.map((end) => describeEnd(end, name)).join(", and then ")}`,
     when: [...new Set([times[0], times.at(-1)])].join(" to "),
-    sections: frame ? [frame, ...sections.flat().filter((each) => !isInFrame(each, frame))] : sections.flat(),
+    sections: [
+      ...(frame ? [frame, ...sections.flat().filter((each) => !isInFrame(each, frame))] : sections.flat()),
+      ...(lost ? gapAt(recording, lost.turn) : []),
+    ],
   };
+}
+
+/** A program that has no probes has no recording, and so no gap in one. */
+function gapAt({ structure }: Recording, lost: LoggedTurn): CodeSection[] {
+  let first = lost;
+  while (first.previous?.isLost) first = first.previous;
+  return structure.probes.length === 0 ? [] : [{ place: "", when: formatSeconds(first.atUs), lines: [], isGap: true }];
 }
 
 /** @param ran the lines of the site's turn */

@@ -40,11 +40,35 @@ export interface Listings {
   ofEvents: number[];
   /** Lists of the values that an event's lines read, with one text for each line. The first list is empty. */
   values: string[][];
-  /** An index into `values` for each event of the page, or {@link VALUES_LEFT_OUT}. */
+  /** An index into `values` for each event of the page, or {@link VALUES_LEFT_OUT} or {@link TURN_LOST}. */
   valuesOfEvents: number[];
 }
 
 export const VALUES_LEFT_OUT = -1;
+export const TURN_LOST = -2;
+export const NOT_RECORDED = "Not recorded from here";
+
+/** A write to a field and its repeats, or the start of a gap in the recording. */
+export interface Write {
+  /** The first event's number, and then the distance to each repeat. */
+  ns: number[];
+  /** An index into `FieldWrites.lines`. A gap has none. */
+  line?: number;
+  value?: string;
+  /** The values that the line read. */
+  reads?: string;
+}
+
+export interface FieldWrites {
+  /** The lines that write. A `target` is what one assigns to, or the method that it calls: `this.log.push`. */
+  lines: (FileLine & { text: string; target: string })[];
+  /** The writes of a node to the fields of one name, oldest first. */
+  lists: { node: NodeId; name: string; writes: Write[] }[];
+  /** The events from which nothing of a node was recorded, until its next boot. */
+  lost: { node: NodeId; n: number }[];
+  /** By event number, the time at which a paused node handled the event. */
+  lateUs: Record<number, number>;
+}
 
 /** The lines of one function that ran in a turn, or the code frame. */
 export interface CodeSection {
@@ -56,6 +80,8 @@ export interface CodeSection {
   when?: string | undefined;
   lines: FrameLine[];
   isFrame?: true | undefined;
+  /** Set if the section stands for code that wasn't recorded. It then has no lines. */
+  isGap?: true | undefined;
   /** The index of the line to scroll to. */
   focus?: number | undefined;
 }
@@ -83,6 +109,7 @@ export interface TimelineData {
   /** Source positions such as `raft.ts:12:3`, by the number of the event that printed or threw. */
   sources?: Record<number, string> | undefined;
   listings?: Listings | undefined;
+  writes?: FieldWrites | undefined;
   steps: NarrativeStep[];
   /** The code of each step. */
   stepCode: CodeEnd[][];

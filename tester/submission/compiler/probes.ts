@@ -102,7 +102,8 @@ export class Probes {
     if (node.type === "PropertyDefinition") this.owners.set(node.key, "this");
     if ("key" in node && field === "value") this.wrap("field", child, node.key);
     if (child.type === "AssignmentExpression") this.wrap("write", child, child.left);
-    if (child.type === "UpdateExpression") this.wrap("write", child, child.argument, "step");
+    if (child.type === "UpdateExpression")
+      this.wrap("write", child, child.argument, "update", child.prefix ? "0," : `${child.operator[0]}1,`);
   }
 
   /** A call reports after its last argument, so that the callee's reports follow directly. */

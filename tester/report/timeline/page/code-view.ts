@@ -4,14 +4,27 @@
 import { shownLine } from "../../../base/text/shown";
 import { button, find } from "../../element";
 import { renderSourceItems, type FrameLine } from "../../html-frame";
-import { VALUES_LEFT_OUT, type FileLine, type Listings, type MarkedLine } from "../timeline-data";
+import {
+  NOT_RECORDED,
+  TURN_LOST,
+  VALUES_LEFT_OUT,
+  type FileLine,
+  type Listings,
+  type MarkedLine,
+} from "../timeline-data";
+import { linkFieldsInCode } from "./field-links";
+import type { PageRun, TimelineSelection } from "./run";
 
 export class CodeView {
   private readonly source = find("source");
   private readonly files = find<HTMLSelectElement>("files");
   private lines: readonly (MarkedLine & Pick<FrameLine, "values" | "look">)[] = [];
+  private place = 0;
 
-  constructor(private readonly listings: Listings) {
+  constructor(
+    private readonly run: PageRun,
+    private readonly listings: Listings,
+  ) {
     for (const file of Object.keys(listings.files)) this.files.append(new Option(shownLine(file), file));
     this.files.addEventListener("change", () => {
       const file = this.files.value;
@@ -20,14 +33,15 @@ export class CodeView {
   }
 
   /**
-   * Shows the lines of the event at index `place`. It scrolls to the failure's line (the `site`) if that ran, or else
-   * to the first line that ran.
+   * Shows the lines of the selected event. It scrolls to the selected line, or else to the failure's line (the `site`)
+   * if that ran, or else to the first line that ran.
    *
    * @param when the words for the event, such as its time and node
    * @param isAtSite whether this is the event in which the failure's line ran
    */
-  show(place: number, when: string, isAtSite: boolean): void {
+  show({ place, line }: TimelineSelection, when: string, isAtSite: boolean): void {
     const { lines, lists, ofEvents, values, valuesOfEvents, site } = this.listings;
+    this.place = place;
     const isSite = ({ file, line }: FileLine): boolean => file === site?.file && line === site.line;
     // A line may run several times in an event. For the failure's line, show the values of the same execution as the
     // terminal does.
@@ -37,14 +51,15 @@ export class CodeView {
       values: (isAtSite && isSite(lines[index]) && site!.values) || values[valuesOfEvents[place]]?.[i],
     }));
     const starts = this.lines.filter(({ starts }) => starts !== undefined);
+    const none = valuesOfEvents[place] === TURN_LOST ? NOT_RECORDED.toLowerCase() : "no lines were recorded";
     find("functions").replaceChildren(
-      starts.length === 0 ? `${when}: no lines were recorded.` : `${when} ran: `,
+      starts.length === 0 ? `${when}: ${none}.` : `${when} ran: `,
       ...starts.map((each) => button(each.starts!, () => this.goTo(each))),
       valuesOfEvents[place] === VALUES_LEFT_OUT
         ? " This run is long, so only the events near the steps have values."
         : "",
     );
-    const first = this.lines.find(isSite) ?? this.lines.at(0);
+    const first = line ?? this.lines.find(isSite) ?? this.lines.at(0);
     if (first === undefined) this.draw(this.files.value);
     else this.goTo(first);
   }
@@ -64,5 +79,6 @@ export class CodeView {
     });
     this.files.value = file;
     this.source.innerHTML = renderSourceItems(lines);
+    linkFieldsInCode(this.run, this.source, this.place);
   }
 }

@@ -6,6 +6,7 @@ import { brief } from "../../../engine/trace/brief";
 import { methodName, formatSeconds, type TraceEvent } from "../../../engine/trace/event";
 import type { DrawnMessage } from "../../cluster-view/messages";
 import { element } from "../../element";
+import { linkFieldNames } from "./field-links";
 import type { TimelineSelection, PageRun } from "./run";
 
 /** The limits of the panel: events per turn, characters per message, and messages per turn. */
@@ -39,6 +40,7 @@ export class Detail {
     if (node !== ALL && node < run.servers) parts.push(...this.renderChanges(node, first, last));
     parts.push(...this.renderMessages(first, last, message));
     this.panel.replaceChildren(...parts);
+    linkFieldNames(run, this.panel.querySelectorAll(".changes th"), node, place);
   }
 
   heading(place: number): string {

@@ -18,6 +18,8 @@ export function fitFindings(): void {
   const notes = [...document.querySelectorAll<HTMLElement>("#notes li")];
   home.append(...parts.sort((a, b) => a.id.localeCompare(b.id)));
   for (const note of notes) note.hidden = false;
+  // In a narrow window, the code follows the steps directly.
+  if (find("side").offsetLeft === find("story").offsetLeft) return find("more-findings").append(...parts);
   const isCramped = (): boolean => steps.scrollHeight > steps.clientHeight;
   for (const note of notes.slice(NOTES_ALWAYS_SHOWN).reverse()) note.hidden = isCramped();
   for (const part of parts.reverse()) if (isCramped()) find("more-findings").prepend(part);

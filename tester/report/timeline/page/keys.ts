@@ -106,7 +106,7 @@ export function createKeyHandler(timeline: KeyboardTarget): (event: KeyboardEven
     End: () => go(run.events.length - 1),
   };
   return (event) => {
-    if (event.ctrlKey || event.metaKey || event.altKey || find<HTMLDialogElement>("help").open) return;
+    if (event.ctrlKey || event.metaKey || event.altKey || document.querySelector("dialog[open]")) return;
     const target = event.target as Element;
     if (event.key === "Escape" && (isTyping(event) || target.id === "source")) {
       // On Escape, the browser would clear the search field without an `input` event, so the filter would silently stay

@@ -32,6 +32,9 @@ import { findOpeningStep } from "../steps";
 import { StepCodeView } from "./step-code-view";
 import { NarrativeView } from "./narrative-view";
 import { Tabs } from "./tabs";
+import { listenForFields } from "./writes-view";
+import { readBookmark, writeBookmark } from "./bookmark";
+import type { FileLine } from "../timeline-data";
 import { GUTTER_PX, View, type Filter } from "./view";
 
 async function readEmbeddedRun(): Promise<PageRun> {
@@ -70,6 +73,7 @@ class Timeline {
   private hasBeenSized = false;
 
   constructor(readonly run: PageRun) {
+    const bookmark = readBookmark(run);
     this.view = new View(run);
     this.painter = new Painter(run, this.view);
     this.overview = new Overview(run, this.view, find<HTMLCanvasElement>("overview"), (fraction) =>
@@ -77,8 +81,8 @@ class Timeline {
     );
     this.heads = new LaneHeads(run, this.view, (node) => this.toggleLane(node));
     this.detail = new Detail(run, find("detail"), (place) => this.click({ place }));
-    this.code = run.data.listings && new CodeView(run.data.listings);
-    const stepCode = new StepCodeView(run.data, (n) => this.openCode(n), showInEditor);
+    this.code = run.data.listings && new CodeView(run, run.data.listings);
+    const stepCode = new StepCodeView(run, (n) => this.openCode(n), showInEditor);
     this.narrativeView = new NarrativeView(run, stepCode, (step) => this.cluster.goToStep(step));
     this.cluster = new ClusterViewer(find("cluster"), run.animation, {
       onMove: (place) => this.followSoon(place),
@@ -90,9 +94,10 @@ class Timeline {
     this.resize();
     const firstSend = run.events.findIndex(({ kind }) => kind === "send");
     const opening = findOpeningStep(run.data.steps);
-    this.tabs.open(opening >= 0 ? "story" : "lines");
-    if (opening >= 0) this.cluster.goToStep(opening);
-    else this.choose({ place: Math.max(0, firstSend) });
+    const { tab, step, place } = bookmark ?? { tab: opening >= 0 ? "story" : "lines", step: opening };
+    this.tabs.open(tab);
+    if (step >= 0) this.cluster.goToStep(step);
+    if (step < 0 || place !== undefined) this.chooseInStep(place ?? Math.max(0, firstSend));
   }
 
   /** Schedules one redraw for the browser's next frame. */
@@ -115,6 +120,21 @@ class Timeline {
   choose(choice: TimelineSelection, where: "near" | "centre" = "near"): void {
     this.cluster.goTo(choice.place);
     this.follow(choice, where);
+  }
+
+  /** Selects an event, and keeps the selected step, whose message may have its other end there. */
+  private chooseInStep(place: number): void {
+    const { step } = this.cluster.player;
+    this.cluster.goTo(place);
+    this.cluster.player.step = step ?? this.cluster.player.step;
+    this.follow({ place }, "centre");
+  }
+
+  /** Shows a write: its line if the page has whole files, or else its step, or its row in the full timeline. */
+  private openWrite(place: number, line: FileLine): void {
+    this.choose({ place, line }, "centre");
+    if (this.code === undefined) this.tabs.open(this.cluster.player.step === undefined ? "lines" : "story");
+    else this.openCode();
   }
 
   /**
@@ -177,9 +197,11 @@ class Timeline {
     const tab = this.tabs.current;
     // "said" is the live region that a screen reader announces.
     if (cluster.player.mode === "paused") find("said").textContent = this.detail.describeAloud(place);
-    if (tab === "story" || tab === "report") this.narrativeView.show(cluster.player.step, place);
+    const { step, mode } = cluster.player;
+    if (mode === "paused" && !isFramed) writeBookmark(run, { tab, step: step ?? -1, place });
+    if (tab === "story" || tab === "report") this.narrativeView.show(step, run.steps[step ?? -1]?.place ?? place);
     else if (tab === "lines") this.detail.show(choice);
-    else if (tab === "code") this.code?.show(place, this.detail.heading(place), this.isAtSite);
+    else if (tab === "code") this.code?.show(choice, this.detail.heading(place), this.isAtSite);
     else this.showServers(run.animation.turnEnd(place));
   }
 
@@ -198,7 +220,7 @@ class Timeline {
   /** Opens the code with the keyboard's focus in it, at event number `n` or else at the selected event. */
   openCode(n?: number): void {
     if (this.code === undefined) return;
-    if (n !== undefined) this.choose({ place: this.run.placeOf(n) }, "centre");
+    if (n !== undefined) this.chooseInStep(this.run.placeOf(n));
     this.tabs.open("code");
     find("source").focus();
   }
@@ -297,6 +319,7 @@ class Timeline {
     });
     this.canvas.addEventListener("click", ({ offsetX, offsetY }) => this.clickAt(offsetX, offsetY));
     this.viewport.addEventListener("wheel", (event) => this.handleWheel(event), { passive: false });
+    listenForFields(this.run, (place, line) => this.openWrite(place, line));
     document.addEventListener("keydown", createKeyHandler(this));
   }
 

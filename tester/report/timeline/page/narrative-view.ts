@@ -7,6 +7,7 @@ import { computeMoment, type Moment } from "../../cluster-view/moment";
 import { find } from "../../element";
 import { escape } from "../../html-text";
 import type { NarrativeRow, NarrativeStep } from "../../narrative/step";
+import { linkFieldNames } from "./field-links";
 import { fitFindings } from "./fit-findings";
 import { renderMoment, type StepSelection } from "./moment-view";
 import { STEP_SYMBOLS } from "./remarks";
@@ -28,6 +29,9 @@ const LEGEND: readonly [selector: string, symbol: string, meaning: string][] = [
   [".down", '<line class="down" y1="-9" y2="9"/>', "down"],
   [".paused", '<line class="paused" y1="-9" y2="9"/>', "paused"],
 ];
+
+/** This much of the next step stays in view, to show that the list goes on. */
+const NEXT_ROW_PX = 30;
 
 export class NarrativeView {
   private readonly list = find("steps");
@@ -66,8 +70,9 @@ export class NarrativeView {
     if (row === undefined) return;
     // Scroll only the list, and not the page. The failing step sticks to the bottom of the list and covers the rows
     // behind it, so other rows must be scrolled above it.
+    const failing = list.querySelector<HTMLElement>(".violation");
     const covered =
-      selectedStep!.kind === "violation" ? 0 : (list.querySelector<HTMLElement>(".violation")?.offsetHeight ?? 0);
+      failing !== null && getComputedStyle(failing).position === "sticky" ? failing.offsetHeight : NEXT_ROW_PX;
     const lowest =
       selectedStep!.kind === "violation"
         ? list.scrollHeight
@@ -81,6 +86,7 @@ export class NarrativeView {
     const moment = this.momentAt(this.run.animation.turnEnd(selection.place));
     find("moment").innerHTML =
       renderService(this.run, moment, selection, server) ?? renderMoment(this.run, moment, selection);
+    linkFieldNames(this.run, find("moment").querySelectorAll("#service dt"), server, selection.place);
   }
 
   private momentAt(place: number): Moment {

@@ -17,7 +17,7 @@ import { nodesIn } from "../../nodes";
 import { AllFields } from "../all-fields";
 import type { Fold } from "../folds";
 import { toPlayerSteps } from "../steps";
-import type { TimelineData } from "../timeline-data";
+import type { FileLine, TimelineData } from "../timeline-data";
 
 /** A clerk's operation or a thread's stall, from the turn in which it started to the turn in which it ended. */
 export interface TimelineSpan {
@@ -35,6 +35,8 @@ export interface TimelineSpan {
 export interface TimelineSelection {
   place: number;
   message?: DrawnMessage;
+  /** The line of code to scroll to. */
+  line?: FileLine;
 }
 
 /**

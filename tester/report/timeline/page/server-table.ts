@@ -5,6 +5,7 @@
 import type { Known, ObservedState } from "../../../explain/server-state";
 import { roleTitleOf } from "../../cluster-view/moment";
 import { element } from "../../element";
+import { linkFieldNames } from "./field-links";
 import type { PageRun } from "./run";
 
 function formatKnown({ value, isInferred }: Known<string>): string {
@@ -49,6 +50,7 @@ export function fieldLists(run: PageRun, place: number): HTMLElement[] {
     );
     const summary = element("summary", "", `All fields of ${run.animation.name(id)}`);
     const list = element("details", "fields", summary, element("table", "", ...rows));
+    linkFieldNames(run, list.querySelectorAll("th"), id, place);
     list.open = toggled.get(id) ?? i === 0;
     summary.addEventListener("click", () => toggled.set(id, !list.open));
     return list;

@@ -1,7 +1,8 @@
 /** The timeline page's card that shows the student's code that ran in the selected step of the narrative. */
 import { find } from "../../element";
 import { renderStepCode } from "../step-code-html";
-import type { TimelineData } from "../timeline-data";
+import { linkFieldsInCode } from "./field-links";
+import type { PageRun } from "./run";
 
 export class StepCodeView {
   private readonly card = find("step-code");
@@ -12,21 +13,23 @@ export class StepCodeView {
    * @param onPlace gets a position that the reader clicks, such as `raft.ts:12`
    */
   constructor(
-    private readonly data: TimelineData,
+    private readonly run: PageRun,
     onOpen: (n: number) => void,
     onPlace: (place: string) => void,
   ) {
     this.card.addEventListener("click", ({ target }) => {
-      if (target instanceof HTMLButtonElement) onOpen(Number(target.value));
+      if (target instanceof HTMLButtonElement && target.matches(".link")) onOpen(Number(target.value));
       else if ((target as Element).matches(".place")) onPlace((target as Element).textContent!);
     });
   }
 
   show(step: number): void {
-    const { stepCode, listings } = this.data;
+    const { stepCode, listings } = this.run.data;
     if (step === this.step || this.card.hidden) return;
     this.step = step;
     this.card.innerHTML = renderStepCode(stepCode[step], step, listings !== undefined);
+    for (const side of this.card.querySelectorAll<HTMLElement>(".side"))
+      linkFieldsInCode(this.run, side, this.run.placeOf(Number(side.dataset.n)));
     this.card.querySelectorAll<HTMLElement>("[data-focus]").forEach(reveal);
   }
 }

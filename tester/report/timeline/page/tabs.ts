@@ -1,7 +1,7 @@
 /** The timeline page's tabs. The style sheet arranges the other panels by the body's `data-tab`. */
 import { find } from "../../element";
 
-type TabName = "story" | "lines" | "servers" | "code" | "report";
+export type TabName = "story" | "lines" | "servers" | "code" | "report";
 
 const MOVES: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
 

@@ -4,7 +4,7 @@
  * result has one line for each evaluation: the probe's number, and then the value's text, or "+id" and "-id" for the
  * start and end of an `await`. `Inspected.probed` has the details.
  */
-import { bare, follow, inherits, keys, PromiseBuiltin } from "../builtins";
+import { bare, follow, inherits, keys, PromiseBuiltin, slice } from "../builtins";
 import { isProxy } from "./replica";
 import { markEffects, outbox } from "../outbox";
 import { PROBE_REPORTS_MAX } from "../../wire";
@@ -19,9 +19,9 @@ let reported = "";
 let counts = bare<number>();
 /**
  * A probe reports only its first `PROBE_REPORTS_MAX` evaluations in a turn, and its last one. This holds the last
- * evaluation so far of each probe that has exceeded the limit.
+ * evaluation so far of each probe that has exceeded the limit, and its offset in `reported`.
  */
-let overLimit = bare<{ order: number; value: unknown }>();
+let overLimit = bare<{ order: number; offset: number; value: unknown }>();
 let lastOrder = 0;
 let lastWait = 0;
 let lastWaitBeforeTurn = 0;
@@ -34,12 +34,17 @@ function recordValue(probe: number, value: unknown): void {
   const count = (counts[probe] ?? 0) + 1;
   counts[probe] = count;
   if (count <= PROBE_REPORTS_MAX) return report(probe, valueText(value));
-  overLimit[probe] = { order: ++lastOrder, value };
+  overLimit[probe] = { order: ++lastOrder, offset: reported.length, value };
+}
+
+/** Any function is formatted as "", so one stands in for "no value". */
+function unlessObject(value: unknown): unknown {
+  return typeof value === "object" && value !== null ? recordValue : value;
 }
 
 /**
- * Reports the last evaluations in their order, so that one from an earlier pass of a loop isn't taken for part of the
- * last pass.
+ * Puts the last evaluations in their places, so that one from an earlier pass of a loop isn't taken for part of the
+ * last pass. An object may have changed since then, so it has no value.
  */
 function reportOverLimit(): void {
   const probes = keys(overLimit);
@@ -47,9 +52,13 @@ function reportOverLimit(): void {
   for (let i = 0; i < probes.length; i++) byOrder[overLimit[+probes[i]!]!.order] = +probes[i]!;
   // An object lists its integer keys in ascending order.
   const orders = keys(byOrder);
-  for (let i = 0; i < orders.length; i++) {
+  for (let i = orders.length - 1; i >= 0; i--) {
     const probe = byOrder[+orders[i]!]!;
-    report(probe, valueText(overLimit[probe]!.value));
+    const { offset, value } = overLimit[probe]!;
+    const later = slice(reported, offset, reported.length);
+    reported = slice(reported, 0, offset);
+    report(probe, valueText(unlessObject(value)));
+    reported += later + (counts[probe]! > PROBE_REPORTS_MAX + 1 ? "skipped " + probe + "\n" : "");
   }
 }
 
@@ -75,13 +84,18 @@ export const probe = {
   },
   /**
    * Reports an assigned value, but not the text of an object: formatting one is slow, and the read that produced it has
-   * already done so. Any function is formatted as "", so `recordValue` is passed as a stand-in for "no value".
+   * already done so.
    */
   write(number: number, value: unknown): unknown {
-    recordValue(number, typeof value === "object" && value !== null ? recordValue : value);
+    recordValue(number, unlessObject(value));
     return value;
   },
-  /** Reports only that the probe was passed. As in `write`, `recordValue` stands in for "no value". */
+  /** Reports the number that `++` or `--` has stored, which differs from the expression's value by `change`. */
+  update(number: number, change: number, value: unknown): unknown {
+    recordValue(number, typeof value === "number" ? value + change : recordValue);
+    return value;
+  },
+  /** Reports only that the probe was passed. `recordValue` stands in for "no value". */
   step(number: number, value?: unknown): unknown {
     recordValue(number, recordValue);
     return value;
