@@ -1,4 +1,14 @@
-/** A scope limits the tests to what a known course requires (docs/instructors/settings.md#scope). */
+/**
+ * A scope limits the tests to what a known course requires (docs/instructors/settings.md#scope).
+ *
+ * A course demands what its handout and the paper say, not just what its tests catch. So `go-labs` keeps duplicates,
+ * delays and pauses. The one exception is that a clerk's request never arrives twice. MIT's `labrpc` repeats nothing,
+ * and its labs let a server take a request as proof that the previous one is done. `go-labs` demands what all editions
+ * of MIT's labs do, and smaller differences belong to the skeleton.
+ *
+ * A scope in the token would let laws differ by course, but a scenario would then have two runs for each seed.
+ * Reconsider that for a law that holds in only one course. The trace and the token would need the scope.
+ */
 import type { Scope } from "../settings";
 import { checkDefinition, checkNames, checkValue, COUNT, FLAG, isObject, NAME, optional, TITLE } from "./definition";
 import { isScenario, type ScenarioDefinition } from "./scenario";

@@ -1,4 +1,9 @@
-/** Chooses the seeds that a scenario runs on. */
+/**
+ * Chooses the seeds that a scenario runs on.
+ *
+ * A test ends at its goals. A measured table of seed counts would cost more than twice as much, and go stale with every
+ * change to a test. Counts that are fitted to the bank also miss more held-out bugs than equal counts do.
+ */
 
 /** The named tiers (docs/internals/determinism.md#verdicts): `quick` during development, and `grade` for grading. */
 export type Tier = "quick" | "grade";

@@ -7,6 +7,10 @@
  *
  * The clients that drive a test are Go source in that table, so they are bundled and hashed with the lab. Constructors
  * get their arguments by type, because the editions differ in their order and number.
+ *
+ * MIT's handouts for these labs leave much to students. So their runs in Go are marked `hasOwnMessages`, and laws that
+ * rely on the kit's handout stay silent or judge by results. The mark follows from the submission and not from the
+ * scope, because a scope never changes a run.
  */
 import type { GoService } from "../submission/language-list";
 import type { GoFileSummary } from "./file-summary";

@@ -13,7 +13,11 @@ export interface Protocol extends ProtocolInterface {
   title?: string;
   /** The assumptions that Raft's scenarios make and that don't hold for this protocol. */
   differences?: Differences;
-  /** The protocol's definition of a majority. The default is more than half of the servers. */
+  /**
+   * The protocol's definition of a majority. The default is more than half of the servers. A larger quorum needs its
+   * own tests, because the built-in ones require progress from a bare majority. Some checks of the diagnosis count
+   * replies without weighting them, so a dialect with weighted votes must list those in its `without` field.
+   */
   voting?: Voting;
   /** Describes the protocol's messages for display. The default is generic wording, such as `S0 calls METHOD on S1`. */
   words?: MessageWords;

@@ -114,6 +114,10 @@ const scenarioSchema = z.strictObject({
   isComplete: z.boolean(),
   seedsPlanned: count,
   wallMs: ms,
+  /**
+   * Without `--keep-going`, the list ends with the first run that costs the test its points, or with the first that
+   * fails if `--seeds` is a count or a range. Under the scale, `--seeds grade` goes on with the spare seeds.
+   */
   runs: z.array(runSchema),
 });
 

@@ -2,6 +2,9 @@
  * Classifies a run for scoring: whether it failed, and whether that costs its test or the whole lab part. A seed's own
  * run is the test as written. Its follow-ups are the extra runs (audits and walks) that come after a pass. An unchecked
  * law is an invariant that the original tests of the program's course don't check.
+ *
+ * An uncaught error counts as a safety violation. Otherwise, a program could gain by throwing just before it loses an
+ * entry.
  */
 import { UNCHECKED, type Family } from "./families";
 import type { PartRules } from "./rules";

@@ -1,6 +1,9 @@
 /**
  * Scores one test from its runs, one for each seed. It also notes which runs cost the whole lab part points, through
  * the safety cap or the percentage deductions of "the scale" (part-score.ts).
+ *
+ * A failed run earns nothing. Giving it 5 % if it breaks no safety law would break ties among the lowest scores. But a
+ * program that does nothing would then earn more than one that is off by one.
  */
 import { FAMILIES, type Family } from "./families";
 import { roundPoints } from "./round-points";

@@ -10,10 +10,9 @@ const imports = buildImportGraph(kitRoot());
 
 const paths = read("docs/internals/architecture.md")
   .split("\n\n")
-  .filter((block) => /^\| file +\| start at/.test(block))
-  .map((table) =>
-    [...table.matchAll(/^\| `(\S+)` +\| `(\w+)`/gm)].map(([, file, name]) => ({ file: `tester/${file}`, name })),
-  );
+  .map((block) => [...block.matchAll(/^- `(\w+)` \(`(\S+)`\)/gm)])
+  .filter((items) => items.length > 0)
+  .map((items) => items.map(([, name, file]) => ({ file: `tester/${file}`, name })));
 
 test("architecture.md has the paths of the parent, the child, a walk and a grade", () => {
   expect(paths.map(([{ name }]) => name)).toEqual(["test", "serve", "runFollowUps", "grade"]);

@@ -5,6 +5,8 @@
  *
  * A walk plays in rounds, and each round injects one fault (a move). Its `mix` holds its random parameters, with
  * chances in parts per million (ppm). A walk with an `extent` is large in one dimension, such as the length of the log.
+ *
+ * Each fault waits for a few messages or a change of state, so that it hits a busy cluster.
  */
 import type { Server } from "../../engine/cluster/server";
 import { reliable, withDelay } from "../../engine/net/profile";

@@ -1,6 +1,8 @@
 /**
  * For a check within a walk, picks at random what the other servers do while a majority is healthy
  * (docs/students/limits.md#time-limits).
+ *
+ * Each is down, paused, alone or with the rest, and a clerk may be sent to one of them.
  */
 import { EVENLY, RARELY, type NodeId, type ScriptContext } from "../scripting/kit";
 

@@ -6,6 +6,13 @@
  *
  * The laws work unchanged for every skeleton. If Raft may wrap a snapshot, the trace has the service's text from inside
  * it. If Raft asserts that a command is an int, it gets a number, and the trace has the command's text.
+ *
+ * A departure from the paper that does no harm by itself is unchecked in every lab part. The laws that ask for a
+ * majority are the exception, because nothing else tells Raft from an imitation. A demand can't be unchecked: an unmet
+ * one ends its test, so a program could skip the rest. Scopes and a skeleton's `allows` leave demands out instead.
+ *
+ * All skeletons share one list of unchecked laws. Reconsider that if a course can name its skeleton, since students
+ * could then no longer imitate another.
  */
 import type { GoFeature } from "../wasm/program";
 import type { Leniency, UncheckedLaws } from "../../engine/runtime/program";
@@ -29,18 +36,25 @@ export interface Skeleton {
    * The skeletons of one series can run their services on each other's Raft. By default a skeleton is its own series.
    */
   series?: string;
-  /** Whether the submission was written for this skeleton. The first in skeletons.ts that fits is used. */
+  /**
+   * Whether the submission was written for this skeleton. The first in skeletons.ts that fits is used. Look for
+   * something that students can't change, such as an import or a field.
+   */
   fits(clues: SkeletonClues): boolean;
   /**
    * The names in package raft: its constructor, its method for a new command, its message type, and that type's index
    * field.
    */
   names: { make: string; start: string; message: string; index: string };
-  /** The import path of the RPC package, unless it ends in `labrpc`. */
+  /**
+   * The import path of the RPC package, unless it ends in `labrpc`. The kit's `labrpc` replaces that package, which
+   * must have a `ClientEnd` with MIT's `Call`.
+   */
   rpc?: string;
   /**
    * Go code for a constructor or methods that differ from MIT's. It declares `adapted`, with the parameters of MIT's
-   * `Make`.
+   * `Make`. Without a `persister`, it gets an empty struct. Its result needs `Start` and `GetState`, and may have
+   * `Kill`.
    */
   adapter?: string;
   /**
@@ -48,7 +62,10 @@ export interface Skeleton {
    * bytes.
    */
   persister?: { folder?: string; saves: readonly string[]; copies: boolean };
-  /** What the course's labs include besides elections and the log. The other lab parts get no grade. */
+  /**
+   * What the course's labs include besides elections and the log: `persistence` (2C), `snapshots` (2D), `store` (3A),
+   * `store-snapshots` (3B) and `services` (Labs 1, 4 and 5). The other lab parts get no grade.
+   */
   parts: readonly GoFeature[];
   /** What the course's tester accepts, although raftlab's own labs don't. */
   allows: readonly Leniency[];

@@ -7,6 +7,10 @@
  *
  * A server may wait while it holds its lock. `Start` then returns in a later event, and inside/realm/peek.go explains
  * what happens to `GetState`.
+ *
+ * WebAssembly has no preemption, so the kit puts a spinning loop to sleep between events. A loop that seems to poll
+ * gets fewer iterations than one that seems to compute. One high limit for both would make every boot of a spinning
+ * server expensive.
  */
 import { createHash } from "node:crypto";
 import { StringDecoder } from "node:string_decoder";

@@ -5,6 +5,9 @@
  *
  * Each student appears once. The list doesn't guess what the instructor intended, so she can judge whether a change is
  * a mistake or a decision.
+ *
+ * This folder's code is a pure function, and decides nothing. Its tests play generated semesters. Without a slip,
+ * nothing may stop. With one, every student whose grade changes must be listed.
  */
 import { isDeepStrictEqual } from "node:util";
 import { counted } from "../../base/text/counted";

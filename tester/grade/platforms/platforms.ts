@@ -1,4 +1,9 @@
-/** The list of adapters for course platforms, and the look-ups that try each of them in turn. */
+/**
+ * The list of adapters for course platforms, and the look-ups that try each of them in turn.
+ *
+ * Each platform is one folder here, and a line in this list. It turns its files into plain attempts, people and times,
+ * and says how grades and pages go back. No rule outside asks which platform it is.
+ */
 import type { Column } from "../roster/table/columns";
 import { BLACKBOARD } from "./blackboard/blackboard";
 import { BRIGHTSPACE } from "./brightspace/brightspace";

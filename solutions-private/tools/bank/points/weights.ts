@@ -1,5 +1,8 @@
 /**
  * Derives a test's points from the mutants that it catches (docs/internals/design/grading.md#points).
+ *
+ * Don't judge a test by a campaign that stops at each program's first failure. That underrates the expensive tests,
+ * because they never meet a bug that a cheap test catches.
  */
 import { labNames } from "../../../../tester/course/registry";
 import * as z from "zod";

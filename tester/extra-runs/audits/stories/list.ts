@@ -1,6 +1,10 @@
 /**
  * The list of stories, the scripted sequences of faults that audits play after a test has passed. An export is a story,
  * or an array of them.
+ *
+ * To add a story, export it here, and add a wrong program that it catches to
+ * solutions-private/programs/story-proofs.ts. One with stalls needs such a program in
+ * solutions-private/go/stall-proofs.ts. To delete a story, list it in ../../versions.ts.
  */
 export { bareMajority } from "../../scripting/checks/bare-majority";
 export { reboot } from "../../scripting/checks/reboot";

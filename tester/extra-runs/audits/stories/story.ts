@@ -6,6 +6,10 @@
  * A story can start in any state. It aims its faults using only what every program exposes: who claims to lead, what is
  * applied and saved, and who exchanges messages. Its choices depend on neither the event's number nor the scope, so a
  * token names one run under every scope.
+ *
+ * To be fair, a story restarts a server only if the test does so itself, if its lab part sets `search.mayCrash`, or in
+ * the power cut of one group in Lab 5. It repeats a client's request only if the test, the scope and the service allow
+ * that. The request goes only to its original server, because that is all that a network can do.
  */
 import type { NodeId } from "../../../engine/trace/event";
 import type { Goal } from "../../../laws/goals/goal";

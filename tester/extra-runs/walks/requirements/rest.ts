@@ -2,6 +2,9 @@
  * What a walk requires of servers that get no further work. A new command often mends a field that is stuck, so none
  * comes between the cause and the look. A demand about traffic takes short looks first, and only a long one counts.
  * Each returns false if the run gave it no chance to check.
+ *
+ * A check looks after the late messages, and sometimes while every call to an absent server fails at once. A walk of a
+ * service with snapshots ends with 20 writes at once, and then rests.
  */
 import { BACK_OFF_MAX_MS, SETTLE_MS } from "../../../engine/cluster/bounds";
 import { Demands } from "../../../engine/cluster/demands";
