@@ -103,7 +103,7 @@ const TABLE = {
   "course-kit.js": { entry: "tester/build/installed/course-kit.ts", runner: "node", shippedIn: ["kit"] },
   "course-build.js": { entry: "tester/build/installed/course-build.ts", runner: "node", shippedIn: ["kit"] },
   "course-types.js": { entry: "tester/build/installed/course-types.ts", runner: "node", shippedIn: ["kit"] },
-  "course-check.js": { entry: "tester/build/installed/course-check.ts", runner: "node", shippedIn: [] },
+  "course-check.js": { entry: "tester/build/installed/course-check.ts", runner: "node", shippedIn: ["kit"] },
   "prepare-site.js": { entry: "tester/build/installed/prepare-site.ts", runner: "node", shippedIn: ["kit"] },
   "site.js": { entry: "tester/build/site.ts", runner: "node", shippedIn: [] },
   "transformer.js": { entry: "tester/build/transformer.ts", runner: "node", shippedIn: FOR_STUDENTS },
@@ -141,6 +141,13 @@ export const EXTERNALS: Readonly<Record<string, readonly Distribution[]>> = {
 
 export function outputsOf(place: Distribution): OutputName[] {
   return (Object.keys(OUTPUTS) as OutputName[]).filter((name) => OUTPUTS[name].shippedIn.includes(place));
+}
+
+/** Returns the outputs that a course's kit has. It neither runs jest nor builds another course. */
+export function outputsOfCourse(): OutputName[] {
+  return outputsOf("kit").filter(
+    (name) => !/^tester\/(dev|cli\/(jest|own)|build\/installed)\//.test(OUTPUTS[name].entry),
+  );
 }
 
 export function packagesFor(place: Distribution): string[] {

@@ -15,7 +15,7 @@ import { formatJsonFile } from "../base/text/json";
  * The esbuild options for each place where an output runs: in Node, in a server's isolated context (a realm), inside a
  * compiled submission, or in a web page.
  */
-const BUNDLING = {
+export const BUNDLING = {
   node: { bundle: true, platform: "node", format: "cjs", target: "node20", external: Object.keys(EXTERNALS) },
   realm: { bundle: true, platform: "browser", format: "iife", target: "es2022" },
   // The output must be a single line (see compile.ts), and a template literal could hold a line break.

@@ -9,6 +9,9 @@ import { ADDED_KINDS, isSecret, describeSecretImport, type LabFiles } from "./la
 
 export const LAB_LIST = "labs/labs.ts";
 
+/** The module's only import from the tester. */
+export const ADDED_IMPORT = "../tester/course/added";
+
 /**
  * Returns the module's source. For each lab part, it exports `withAdded(lab, { lab: "2a", scenarios: {…}, modules: {…}
  * })` under the part's name. `scenarios`, `hidden` and `laws` have the definitions that lab.ts doesn't import, and
@@ -20,7 +23,7 @@ export function generateLabList(parts: readonly LabFiles[]): string {
     imports.push(`import ${form}file${imports.length + 1} from "./${path}";`);
     return `file${imports.length}`;
   };
-  const exports = parts.map(({ lab, listed = [], ...files }, i) => {
+  const exported = parts.map(({ lab, listed = [], ...files }, i) => {
     const added = ADDED_KINDS.filter((kind) => files[kind].length > 0).map((kind) => {
       const named = files[kind].map((name) => `"${name}": ${addImport(`${lab}/${kind}/${name}`)}`);
       return `, ${kind}: { ${named.join(", ")} }`;
@@ -32,7 +35,7 @@ export function generateLabList(parts: readonly LabFiles[]): string {
     return `const part${i} = ${part};\nexport { part${i} as "${lab}" };`;
   });
   const head = "/** The lab parts. The build finds them by their folders, so you don't need to edit this list. */";
-  return [head, 'import { withAdded } from "../tester/course/added";', ...imports, ...exports, ""].join("\n");
+  return [head, `import { withAdded } from "${ADDED_IMPORT}";`, ...imports, ...exported, ""].join("\n");
 }
 
 /**

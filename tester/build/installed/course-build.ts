@@ -5,23 +5,23 @@
  * null.
  */
 import { once } from "node:events";
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { isUsageError, UsageError } from "../../base/usage-error";
 import { describeMachineError } from "../../base/machine-error";
 import { toCodeMistake } from "../../base/mistake";
-import { builtPath, COURSE_NOTES, OUTPUTS, outputsOf } from "../../base/outputs";
+import { builtPath, COURSE_NOTES, outputsOfCourse } from "../../base/outputs";
 import { kitRoot, SETTINGS_FILE } from "../../base/kit-root";
-import { runCourseBundle, loadCourseSource, SOURCE_MAP_OPTIONS } from "../../grade/course-code";
+import { readText } from "../../base/read-text";
+import { runCourseBundle, loadCourseSource } from "../../grade/course-code";
 import { objectionToShape } from "../../grade/settings";
-import { buildOutputs, bundleInMemory } from "../bundling";
-import { describeUnusedFiles } from "../course-sources/lab-files";
+import { bundleInMemory } from "../bundling";
+import { describeUnusedFiles, findLabs } from "../course-sources/lab-files";
+import { LICENSES, Licenses } from "../licenses";
+import { CourseLinker, needsCourse } from "./link-course";
 import { mistakeInSettings } from "./whole-settings";
 import { optimizeLate } from "../../base/platform/optimize-late";
-
-/** Entry points that a course's kit doesn't need, because it neither runs jest nor builds another course. */
-const NOT_NEEDED = /^tester\/(dev|cli\/(jest|own)|build\/installed)\//;
 
 /**
  * Throws `objection`, if any, as a settings error. The line number is that of the setting or name that the message
@@ -44,6 +44,21 @@ async function checkTypes(draft: string, sources: readonly string[]): Promise<vo
   if (mistake !== undefined) throw new UsageError(mistake);
 }
 
+/** Turns the draft's copies of the package's outputs into the course's own. */
+async function writeOutputs(draft: string, settings: object): Promise<CourseLinker> {
+  const parts = findLabs(draft);
+  const licenses = new Licenses(draft);
+  const linker = await CourseLinker.of(draft, parts, settings, licenses.plugin);
+  for (const file of outputsOfCourse().map((name) => join(draft, builtPath(name)))) {
+    const program = readFileSync(file);
+    if (needsCourse(program)) writeFileSync(file, linker.link(program.toString()));
+  }
+  const computed = await bundleInMemory(draft, ["settings.js", "hashes.json"], { logLevel: "silent" }, parts);
+  for (const { path, contents } of computed) writeFileSync(path, contents);
+  writeFileSync(join(draft, builtPath(LICENSES)), licenses.text(readText(draft, builtPath(LICENSES))));
+  return linker;
+}
+
 async function build([draft, course, ...sources]: readonly string[]): Promise<void> {
   const typed = checkTypes(
     draft,
@@ -51,12 +66,12 @@ async function build([draft, course, ...sources]: readonly string[]): Promise<vo
   );
   // An error from bundling is clearer, so it comes first.
   typed.catch(() => undefined);
-  throwIfSettingsError(course, objectionToShape(loadCourseSource(draft, SETTINGS_FILE)));
-  const [{ text }] = await bundleInMemory(draft, ["course-check.js"], SOURCE_MAP_OPTIONS);
-  const names = outputsOf("kit").filter((name) => !NOT_NEEDED.test(OUTPUTS[name].entry));
-  await buildOutputs(draft, names, { logLevel: "silent" });
+  const settings = loadCourseSource(draft, SETTINGS_FILE);
+  throwIfSettingsError(course, objectionToShape(settings));
+  const linker = await writeOutputs(draft, settings);
   await typed;
-  throwIfSettingsError(course, runCourseBundle(text, draft).objection as string | undefined);
+  const check = linker.link(readText(kitRoot(), builtPath("course-check.js"))) + linker.sourceMap;
+  throwIfSettingsError(course, runCourseBundle(check, draft).objection as string | undefined);
   writeFileSync(join(draft, COURSE_NOTES), JSON.stringify(describeUnusedFiles(draft)));
 }
 

@@ -1,10 +1,10 @@
 /**
- * Assembles the sources of a course's kit, by overlaying the course's own labs, starter and settings on the sources of
- * the installed raftlab package. course-kit.ts then builds them.
+ * Assembles the files of a course's kit, by overlaying the course's own labs, starter and settings on the files of the
+ * installed raftlab package. course-build.ts then links the labs and settings into its programs.
  */
 import { statSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { BUILT, PRECOMPUTED, SITE_PARTS } from "../../base/outputs";
+import { BUILT, builtPath, outputsOfCourse, PRECOMPUTED, SITE_PARTS } from "../../base/outputs";
 import { makeFolder } from "../../base/make-folder";
 import { packageFolder } from "../../base/packages";
 import { sha256 } from "../../base/platform/sha256";
@@ -21,9 +21,11 @@ import { withoutOverriddenLab } from "./yielding-lab";
 
 const COURSE_FOLDERS = ["labs", "starter"];
 
-/** Whether a course's kit gets this file of the package. It builds its other outputs itself. */
+const COPIED_OUTPUTS = [SITE_PARTS, PRECOMPUTED, ...outputsOfCourse().map(builtPath)];
+
+/** Whether a course's kit gets this file of the package. */
 function isCopied(path: string): boolean {
-  return !path.startsWith(BUILT) || path.startsWith(SITE_PARTS) || path.startsWith(PRECOMPUTED);
+  return !path.startsWith(BUILT) || COPIED_OUTPUTS.some((output) => path.startsWith(output));
 }
 
 function hashOfFiles(files: Iterable<readonly [string, Buffer]>): string {

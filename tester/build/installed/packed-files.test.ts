@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
-import { builtPath, OUTPUTS } from "../../base/outputs";
+import { builtPath, OUTPUTS, outputsOfCourse } from "../../base/outputs";
 import { folderWith } from "../course-sources/course.fixture";
 import { FILES_WITH_TESTER_PATHS, COPIED_FILES } from "../handout/selection";
 import { LAUNCHER } from "../lab-scripts";
@@ -48,6 +48,11 @@ test("it includes every file that its exports name", () => {
 test("it includes the launcher, and the built files that the launcher starts", () => {
   const started = readFileSync(join(kitRoot(), LAUNCHER), "utf8").match(/\.raftlab\/[\w-]+\.js/g)!;
   expect([LAUNCHER, ...started].filter((path) => !packed.includes(path))).toEqual([]);
+});
+
+test("it includes the built files from which a course's kit is made", () => {
+  const needed = [...outputsOfCourse(), "course-check.js" as const].map(builtPath);
+  expect(needed.filter((path) => !packed.includes(path))).toEqual([]);
 });
 
 test("the packages that a course installs are enough for the types of raftlab/kit", () => {

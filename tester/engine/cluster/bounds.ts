@@ -3,7 +3,10 @@
  * requires progress, which it may do only while a majority is healthy. A course can override the limits that appear in
  * the READMEs, in raftlab.config.ts.
  */
-import { bounds } from "../../../raftlab.config";
+import { bounds as builtInBounds } from "../../../raftlab.config";
+import { linkedCourse } from "../../base/linked-course";
+
+const bounds = linkedCourse?.settings.bounds ?? builtInBounds;
 
 /** A healthy majority elects a leader within this time, if no messages are lost. */
 export const LEADER_WITHIN_MS: number = bounds.leaderWithinMs.is;
