@@ -62,11 +62,16 @@ export interface TimedCommand {
   exitCode: number | null;
 }
 
-/** Runs a command with its output piped. If this process exits first, it kills the command and its children. */
+/**
+ * Runs a command with its output piped. If this process exits first, it kills the command and its children.
+ *
+ * @param use uses a server, once its output has matched the pattern. The server then gets a Ctrl-C.
+ */
 export async function timeCommand(
   [program, ...args]: readonly string[],
   cwd: string,
   pattern?: RegExp,
+  use?: (text: string) => Promise<void>,
 ): Promise<TimedCommand> {
   const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !NOT_INHERITED.test(name)));
   const busyAtFirstS = busyS();
@@ -77,7 +82,11 @@ export async function timeCommand(
   for (const output of [child.stdout, child.stderr])
     output.setEncoding("utf8").on("data", (part: string) => {
       text += part;
-      if (matchedS === undefined && pattern?.test(text)) matchedS = elapsedMs() / 1_000;
+      if (matchedS !== undefined || !pattern?.test(text)) return;
+      matchedS = elapsedMs() / 1_000;
+      void use?.(text)
+        .catch((error: unknown) => (text += `\n${String(error)}`))
+        .then(() => killGroup(child.pid!, "SIGINT"));
     });
   const kill = (): void => killGroup(child.pid!);
   process.once("exit", kill);
@@ -85,9 +94,9 @@ export async function timeCommand(
   return { s: elapsedMs() / 1_000, cpuS: busyS() - busyAtFirstS, matchedS, text, exitCode: child.exitCode };
 }
 
-function killGroup(pid: number): void {
+function killGroup(pid: number, signal = "SIGKILL"): void {
   try {
-    process.kill(-pid, "SIGKILL");
+    process.kill(-pid, signal);
   } catch {
     // The command has already exited.
   }

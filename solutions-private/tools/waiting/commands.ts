@@ -1,124 +1,98 @@
-/** Times each command where its users call it: through npx, in a course, a handout or a clone. */
-import { appendFileSync, mkdtempSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { allMutants, REFERENCE } from "../../programs/bank";
-import { writeProgram } from "../../programs/build";
-import { finished, spreadOf } from "../timer";
-import { inBoth, type Bench, type Figure, type Pair } from "./figure";
+/**
+ * Times each command where its users call it: through make or npx, in a handout, a course or a clone. Only `worker` is
+ * missing, because it needs a Redis server.
+ */
+import type { TimedCommand } from "../timer";
+import { courseCommands } from "./course";
+import { bothSizes, installHandout, newDesk, SIZES, type, writeInputs, type Desk, type Place } from "./desk";
+import { timeFigure, type Bench, type Figure, type Skipped } from "./figure";
+import { liveFor, withCanvas } from "./services";
 
-/** The folders in which users of one kit type commands. */
-type Desk = Record<"clone" | "course" | "handout" | "scratch", string>;
+type Measure = (desk: Desk) => Promise<TimedCommand>;
 
-interface Row {
-  what: string;
-  where: keyof Desk;
-  /** The words after `raftlab`. `@` stands for the scratch folder, and `#` for a new folder in it. */
-  typed: string;
-  /** Matches the output of a command that did its work. */
-  expected: RegExp;
-  before?: (desk: Desk) => void;
+/** A command on one input, or on a small one and then on one that is ten times as large. */
+type Row = readonly (readonly [what: string, measure: Measure])[];
+
+function typing(where: Place, typed: string, expected: RegExp): Measure {
+  return (desk) => type(desk, { where, typed, expected });
 }
 
-const NPX = ["npx", "--no-install", "raftlab"];
-const EXAMPLE_TEST = "labs/2a/scenarios/leader-away-twice.ts";
+/** The row is named after the first words of the command. */
+function once(where: Place, typed: string, expected: RegExp): Row {
+  return [[/^([a-z][\w-]*(?: |$))+/.exec(typed)![0].trim(), typing(where, typed, expected)]];
+}
+
+/** `N` in `what` stands for the size. */
+function scaled(what: string, size: number, measureOf: (size: number) => Measure): Row {
+  return bothSizes(size).map((each) => [what.replace("N", each.toLocaleString("en")), measureOf(each)]);
+}
+
+/** `N` in `typed` stands for the size too. */
+function scaledIn(where: Place, what: string, size: number, typed: string, expected: RegExp): Row {
+  return scaled(what, size, (each) => typing(where, typed.replaceAll(/\bN\b/g, String(each)), expected));
+}
+
+const WRONG = "IMPL=@/wrong";
 const FAILURE = "2a/duelling-candidates/1 --impl @/wrong";
-const ONE_TEST = "--labs 2a/initial-election";
+const GRADE = "grade @/class-N --labs 2a --seeds 1";
 
-let edits = 0;
-
-function editTest({ course }: Desk): void {
-  appendFileSync(join(course, EXAMPLE_TEST), `export const edit${++edits} = ${edits};\n`);
-}
-
-function row(what: string, where: keyof Desk, typed: string, expected: RegExp): Row {
-  return { what, where, typed, expected };
-}
-
-/** Returns a command's rows for a small input, and for one that is ten times as large. */
-function inTwoSizes(size: number, rowOf: (size: number) => Row): Row[] {
-  return [size, 10 * size].map(rowOf);
-}
-
-const ROWS: readonly Row[] = [
-  row("list, in a clone", "clone", "list", /^2a/m),
-  row("list, in a course", "course", "list", /^2a/m),
-  { ...row("list, after an edit to a test", "course", "list", /^2a/m), before: editTest },
-  row("handout", "course", "handout #", /2a/i),
-  row("site", "course", "site --labs 2a", /site/),
-  row("bundle gradescope", "course", "bundle gradescope #.zip", /kB/),
-  row("doctor", "course", "doctor", /can test and grade/),
-  row("grade-one, Lab 2A", "course", "grade-one @/class-3/s0 --labs 2a", /100/),
-  ...inTwoSizes(3, (n) =>
-    row(
-      `grade, one test, ${n} students`,
-      "course",
-      `grade @/class-${n} --out @/grades-${n} ${ONE_TEST} --force`,
-      /graded/,
-    ),
-  ),
-  ...inTwoSizes(3, (n) => row(`grade, only adjusting, ${n} students`, "course", `grade --out @/grades-${n}`, /graded/)),
-  ...inTwoSizes(3, (n) => row(`jplag-export, ${n} students`, "course", `jplag-export @/class-${n} #`, /\S/)),
-  ...inTwoSizes(600, (n) =>
-    row(`dialects, ${n} students in pairs`, "course", `dialects --roster @/roster-${n}.csv`, /dialect/),
-  ),
-  row("hunt, 3 students", "clone", "hunt # --lab 2b --names a,b,c", /answer key/),
-  ...["replay", "hint", "shrink", "fixed"].map((name) => row(name, "handout", `${name} ${FAILURE}`, /\S/)),
-  row("progress", "handout", "progress", /\S/),
-  row("submit-check", "handout", "submit-check 2a --impl @/wrong", /\S/),
+const STUDENTS_ROWS: readonly Row[] = [
+  once("handout", "help", /^Usage/),
+  once("handout", "make list", /^2a/m),
+  [["make test-2a, a handout's first", typing("handout", "make test-2a IMPL=@/right", /100 of 100/)]],
+  scaledIn("handout", "make test-2a, N seeds", 2, "make test-2a IMPL=@/right SEEDS=N", /^Lab 2A: |^Passed /m),
+  [["make test-2a, failing", typing("handout", `make test-2a ${WRONG}`, /^FAILED/m)]],
+  once("handout", `make replay ${WRONG}`, /^FAILED/m),
+  once("handout", `make hint ${WRONG}`, /hint/i),
+  once("handout", `make shrink ${WRONG}`, /^ *1\. /m),
+  once("handout", "make fixed IMPL=@/right", /fixed|masked/i),
+  once("handout", `export ${FAILURE} --to perfetto --out #.json`, /out\.json/),
+  once("handout", `link ${FAILURE} --site http://localhost/`, /localhost\/\S*#/),
+  once("handout", "make progress IMPL=@/right", /2A/i),
+  once("handout", "make submit-check IMPL=@/right", /2A/i),
+  once("handout", "rehearse 2a --impl @/right", /passed/i),
+  [["search, for 3 s", typing("handout", "search 2a --impl @/right --minutes 0.05", /runs/)]],
+  scaledIn("handout", "explore, N events", 5, "explore 2a --impl @/right --deviations 1 --within N", /schedules/),
+  scaledIn("handout", "check-history, N operations", SIZES.history, "check-history @/history-N.edn", /^linearizable/im),
+  scaled("live, N requests", 100, (requests) => (desk) => liveFor(desk, requests)),
 ];
 
-function writeInputs(scratch: string): void {
-  writeProgram(
-    join(scratch, "wrong"),
-    allMutants.find(({ name }) => name === "two-votes-a-term")!,
-  );
-  for (const size of [3, 30])
-    for (let i = 0; i < size; i++) {
-      const folder = join(scratch, `class-${size}`, `s${i}`);
-      writeProgram(folder, REFERENCE);
-      appendFileSync(join(folder, "raft.ts"), `export const student = ${i};\n`);
+const INSTRUCTORS_ROWS: readonly Row[] = [
+  once("course", "salt", /^\S{20,}$/m),
+  once("course", "site", /site/),
+  once("course", "bundle gradescope #.zip", /out\.zip/),
+  scaledIn("course", "dialects, N students in pairs", SIZES.roster, "dialects --roster @/roster-N.csv", /^s1,/m),
+  [["grade-one, Lab 2A", typing("course", "grade-one @/right --labs 2a", /100/)]],
+  scaledIn("course", "grade, one seed, N students", SIZES.class, `${GRADE} --out @/grades-N`, /report\.html/),
+  scaledIn("course", "grade, nothing new, N students", SIZES.class, "grade --out @/grades-N", /report\.html/),
+  scaledIn("course", "merge, N students", SIZES.class, "merge @/grades-N --out #", /report\.html/),
+  scaledIn("course", "costs, N students", SIZES.class, "costs @/grades-N", /2a/i),
+  scaledIn("course", "jplag-export, N students", SIZES.class, "jplag-export @/class-N #", /jplag/i),
+  scaled("download, N students", 30, (students) => (desk) => withCanvas(desk, "download", students)),
+  scaled("upload, N students", 30, (students) => (desk) => withCanvas(desk, "upload", students)),
+  [["mutants, one program", typing("clone", "mutants two-votes-a-term --until first --fresh", /two-votes-a-term/)]],
+];
+
+/** Compares a large input with the small one. A command that fails doesn't end the benchmark. */
+async function* timeRow(row: Row, desk: Desk): AsyncGenerator<Figure | Skipped> {
+  let small: TimedCommand | undefined;
+  for (const [what, measure] of row)
+    try {
+      const timed = await measure(desk);
+      yield small === undefined
+        ? { what, unit: "CPU s", values: [NaN, timed.cpuS], wallS: timed.s }
+        : timeFigure(what, [[small, timed]], "the row above");
+      small = timed;
+    } catch (error) {
+      yield { what, because: (error as Error).message };
     }
-  for (const size of [600, 6_000]) {
-    const rows = Array.from({ length: size }, (_, i) => `s${i},team${i >> 1}\n`);
-    writeFileSync(join(scratch, `roster-${size}.csv`), ["login,team\n", ...rows].join(""));
-  }
 }
 
-/** Starts a course and its handout. Returns the seconds until the course is installed, and of its first command. */
-async function setUp(clone: string, parent: string): Promise<{ desk: Desk; installS: number; firstS: number }> {
-  const scratch = mkdtempSync(join(parent, "desk-"));
-  const desk = { clone, scratch, course: join(scratch, "course"), handout: join(scratch, "handout") };
-  writeInputs(scratch);
-  // `npm ci` does this in a clone.
-  await finished(["npm", "run", "prepare"], clone);
-  const init = await finished([...NPX, "init", desk.course], clone, /^Wrote/m);
-  const install = await finished(["npm", "install"], desk.course, /added/);
-  const first = await finished([...NPX, "list"], desk.course, /^2a/m);
-  await finished([...NPX, "handout", desk.handout], desk.course);
-  await finished(["npm", "ci"], desk.handout, /added/);
-  return { desk, installS: init.s + install.s, firstS: first.s };
-}
-
-async function timeRow({ where, typed, expected, before }: Row, desk: Desk): Promise<number> {
-  before?.(desk);
-  const fresh = join(mkdtempSync(join(desk.scratch, "out-")), "out");
-  const words = typed.split(" ").map((word) => word.replace(/^[@#]/, (sign) => (sign === "@" ? desk.scratch : fresh)));
-  const salt = /^(grade|dialects|hunt|bundle)$/.test(words[0]) && words[1] !== "--out" ? ["--salt", "a benchmark"] : [];
-  return (await finished([...NPX, ...words, ...salt], desk[where], expected)).s;
-}
-
-/** A command that takes longer than this is timed only once. */
-const REPEATED_MAX_S = 20;
-
-export async function* commands({ kits, scratch, rounds }: Bench): AsyncGenerator<Figure> {
-  const [before, now] = await inBoth(kits, (kit) => setUp(kit, scratch));
-  yield { what: "init and npm install", unit: "s", values: [before.installS, now.installS] };
-  yield { what: "a course's first command", unit: "s", values: [before.firstS, now.firstS] };
-  for (const each of ROWS) {
-    const times: Pair<number>[] = [];
-    do times.push(await inBoth([before.desk, now.desk], (desk) => timeRow(each, desk)));
-    while (times.length < rounds && Math.max(...times[0]) < REPEATED_MAX_S);
-    const medianOf = (kit: 0 | 1): number => spreadOf(times, (pair) => pair[kit]).median;
-    yield { what: each.what, unit: "s", values: [medianOf(0), medianOf(1)] };
-  }
+/** A course's first commands are compared with the older kit's. The others run once, in this kit only. */
+export async function* commands({ kits, scratch, rounds }: Bench): AsyncGenerator<Figure | Skipped> {
+  const desk = newDesk(kits[1], scratch);
+  yield* courseCommands([newDesk(kits[0], scratch), desk], rounds);
+  writeInputs(desk);
+  await installHandout(desk);
+  for (const row of [...STUDENTS_ROWS, ...INSTRUCTORS_ROWS]) yield* timeRow(row, desk);
 }

@@ -22,7 +22,7 @@ interface Grading {
 }
 
 /** Both kits must run the same seeds, so neither may use a salt of its own. */
-const SALT = ["--salt", "d9847a84236632fd4009feea77a7c10ab940f21e"];
+export const SALT = ["--salt", "d9847a84236632fd4009feea77a7c10ab940f21e"];
 
 async function graded(
   { scratch, seeds }: Bench,

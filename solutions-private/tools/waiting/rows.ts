@@ -5,7 +5,7 @@ import { sampleOf } from "../../../tester/grade/execute/grader";
 import { REFERENCE } from "../../programs/bank";
 import type { Mutant } from "../../programs/change";
 import { finished, spreadOf, timeCommand, type TimedCommand } from "../timer";
-import { inBoth, type Bench, type Figure, type Pair, type Skipped } from "./figure";
+import { inBoth, mediansOf, type Bench, type Figure, type Pair, type Skipped } from "./figure";
 import { edit, written, WRONG } from "./programs";
 
 const SUMMARY = /(\d+) runs? of \d+ tests?/;
@@ -15,11 +15,6 @@ const POINTS = /^Lab \w+: (?:at least )?(\d+) of \d+ points/m;
 /** Matches a lab part's points, or its count of tests. */
 const RESULT = /^Lab \w+: /m;
 const ALL_POINTS = /: (\d+) of \1 points/;
-
-/** Returns the median of each kit's measurements. */
-function mediansOf(rounds: readonly Pair<TimedCommand>[], measure = ({ s }: TimedCommand) => s): Pair<number> {
-  return [spreadOf(rounds, ([before]) => measure(before)).median, spreadOf(rounds, ([, now]) => measure(now)).median];
-}
 
 /** Times `make test-…` on the reference and counts its runs. A warm-up command first fills the kits' caches. */
 async function ofReference(bench: Bench, lab: string) {
@@ -36,7 +31,7 @@ async function ofReference(bench: Bench, lab: string) {
   const rounds: Pair<TimedCommand>[] = [];
   while (rounds.length < bench.rounds) rounds.push(await inBoth(bench.kits, once));
   const runs = rounds[0].map(({ text }) => SUMMARY.exec(text)![1]);
-  return { impl, values: mediansOf(rounds), note: `runs: ${runs.join(" and ")}` };
+  return { impl, values: mediansOf(rounds, ({ s }) => s), note: `runs: ${runs.join(" and ")}` };
 }
 
 export async function* labParts(bench: Bench): AsyncGenerator<Figure> {
@@ -88,7 +83,7 @@ export async function* firstFailure(bench: Bench): AsyncGenerator<Figure> {
   const note = `caught: ${caught.join(" and ")} of ${all.length}`;
   const shown = mediansOf(all, ({ matchedS, s }) => matchedS ?? s);
   yield { what: "until the failure, after an edit", unit: "s", values: shown };
-  yield { what: "until that command ends", unit: "s", values: mediansOf(all), note };
+  yield { what: "until that command ends", unit: "s", values: mediansOf(all, ({ s }) => s), note };
 }
 
 /** Times Lab 2 in Go, including the build. A warm-up command first compiles Go's standard library for each kit. */
