@@ -24,8 +24,8 @@ const cacheName = /^(cli|raftlab(\.cjs)?)$/.test(program) && /^[a-z-]{1,20}$/.te
 const engine = `${process.version}-${process.arch}-${process.execArgv.length}`;
 const cache = new CodeCache(join(projectRoot(), BUILT, "cache", `${cacheName}-${engine}.code`));
 
-// This command runs most of its own code only briefly, while its child does the search.
-if (cacheName === "shrink") optimizeLate();
+// These commands run most of their own code only briefly, while their children need the cores for the runs.
+if (cacheName === "shrink" || cacheName === "test") optimizeLate();
 
 /** The packages to cache. Others are left out, because they may use `import()`, which fails in cached code. */
 const PACKAGES = /[\\/]node_modules[\\/](esbuild|typescript)[\\/]lib[\\/]/;
