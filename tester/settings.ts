@@ -1,4 +1,11 @@
-/** The types of the settings in raftlab.config.ts. */
+/**
+ * The types of the settings in raftlab.config.ts.
+ *
+ * The settings are compiled in. A file that is read at startup would be easier to change, but a token would silently
+ * replay a different run under other settings. If courses edited the kit's own files instead, the students' texts would
+ * keep the old numbers. Reconsider this if courses want to change settings without a build. The bounds could become an
+ * argument of a run, and part of its trace.
+ */
 
 /** A limit that submissions must meet, and the rationale for its value. */
 interface Bound {

@@ -4,6 +4,10 @@
  * still scores higher, which it might not under a cap.
  *
  * A separate item for safety would take its points from the tests, and a program that does nothing would earn it.
+ *
+ * A fix can still lower a score. No rule helps when the same seeds pass with both bugs. When a stuck cluster hides an
+ * unsafe bug, only charging safe and unsafe bugs alike would help. But a deduction for every failure takes up to 10
+ * more points from each safe program, and without any deduction an unsafe program can earn 97.
  */
 import { sumBy } from "../base/sum";
 import type { Deduction, NamedTestScore } from "./deduction";

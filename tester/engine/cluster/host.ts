@@ -5,6 +5,13 @@
  * as `["arm", timer, delayUs]` (runtime/mailbox.ts).
  *
  * Edits are changes to a run that are written in its replay token, such as an extra crash or a timer that fires early.
+ *
+ * In a program that polls, four of five turns are timers that only set the next timer. So a turn is a plain call, with
+ * no promise and no serialization. The simulator runs outside any microtask, so the host can drain the queue at once.
+ *
+ * Two further shortcuts don't pay. Dropping the events of idle timers saves 4 %, but needs another trace format and
+ * gaps in the event numbers. Calling `getState` only after a turn with effects misses a leader that silently steps down
+ * on a timer, which the laws must see when it happens.
  */
 import { Calls, type Nodes } from "../net/calls";
 import type { Edits } from "../trace/edits";

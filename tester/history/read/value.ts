@@ -1,6 +1,10 @@
 /**
  * The keys and values in a history file. They follow EDN, the Clojure data notation that Jepsen writes, whatever the
  * file's format is.
+ *
+ * Values are equal only if they have the same type and tag, but the notation doesn't matter: `2/4` equals `1/2`, and a
+ * vector equals a list with the same elements. Sets and maps have no order, and timestamps (`#inst`) are equal if they
+ * denote the same instant.
  */
 
 /** The kinds of scalar values, other than strings. */
