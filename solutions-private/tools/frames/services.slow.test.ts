@@ -22,7 +22,8 @@ function viewOf(result: InspectedResult) {
     [text.trim(), outcome ?? [], values.map((each) => `${each.text} = ${each.value}`)].flat().join(" | "),
   );
   const steps = tell!().steps.map(({ text }) => text);
-  return { site, says: [observed ?? [], stuck ?? []].flat().join(" "), lines: lines.join("\n"), steps };
+  const marks = tell!().steps.flatMap(({ kind }) => (kind === "event" ? [] : kind));
+  return { site, marks, says: [observed ?? [], stuck ?? []].flat().join(" "), lines: lines.join("\n"), steps };
 }
 
 async function failureOf(changed: Changed, test: string, role = "kv") {
@@ -75,7 +76,9 @@ test("a reply that another request's entry caused says so, without that request'
 
 test("a write that takes effect twice shows its last entry, and a replica that skipped it", async () => {
   const onLeader = `if (this.raft.getState().isLeader) ${RECORD}`;
-  const { site, says, lines } = await store("3a/unreliable", [RECORD, onLeader]);
+  const { site, says, lines, marks } = await store("3a/unreliable", [RECORD, onLeader]);
+  expect(marks).toEqual(["violation"]);
+  expect(site!.line).toBe(site!.listing![0].line);
   expect(site!.when).toMatch(/what ran for C\d's append at index \d+$/);
   expect(says).toMatch(/^S\d executed index \d+, but S\d didn't: this\.lastRequest\.get\(clerk\) was /);
   expect(lines).toContain(`${onLeader} | false`);

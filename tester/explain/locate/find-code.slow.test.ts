@@ -18,6 +18,21 @@ test("too much output marks the line that prints", async () => {
   expect(text).toBe("console.log(i);");
 });
 
+test("too many terms show no line of the election that happened to be the last", async () => {
+  const members = `begin() {
+    this.term = 0;
+    setInterval(() => this.stand(), 5);
+  }
+  stand() {
+    if (this.me === 0) this.term++;
+  }
+  getState() {
+    return { term: this.term, isLeader: false };
+  }`;
+  const lines = await inspectLines(members);
+  expect([lines.runReport!.run.violation!.law, findCode(lines).site]).toEqual(["budget", undefined]);
+});
+
 const COUNTS_OLD_VOTES = `begin() {
   this.term = 0;
   this.role = Role.Follower;

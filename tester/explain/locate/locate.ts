@@ -27,13 +27,12 @@ import { TIMING_RULES } from "../timing";
 import { findStatementBehind } from "./effect";
 import { RunCursor, type Suspect, type Locator } from "./run-cursor";
 import { locateTimer, PROGRESS_LOCATORS } from "./progress-locators";
-import { LAW_LOCATORS, RULE_LOCATORS } from "./raft-locators";
+import { locateLastPrint, RULE_LOCATORS } from "./raft-locators";
 import { showFailingRequest, showPass } from "./service-code";
 import { OPERATION_LOCATORS, SERVICE_FACT_LOCATORS, SERVICE_RULE_LOCATORS } from "./service-locators";
 import { parseFrame } from "../../engine/trace/stack-frame";
 
 const BY_RULE = new Map(Object.entries({ ...RULE_LOCATORS, ...SERVICE_RULE_LOCATORS }));
-const BY_LAW = new Map(Object.entries(LAW_LOCATORS));
 
 /** The most frames of a stack to look at for one that isn't an accessor. */
 const FRAMES_MAX = 3;
@@ -103,7 +102,7 @@ class SuspectSearch {
   private locateViolation(): Suspect {
     const { law, servers: nodes, n } = this.violation;
     const isActing = nodes.length === 1 && this.run.lines.turnAt(n)?.server === nodes[0];
-    const lawLocator = this.isRaft ? BY_LAW.get(law) : undefined;
+    const lawLocator = this.isRaft && law === "budget" ? locateLastPrint : undefined;
     const isFarFromCause = this.isRaft && isAboutReplicas(this.run.events, this.violation);
     return this.runLocator(lawLocator ?? (isActing && !isFarFromCause ? findStatementBehind : undefined), { nodes });
   }

@@ -89,11 +89,10 @@ export function locateUnsaved(cursor: RunCursor, part: StatePart): Suspect {
   return encoder?.turn === change.turn && encoder.position > change.position ? encoder : change;
 }
 
-/** Suspects a line that does what the exceeded budget counts. */
-function locateOverrun(cursor: RunCursor): Suspect {
+/** Shows the print that exceeded a budget of output. Under any other budget, the last event is only the last straw. */
+export function locateLastPrint(cursor: RunCursor): Suspect {
   const { event } = cursor;
-  const isPrinting = event?.kind === "overrun" && ["logs", "logBytes"].includes(event.budget);
-  if (!isPrinting) return cursor.mostSpecificStep;
+  if (event?.kind !== "overrun" || !["logs", "logBytes"].includes(event.budget)) return undefined;
   const print = cursor.deciderOf(cursor.last(PRINTS));
   return print && { ...print, note: "this printed", isUnmarked: false };
 }
@@ -176,9 +175,4 @@ export const RULE_LOCATORS: Partial<Record<RuleName, Locator>> = {
   "log-holds-commands-alone": findStatementBehind,
   "snapshot-saved-with-its-state": findStatementBehind,
   "silent-when-killed": findStatementBehind,
-};
-
-/** Most laws break long after the mistake, so they have no locator. */
-export const LAW_LOCATORS: Record<string, Locator> = {
-  budget: locateOverrun,
 };

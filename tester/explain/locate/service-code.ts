@@ -15,7 +15,6 @@ import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import { formatResult, isWrite } from "../../engine/trace/operations";
 import type { Violation } from "../../laws/violation";
 import type { StepLine } from "../replay/ran-line";
-import { rarestLines } from "../replay/rarest-lines";
 import type { Recording } from "../replay/recording";
 import type { Delivery, Stretch } from "../replay/service-tasks";
 import { listBranchLines, listStepLines } from "../replay/step-lines";
@@ -26,16 +25,15 @@ import type { ServiceOperation, Try } from "../service/service-run";
 import type { Suspect } from "./run-cursor";
 
 /**
- * Builds a suspect that lists `lines` for event `n`. It is anchored at the most rarely run line, has no caret, and has
- * position -1 because it is no recorded step.
+ * Builds a suspect that lists `lines` for event `n`. Its place is where they begin. It has no caret, and has position
+ * -1 because it is no recorded step.
  *
  * @param about what the lines ran for, such as `for C0's get`
  */
 function buildListing(run: Recording, n: number, lines: StepLine[], about: string): Suspect {
   const turn = run.lines.turnAt(n);
-  const rarest = rarestLines(lines, 1).at(-1);
-  if (turn === undefined || rarest === undefined) return undefined;
-  return { ...run.stepAtLine(turn, rarest), position: -1, isUnmarked: true, listing: { lines, about, n } };
+  if (turn === undefined || lines.length === 0) return undefined;
+  return { ...run.stepAtLine(turn, lines[0]), position: -1, isUnmarked: true, listing: { lines, about, n } };
 }
 
 /**

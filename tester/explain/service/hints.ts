@@ -204,12 +204,9 @@ class Guesses {
     const restore = endedBy && run.restoreBefore(endedBy.answer.server, ok!.n);
     const isRestored = restore !== undefined && restore.n > (entries[0]?.n ?? begun);
     const rule = isRestored ? "snapshot-holds-the-service" : "operation-executed-once";
-    return hint(
-      rule,
-      entries.at(-1) ?? ok!,
-      `${run.describeOperation(write)} ${this.describeRepetition(entries, other, readValue)}`,
-      "repeated",
-    );
+    // The trace doesn't show which server executed which of the entries, so the event is the get's result.
+    const what = `${run.describeOperation(write)} ${this.describeRepetition(entries, other, readValue)}`;
+    return hint(rule, ok!, what, "repeated");
   }
 
   private describeRepetition(

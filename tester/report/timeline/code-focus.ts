@@ -2,13 +2,13 @@
  * Chooses the line to scroll to when the timeline page shows the code that sent or received a message. A turn (a node's
  * handling of one event) may run much other code before it gets to that line.
  */
-import { methodName, type TraceEvent } from "../../engine/trace/event";
+import { methodName, type EventOf, type TraceEvent } from "../../engine/trace/event";
 import type { MessageEnd } from "./step-ends";
 import type { CodeSection } from "./timeline-data";
 
 type Position = [section: CodeSection, line: number];
 
-const RPC = /\.call\(/i;
+const LAST_WORDS_OF_STRINGS = /\w+(?=["'`])/g;
 /** A function with at most this many lines only passes a request on. */
 const WRAPPER_LINES = 5;
 
@@ -21,29 +21,31 @@ export function markFocus(sections: readonly CodeSection[], end: MessageEnd, eve
   if (section !== undefined) section.focus = line;
 }
 
-/** Sending a request and reading its reply both focus on the RPC call. Receiving a request focuses on its handler. */
+/** Sending a request and reading its reply both focus on its call. Receiving a request focuses on its handler. */
 function findFocus(
   sections: readonly CodeSection[],
-  { event, turn: { trigger } }: MessageEnd,
+  { event, turn: { trigger, effects } }: MessageEnd,
   events: readonly TraceEvent[],
 ): Position | undefined {
-  if (event.kind === "send" || trigger?.kind === "fire") return findCall(sections);
-  if (trigger?.kind === "return" || trigger?.kind === "noreply") {
-    const call = findCall(sections);
-    return call && [call[0], 0];
+  const message = event.kind === "send" ? event : trigger?.kind === "fire" ? effects.find(isSend) : trigger;
+  const request = message && "call" in message && events.filter(isSend).find(({ call }) => call === message.call);
+  if (!request) return undefined;
+  const method = methodName(request.method).toLowerCase();
+  if (message.kind === "deliver") {
+    const handler = sections.find((each) => each.name?.toLowerCase() === method);
+    return handler && [handler, 0];
   }
-  if (trigger?.kind !== "deliver") return undefined;
-  const send = events.filter((each) => each.kind === "send").find(({ call }) => call === trigger.call)!;
-  const handler = sections.find((each) => each.name?.toLowerCase() === methodName(send.method).toLowerCase());
-  return handler && [handler, 0];
+  const call = findCall(sections, method);
+  return call && (message.kind === "send" ? call : [call[0], 0]);
 }
 
-/**
- * Finds the line that makes an RPC. If that line is in a short wrapper function, prefers the line that calls the
- * wrapper.
- */
-function findCall(sections: readonly CodeSection[]): Position | undefined {
-  const call = findLine(sections, (text) => RPC.test(text));
+function isSend(event: TraceEvent): event is EventOf<"send"> {
+  return event.kind === "send";
+}
+
+/** Finds the line that names a method in a string. If a short wrapper function has it, prefers the wrapper's call. */
+function findCall(sections: readonly CodeSection[], method: string): Position | undefined {
+  const call = findLine(sections, (text) => text.toLowerCase().match(LAST_WORDS_OF_STRINGS)?.includes(method) ?? false);
   const wrapper = call && call[0].lines.length <= WRAPPER_LINES ? call[0].name : undefined;
   const others = sections.filter((each) => each !== call?.[0]);
   return (wrapper === undefined ? undefined : findLine(others, (text) => text.includes(`${wrapper}(`))) ?? call;
