@@ -27,6 +27,7 @@ import { LEDGER_FILE, ledgerCsv } from "../intake/ledger";
 import { describeDifferences } from "../provenance";
 import { pageFolder } from "../pages/markup";
 import { withoutNames, renderReportFiles } from "../pages/reports";
+import { withUnmatchedForNobody } from "../pages/sections/next-section";
 import { pageNameOf, testsOf, type GradesFile, type Grade } from "../result";
 import { findStaleTimelines, removeStaleTimelines, TIMELINES, type PlannedTimeline } from "../pages/timelines";
 import { type Listener, emitNotice, reportList, warning } from "../listener";
@@ -275,7 +276,7 @@ export class Publication {
       ...this.history,
       stepsBack: this.publishingSteps("."),
       cautions: [...memory.cautions, ...this.log.passing],
-      knowsStudents: this.graded.students?.some(({ listedBy }) => listedBy.length > 0),
+      knowsStudents: this.knowsStudents,
     };
     const options = { showHidden: this.options.showHiddenRuns, absent, facts, version: provenance?.kit.version };
     const pages = renderReportFiles(grades, this.options.out, {
@@ -315,11 +316,16 @@ export class Publication {
     );
   }
 
+  private get knowsStudents(): boolean | undefined {
+    return this.graded.students?.some(({ listedBy }) => listedBy.length > 0);
+  }
+
   private anonymousFiles(): [string, string][] {
     if (!this.options.anonymous) return [];
     const { grades, absent } = this.graded;
     const options = { showHidden: false, isAnonymous: true, absent };
-    const pages = renderReportFiles(withoutNames(grades), join(this.options.out, ANONYMOUS_FOLDER), options);
+    const nameless = withoutNames(withUnmatchedForNobody(grades, this.knowsStudents));
+    const pages = renderReportFiles(nameless, join(this.options.out, ANONYMOUS_FOLDER), options);
     return [...pages].map(([path, text]) => [`${ANONYMOUS_FOLDER}/${path}`, text]);
   }
 }

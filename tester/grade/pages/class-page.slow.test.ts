@@ -74,6 +74,9 @@ describe("the points", () => {
       "0 have full points. The median leaves out 1 submission that counts for nobody.",
     );
     expect(renderClassPage(grades, { ...PARTS, implOf })).toContain('"0 submissions with 600 points"');
+    const matched = { ...other, students: [{ name: "Ada", id: "1", login: "ada", section: "" }] };
+    const withUnmatched = renderClassPage([matched, best], { ...PARTS, implOf, facts: { knowsStudents: true } });
+    expect(withUnmatched).toContain(`<h1>${title}</h1>`);
   });
 });
 

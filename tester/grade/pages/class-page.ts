@@ -18,7 +18,7 @@ import { buildClassData, buildTestColumns } from "./test-column";
 import { INSTRUCTOR_TAG } from "./markup";
 import { labsInWords } from "./feedback/words";
 import { thoroughnessSection } from "./sections/thoroughness-section";
-import { nextSection, type FolderFacts } from "./sections/next-section";
+import { nextSection, withUnmatchedForNobody, type FolderFacts } from "./sections/next-section";
 import { medianOf } from "../../base/median";
 import { hasAllPoints, sheetOf } from "../sheet";
 import { roundPoints } from "../../score/round-points";
@@ -47,9 +47,10 @@ export function renderClassPage(
 ): string {
   const tests = buildTestColumns(grades);
   const clusters = clusterFailures(grades);
-  const { title, sentences } = headlineOf(grades, absent.length);
+  const withOwners = withUnmatchedForNobody(grades, facts.knowsStudents);
+  const { title, sentences } = headlineOf(withOwners, absent.length);
   const namedAbsentees = isAnonymous ? [] : absent;
-  const ofStudents = grades.filter(({ isForNobody }) => !isForNobody);
+  const ofStudents = withOwners.filter(({ isForNobody }) => !isForNobody);
   const lead = [
     facts.changes === undefined ? "" : changesSection(facts.changes, facts.changedOn),
     pointsSection(ofStudents),

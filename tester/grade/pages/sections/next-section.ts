@@ -42,6 +42,11 @@ export function hasNoStudent(grade: Grade): boolean {
   return grade.students === undefined && !grade.isForNobody && whyOpen(grade) === undefined;
 }
 
+/** For the class's figures: a submission that matches none of the known students counts for nobody. */
+export function withUnmatchedForNobody(grades: readonly Grade[], knowsStudents = false): Grade[] {
+  return grades.map((grade) => (knowsStudents && hasNoStudent(grade) ? { ...grade, isForNobody: true } : grade));
+}
+
 /** Nothing is published until every submission has a grade, so the steps either finish the grading or publish it. */
 export function nextSection(grades: readonly Grade[], facts: FolderFacts): string {
   const unfinished = stepsToFinish(splitByMember(grades), facts);
