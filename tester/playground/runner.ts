@@ -34,15 +34,16 @@ function load(message: typeof toLoad): void {
 
 async function executeRun(request: RunRequest): Promise<FromRunner> {
   const inspects = request.inspects === true;
-  let loaded: QuickJSProgram | undefined;
   try {
-    loaded = await buildFor(inspects);
-    return { kind: "reply", reply: await handleRequest(loaded, request), residentMb: 0 };
+    const loaded = await buildFor(inspects);
+    const reply = await handleRequest(loaded, request);
+    if (loaded.isSpent) builds.delete(inspects);
+    else loaded.end();
+    return { kind: "reply", reply, residentMb: 0 };
   } catch (error) {
+    // The engine is unusable if the error came from within it.
+    builds.delete(inspects);
     return { kind: "fault", text: error instanceof Error ? (error.stack ?? error.message) : String(error) };
-  } finally {
-    if (loaded?.isSpent) builds.delete(inspects);
-    else loaded?.end();
   }
 }
 

@@ -19,10 +19,10 @@ const MB = 1_048_576;
 export const MEMORY_MAX_MB = 256;
 
 /**
- * The stack limit of one server, in bytes. It is lower than under V8, because WebAssembly calls use the host's stack,
- * which is about one megabyte.
+ * The stack limit of one server, in bytes. WebAssembly calls also use the host's stack, whose overflow destroys the
+ * engine. In Chromium's workers, some kinds of recursion do that at twice this limit.
  */
-const STACK_MAX = 192 * 1_024;
+const STACK_MAX = 96 * 1_024;
 
 /**
  * The number of bytes reserved for the allocator at startup. Reserved pages cost nothing until they are used. If the

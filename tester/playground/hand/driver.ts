@@ -45,12 +45,12 @@ export async function drive(
   if (latest?.key !== key) latest = { key, loaded: await load(request, assets) };
   const { loaded } = latest;
   if (typeof loaded === "string") return onResult({ problem: loaded });
-  try {
-    onResult(await run(loaded, request));
-  } finally {
-    if (loaded.isSpent) latest = undefined;
-    else loaded.end();
-  }
+  // An error may leave the engine unusable, so only a run that ends gives it back.
+  latest = undefined;
+  onResult(await run(loaded, request));
+  if (loaded.isSpent) return;
+  loaded.end();
+  latest = { key, loaded };
 }
 
 /**
