@@ -10,7 +10,8 @@ import { selectStarterFiles } from "./starter";
 const everything = buildRelease(kitRoot());
 
 /** These pages show failures, code and tests of particular labs, as examples. */
-const EXAMPLES = /^docs\/students\/(go|live|own-tests|own-service-tests|playground|raft-in-typescript|reading-a-failure)\.md$/;
+const EXAMPLES =
+  /^docs\/students\/(go|live|own-tests|own-service-tests|playground|raft-in-typescript|reading-a-failure)\.md$/;
 
 function releaseWith(labs: readonly string[]): Release {
   return { ...everything, labs: labNames().filter((lab) => labs.includes(lab)) };
