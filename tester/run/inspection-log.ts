@@ -36,7 +36,7 @@ export class InspectionLog {
   add(turn: Inspected): void {
     const { ran, probed = "" } = turn;
     this.states.push(turn);
-    for (const [, probe] of probed.matchAll(/^(\d+) \+\d/gm)) this.waits.add(probe);
+    for (const probe of probed.match(/^\d+(?= \+\d)/gm) ?? []) this.waits.add(probe);
     const pathChars = this.charsByPath.get(ran) ?? 0;
     // An early turn keeps its values for good. Any other turn keeps them only while it is among the latest.
     if (this.firstChars < FIRST_CHARS && pathChars < PATH_CHARS) {
@@ -57,9 +57,9 @@ export class InspectionLog {
     const { probed = "" } = turn;
     if (probed === "") return;
     this.lastChars -= probed.length;
-    const waits = [...probed.matchAll(/^(\d+) [+-]\d[^\n]*\n/gm)].filter(([, probe]) => this.waits.has(probe));
+    const waits = (probed.match(/^\d+ [+-]\d[^\n]*\n/gm) ?? []).filter((line) => this.waits.has(`${parseInt(line)}`));
     // Matches the probe at the start of each report, and the probes on an earlier `?` line.
     const lost = new Set(probed.match(/^\d+|(?<=^\?)[\d,]+/gm));
-    turn.probed = `?${[...lost].join()}\n${waits.map(([report]) => report).join("")}`;
+    turn.probed = `?${[...lost].join()}\n${waits.join("")}`;
   }
 }

@@ -8,7 +8,7 @@ import { ROOT, type Descriptors } from "./descriptors";
 import { fileImports } from "./file-imports";
 import { gobSize } from "./gob-size";
 import type { RawEffect } from "./protocol";
-import type { NoteArguments } from "./recorder";
+import type { Note } from "./recorder";
 import { RUNTIME_POINTS } from "./schedule";
 import { wasm, type WasmImports, type WasmModule } from "./web-assembly";
 
@@ -47,7 +47,7 @@ export interface BootState {
   passInRuntime?(point: number, stackPointer: number, caller: CallingInstance): void;
   /** These two are called only by an instrumented module (inside/probe/). */
   choose?(runnable: number): number;
-  note?(note: NoteArguments, bytes: Buffer): void;
+  note?(note: Note, bytes: Buffer): void;
 }
 
 /** The WebAssembly instance that calls the imports. */
@@ -218,7 +218,8 @@ function kitImports(caller: CallingInstance): Functions {
     },
     choose: (runnable: number) => caller.world.choose?.(runnable),
     unlucky: (fair: number) => caller.world.unlucky(fair),
-    note: (...note: NoteArguments) => caller.world.note?.(note, caller.bytes),
+    note: (kind: number, number: number, goroutine: number, address: number) =>
+      caller.world.note?.({ kind, number, goroutine, address }, caller.bytes),
     textSize: (position: number) => Buffer.byteLength(given(position)),
     readText: (position: number, at: number) => void caller.bytes.write(given(position), at),
     gobSize: (at: number, length: number) => gobSize(text(at, length)),

@@ -7,7 +7,7 @@ import type { ReplicaClass } from "../../engine/runtime/entries";
 import { behindInterface, type GoType, type MemoryValue } from "./layout";
 import { RuntimeTypes, WORD_BYTES } from "./runtime-types";
 import { ServiceFields, type Receiver } from "./service-fields";
-import { valueText, type ValueShape } from "./values";
+import { readInteger, valueText, type ValueShape } from "./values";
 
 /**
  * A Raft's address, the type pointers that tag a string and an int in a Go interface value, and the Raft's `GoType`.
@@ -15,6 +15,7 @@ import { valueText, type ValueShape } from "./values";
 export type MemoryLayout = [address: number, stringType: number, intType: number, shape: string];
 
 type NamedValue = [name: string, place: MemoryValue];
+type NamedText = [name: string, text: string];
 
 /** A field that is shown as text. `shape` is undefined for a map, which shows only its size. */
 interface TextField {
@@ -89,6 +90,7 @@ export class GoInspection {
   private readonly held = new Map<number, MemoryValue>();
   private readonly reported = new Map<string, string>();
   private texts = new Map<string, string>();
+  private lastRead: NamedText[] = [];
   private reportedLog: string[] | undefined;
   private bytes: Buffer = Buffer.alloc(0);
   /** A copy of the log's array from the last read. */
@@ -112,7 +114,7 @@ export class GoInspection {
     if (this.valuesLeft < 0) return "";
     try {
       const { fields, log, all: textFields } = this.locateFields();
-      const changed = [...this.changedFields(fields), ...this.changedLog(log), ...this.changedTexts(textFields)];
+      const changed = this.changedFields(fields).concat(this.changedLog(log), this.changedTexts(textFields));
       return changed.length === 0 ? "" : `{${changed.join(",")}}`;
     } catch {
       // The submission controls the layout and the memory, so they may be invalid.
@@ -185,14 +187,17 @@ export class GoInspection {
 
   /** Returns the member `all` of `Inspected.fields`, if a field's text has changed. */
   private changedTexts(textFields: readonly TextField[]): string[] {
-    const texts = new Map(
-      textFields.map(({ name, at, shape }) => [
+    const read = textFields
+      .map(({ name, at, shape }): NamedText => [
         name,
         (shape ? valueText(this.bytes, at, shape) : this.mapText(at)) ?? "",
-      ]),
-    );
-    for (const [name, text] of this.service.read(this.bytes, [...this.receivers.values()], this.layout?.[0]))
-      texts.set(name, text);
+      ])
+      .concat(this.service.read(this.bytes, [...this.receivers.values()], this.layout?.[0]));
+    const { lastRead } = this;
+    // Most turns of a program that polls change nothing.
+    if (read.length === lastRead.length && read.every((each, i) => isSame(each, lastRead[i]))) return [];
+    this.lastRead = read;
+    const texts = new Map(read);
     const gone = [...this.texts.keys()].filter((name) => !texts.has(name)).map((name) => [name, ""]);
     const changed = [...gone, ...[...texts].filter(([name, text]) => text !== (this.texts.get(name) ?? ""))];
     this.texts = texts;
@@ -205,12 +210,15 @@ export class GoInspection {
   }
 
   private changedFields(fields: readonly NamedValue[]): string[] {
-    return fields.flatMap(([name, place]) => {
-      const json = JSON.stringify(this.valueAt(place)) as string | undefined;
-      if (json === undefined || this.reported.get(name) === json) return [];
+    const changed = [];
+    for (const [name, place] of fields) {
+      const value = this.valueAt(place);
+      const json = typeof value === "number" ? `${value}` : (JSON.stringify(value) as string | undefined);
+      if (json === undefined || this.reported.get(name) === json) continue;
       this.reported.set(name, json);
-      return [`"${name}":${json}`];
-    });
+      changed.push(`"${name}":${json}`);
+    }
+    return changed;
   }
 
   /** Decodes only the entries whose bytes have changed, because comparing bytes is much faster than decoding them. */
@@ -222,6 +230,7 @@ export class GoInspection {
     const bytes = this.bytes.subarray(first, first + length * elem.size);
     const sameBytes = commonLength(bytes, this.logBytes);
     const same = Math.max(0, Math.floor(sameBytes / elem.size) - (elem.kind === "pointer" ? REREAD_ENTRIES : 0));
+    if (same === length && bytes.length === this.logBytes.length && this.reportedLog?.length === length) return [];
     const later = Array.from({ length: length - same }, (_, i) =>
       JSON.stringify(this.valueAt({ at: first + (same + i) * elem.size, shape: elem }) ?? null),
     );
@@ -269,7 +278,7 @@ export class GoInspection {
   private valueAt({ at, shape: { kind, size, elem, fields } }: MemoryValue): unknown {
     this.valuesLeft--;
     if (kind === "bool") return this.bytes[at] !== 0;
-    if (INTEGER.test(kind)) return size === 8 ? Number(this.bytes.readBigInt64LE(at)) : this.bytes.readIntLE(at, size);
+    if (kind === "int" || INTEGER.test(kind)) return Number(readInteger(this.bytes, at, size, true));
     if (kind === "string") return this.textAt(this.word(at), this.word(at + 8));
     if (kind === "interface") return this.interfaceValueAt(at);
     if (fields !== undefined) return this.structAt(at, fields);
@@ -277,7 +286,9 @@ export class GoInspection {
     const first = this.word(at);
     if (kind === "pointer") return first === 0 ? null : this.valueAt({ at: first, shape: elem });
     const length = Math.min(this.word(at + 8), ITEMS_MAX);
-    return Array.from({ length }, (_, i) => this.valueAt({ at: first + i * elem.size, shape: elem }));
+    const items = [];
+    for (let i = 0; i < length; i++) items.push(this.valueAt({ at: first + i * elem.size, shape: elem }));
+    return items;
   }
 
   private textAt(at: number, length: number): string {
@@ -300,6 +311,10 @@ export class GoInspection {
     });
     return fields[0]?.[0] === "_" ? values.at(-1)![1] : Object.fromEntries(values);
   }
+}
+
+function isSame(a: NamedText, b: NamedText): boolean {
+  return a[0] === b[0] && a[1] === b[1];
 }
 
 /** Returns the length of the common prefix of two buffers. */

@@ -14,7 +14,7 @@ import type { BootState, CallingInstance } from "./imports";
 import type { Instance, InstancePool } from "./instances";
 import type { GoProbe } from "./program";
 import { EFFECTS, type RawEffect } from "./protocol";
-import { GoRecorder, type NoteArguments } from "./recorder";
+import { GoRecorder, type Note } from "./recorder";
 import { Schedule } from "./schedule";
 
 /** A time that the graded instance's program asked for, or the time at which all its goroutines were blocked. */
@@ -182,7 +182,7 @@ export class InstrumentedCopy implements BootState {
     this.effects.push(keyOf(kind, raw));
   }
 
-  note(note: NoteArguments, bytes: Buffer): void {
+  note(note: Note, bytes: Buffer): void {
     this.recorder.note(note, bytes, this.nowUs);
   }
 

@@ -16,8 +16,13 @@ const ENTER = 4;
 const EXIT = 5;
 const LEAVE = 6;
 
-/** The arguments of a note. Its number is that of a branch, a probe or a line. */
-export type NoteArguments = [kind: number, number: number, goroutine: number, address: number];
+export interface Note {
+  kind: number;
+  /** The number of a branch, a probe or a line. */
+  number: number;
+  goroutine: number;
+  address: number;
+}
 
 /** The maximum number of lines in one turn, after which values are left out. */
 const TURN_LINES_MAX = 2_000;
@@ -26,7 +31,9 @@ export class GoRecorder {
   /** True while the kit calls the submission with its locks forcibly released (inside/realm/peek.go). */
   isMuted = false;
   readonly waits: Waits;
-  private readonly branches = new Set<number>();
+  /** The branches of this turn, and a flag for each. A loop that spins reports too often for a set. */
+  private branches: number[] = [];
+  private readonly hasRun: number[] = [];
   private lines: string[] = [];
   /** The probes whose latest value in this turn was left out. Their earlier values would mislead. */
   private readonly outdated = new Set<number>();
@@ -36,12 +43,12 @@ export class GoRecorder {
     this.waits = new Waits(probes, (line) => this.lines.push(line));
   }
 
-  note([kind, number, goroutine, address]: NoteArguments, bytes: Buffer, nowUs: number): void {
+  note({ kind, number, goroutine, address }: Note, bytes: Buffer, nowUs: number): void {
     if (this.isMuted) return;
     // Another goroutine is running, so any operation that the previous one had begun has blocked.
     if (goroutine !== this.goroutine) this.waits.block();
     this.goroutine = goroutine;
-    if (kind === RAN) this.branches.add(number);
+    if (kind === RAN) this.addBranch(number);
     else if (kind === READ) this.read(number, bytes, address);
     else if (kind === WAIT) this.waits.begin(goroutine, number, address);
     else if (kind === WOKE) this.waits.end(goroutine, number, nowUs);
@@ -57,9 +64,10 @@ export class GoRecorder {
 
   /** Returns the numbers of the branches that ran since the last call, such as `,3,7`, and forgets them. */
   ran(): string {
-    const ran = this.branches.size === 0 ? "" : `,${[...this.branches].join()}`;
-    this.branches.clear();
-    return ran;
+    const { branches } = this;
+    this.branches = [];
+    for (const branch of branches) this.hasRun[branch] = 0;
+    return branches.length === 0 ? "" : `,${branches.join()}`;
   }
 
   /**
@@ -72,16 +80,23 @@ export class GoRecorder {
     const retained = outdated.size === 0 ? lines : lines.filter((line) => !outdated.has(parseInt(line)));
     const mark = outdated.size === 0 ? "" : `?${[...outdated].join()}\n`;
     this.lines = [];
-    outdated.clear();
-    return mark + retained.map((line) => `${line}\n`).join("");
+    // Clearing a set allocates, even if it is empty.
+    if (outdated.size > 0) outdated.clear();
+    return retained.length === 0 ? mark : `${mark}${retained.join("\n")}\n`;
+  }
+
+  private addBranch(branch: number): void {
+    if (this.hasRun[branch] === 1) return;
+    this.hasRun[branch] = 1;
+    this.branches.push(branch);
   }
 
   private read(probe: number, bytes: Buffer, address: number): void {
-    const shape = this.probes[probe]?.shape;
     if (this.lines.length >= TURN_LINES_MAX) {
       this.outdated.add(probe);
       return;
     }
+    const shape = this.probes[probe]?.shape;
     this.lines.push(`${probe} ${(shape && valueText(bytes, address, shape)) ?? ""}`);
   }
 }

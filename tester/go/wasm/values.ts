@@ -71,7 +71,7 @@ function formatValue(bytes: Buffer, at: number, shape: ValueShape): string | und
         return `${name}: ${formatValue(bytes, at + offset, field) ?? "…"}`;
       });
     default:
-      return formatIndirect(bytes, [bytes.readUInt32LE(at), at + WORD_BYTES], shape);
+      return formatIndirect(bytes, at, shape);
   }
 }
 
@@ -86,17 +86,24 @@ function formatTime(wall: bigint, ext: bigint): string {
 }
 
 function formatInteger(bytes: Buffer, at: number, { kind, size, names }: ValueShape): string {
-  const small = (): number => (kind === "int" ? bytes.readIntLE(at, size) : bytes.readUIntLE(at, size));
-  const large = (): bigint => (kind === "int" ? bytes.readBigInt64LE(at) : bytes.readBigUInt64LE(at));
-  const digits = `${size === WORD_BYTES ? large() : small()}`;
+  const digits = `${readInteger(bytes, at, size, kind === "int")}`;
   return names?.[digits] ?? digits;
 }
 
+/** Returns a bigint only for a large value, because that takes many times as long. */
+export function readInteger(bytes: Buffer, at: number, size: number, isSigned: boolean): number | bigint {
+  if (size !== WORD_BYTES) return isSigned ? bytes.readIntLE(at, size) : bytes.readUIntLE(at, size);
+  const low = bytes.readInt32LE(at);
+  if (bytes.readInt32LE(at + 4) === low >> 31 && (isSigned || low >= 0)) return low;
+  return isSigned ? bytes.readBigInt64LE(at) : bytes.readBigUInt64LE(at);
+}
+
 /** Handles a value whose first word is an address. A string, a slice and an interface have a second word. */
-function formatIndirect(bytes: Buffer, [first, secondAt]: number[], { kind, elem }: ValueShape): string | undefined {
+function formatIndirect(bytes: Buffer, at: number, { kind, elem }: ValueShape): string | undefined {
+  const first = bytes.readUInt32LE(at);
   if (first === 0) return kind === "string" ? '""' : "nil";
   if (kind === "pointer") return `&${formatValue(bytes, first, elem!) ?? "…"}`;
-  const second = bytes.readUInt32LE(secondAt);
+  const second = bytes.readUInt32LE(at + WORD_BYTES);
   if (kind === "string") return JSON.stringify(bytes.toString("utf8", first, first + Math.min(second, 4 * TEXT_MAX)));
   if (kind === "interface") {
     const held = INTERFACE_KINDS[bytes[first + KIND_AT] & KIND_MASK];

@@ -129,9 +129,11 @@ export class Waits {
   }
 
   private close(wait: GoroutineWait): void {
-    this.queued.delete(wait);
-    if (wait.id === undefined) this.fresh.splice(this.fresh.indexOf(wait), 1);
-    else this.report(`${wait.probe} -${wait.id}`);
+    if (wait.id !== undefined) {
+      this.queued.delete(wait);
+      this.report(`${wait.probe} -${wait.id}`);
+    } else if (this.fresh.at(-1) === wait) this.fresh.pop();
+    else this.fresh.splice(this.fresh.indexOf(wait), 1);
   }
 
   private announce(wait: GoroutineWait): void {
