@@ -212,3 +212,11 @@ test.each([
   const result = { ...resultWith([run], { title: "speed", verdict: "fail" }), runReport: runReportOf(run) };
   expect(printedSuite([result])).toMatch(new RegExp(`^FAILED  ${name} `));
 });
+
+test.each([false, true])("a failure is on the screen before its page is written (verbose: %s)", (verbose) => {
+  const calls: string[] = [];
+  const write = (part: string): void => void calls.push(part);
+  const writeTimeline = (): unknown => calls.push("<written>");
+  captureOutput((report) => report.early(SHORT_FAILURE), { verbose, write, writeTimeline, timelineOf: () => "a.html" });
+  expect(calls.join("")).toMatch(/a\.html[^]*<written>/);
+});

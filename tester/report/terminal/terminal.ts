@@ -55,8 +55,8 @@ export interface TerminalOptions extends Omit<SummaryOptions, "first"> {
   canShrink?: ((failure: ExplainedResult) => boolean) | undefined;
   /** Whether the course has a playground with this lab part. */
   isOnline?: (lab: string) => boolean;
-  /** Writes the timeline of a failure that is being printed. Returns the page's path, if there is one. */
-  writeTimeline?: (failure: ExplainedResult) => string | undefined;
+  /** Writes the timeline of a failure that has been printed. */
+  writeTimeline?: (failure: ExplainedResult) => unknown;
   /** Returns the path at which the timeline will be written, without writing anything. */
   timelineOf?: (failure: ExplainedResult) => string | undefined;
   /** Receives the first failure to fix, once it has been printed. */
@@ -325,11 +325,12 @@ export class TerminalReport {
 
   private reportFailure(result: ExplainedResult, warnings?: readonly Shown[]): void {
     const isOnline = !isOwnResult(result) && (this.options.isOnline?.(result.lab) ?? false);
-    const timeline = this.options.writeTimeline?.(result);
+    const timeline = this.options.timelineOf?.(result);
     this.printHeading(result);
     const note = describeTest(result.shown!);
     if (note !== undefined) this.print(fitToWidth(line`  ${note}`, this.width));
     this.print(renderFailure(result.runReport!, { ...this.failureOptions(result), warnings, timeline, isOnline }));
+    this.options.writeTimeline?.(result);
   }
 
   /**
