@@ -1,4 +1,9 @@
-/** `npm run tools`: the maintainers' command. It measures the kit and writes generated files. */
+/**
+ * `npm run tools`: the maintainers' command. It measures the kit and writes generated files.
+ *
+ * A tool imports the kit's internals, so it adds work to every change of them. It stays only if a page quotes its
+ * result, a table comes from it, a released command needs it, or it checks what no test does.
+ */
 import "../../tester/load-course";
 import { mkdirSync } from "node:fs";
 import { availableParallelism } from "node:os";

@@ -12,6 +12,9 @@
  * Comments, formatting, types and paths don't affect a hash, except for the file name of a test or law that a course
  * has added. So a lab part's hash without hidden tests is the same in the kit's checkout, a course's folder and a
  * student's repository. A law's `often` text counts as an explanation if it is a single string literal.
+ *
+ * For the grader's own code, only raftlab's version counts. Reconsider this if code outside the hashed modules decides
+ * a verdict.
  */
 import { build } from "esbuild";
 import { existsSync } from "node:fs";

@@ -1,6 +1,11 @@
 /**
  * The last step of a counterexample that shows a lack of progress. It makes a majority healthy, and gives it the whole
  * time limit to meet a demand.
+ *
+ * Some demands hold only in the test that makes them, so their failures have no counterexample: a bound that depends on
+ * the workload, a lab's own check, that a minority stays idle, and an answer to an operation that may block, such as
+ * acquiring a lock. Nor has one needless election after a late message, since this check must allow for the elections
+ * that the faults have set off.
  */
 import { LEADER_WITHIN_MS } from "../../engine/cluster/bounds";
 import { regroup } from "../../engine/faults/regroup";

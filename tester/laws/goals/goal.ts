@@ -1,6 +1,9 @@
 /**
  * A goal is the situation that a test must set up in order to test anything, such as "a voter restarts, and another
  * candidate of the same term asks it". This file defines goals, and checks which of them a finished run has reached.
+ *
+ * A goal is read from the trace, and not from the scenario's own marks. Marks share the scenario's assumptions, and a
+ * later round can reach a mark that the important round missed.
  */
 import type { RunView } from "./run-view";
 
