@@ -4,8 +4,8 @@
  * run at once, and an edit can't affect a grading in progress.
  *
  * Loading a course's files at run time would save the build. But each sandbox would have to read them, and a handout
- * would need a second way to find them. The package ships what it knows about its own files (../precomputed.ts), so a
- * course parses, hashes and type-checks only its own.
+ * would need a second way to find them. The package ships its built programs (link-course.ts) and what it knows about
+ * its own files (../precomputed.ts), so a course bundles only labs/, and parses, hashes and type-checks only its own.
  */
 import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";

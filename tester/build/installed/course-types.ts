@@ -12,7 +12,7 @@ function optionsOf(draft: string): ts.CompilerOptions {
   const configFilePath = join(draft, "tsconfig.json");
   const config: unknown = ts.readConfigFile(configFilePath, (file) => ts.sys.readFile(file)).config;
   const { compilerOptions } = config as { compilerOptions: object };
-  const lenient = { noUnusedLocals: false, noUnusedParameters: false, noImplicitAny: false, types: ["node"] };
+  const lenient = { noUnusedLocals: false, noUnusedParameters: false, noImplicitAny: false };
   const more = { allowImportingTsExtensions: true, exactOptionalPropertyTypes: false, incremental: false };
   const paths = { "raftlab/kit": ["./tester/kit"] };
   const { options } = ts.convertCompilerOptionsFromJson({ ...compilerOptions, ...lenient, ...more, paths }, draft);
@@ -30,12 +30,9 @@ function hostFor(draft: string, options: ts.CompilerOptions): ts.CompilerHost {
   });
 }
 
-/** Returns the first error, with its file and line. */
-function findTypeError([draft, ...sources]: readonly string[]): string | undefined {
-  const options = optionsOf(draft);
-  const files = sources.map((path) => join(draft, path));
-  const program = ts.createProgram(files, options, hostFor(draft, options));
-  for (const file of files.map((each) => program.getSourceFile(each)!)) {
+/** Returns the first error in the program's root files, with its file and line. */
+function firstErrorIn(program: ts.Program, draft: string): string | undefined {
+  for (const file of program.getRootFileNames().map((each) => program.getSourceFile(each)!)) {
     const [first] = program.getSemanticDiagnostics(file);
     if (first === undefined) continue;
     const { line } = file.getLineAndCharacterOfPosition(first.start ?? 0);
@@ -43,6 +40,15 @@ function findTypeError([draft, ...sources]: readonly string[]): string | undefin
     return mistakeAt(path, line + 1, ts.flattenDiagnosticMessageText(first.messageText, "\n")).message;
   }
   return undefined;
+}
+
+/** Node's types take a third of the time, and few tests use them. So they are read only to confirm an error. */
+function findTypeError([draft, ...sources]: readonly string[]): string | undefined {
+  const options = optionsOf(draft);
+  const files = sources.map((path) => join(draft, path));
+  const host = hostFor(draft, options);
+  const check = (types: string[]) => firstErrorIn(ts.createProgram(files, { ...options, types }, host), draft);
+  return check([]) && check(["node"]);
 }
 
 parentPort!.postMessage(findTypeError(workerData as string[]));

@@ -76,6 +76,7 @@ test("an edit to the starter", async () => {
 });
 
 test.each([
+  ["process.pid.length;", /^raftlab: labs\/2a\/laws\/ours\.ts:5: Property 'length' does not exist on type 'number'/],
   ['JSON.parse("{");', /^raftlab: labs\/2a\/laws\/ours\.ts:5: .*JSON/],
   ['import "../../../tester/course/registry";', /^raftlab: labs\/2a\/laws\/ours\.ts:5: .*from "raftlab\/kit"\.$/m],
 ])("the mistake %s is reported with its line", async (mistake, message) => {
