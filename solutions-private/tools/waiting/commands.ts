@@ -36,6 +36,8 @@ const WRONG = "IMPL=@/wrong";
 const FAILURE = "2a/duelling-candidates/1 --impl @/wrong";
 const GRADE = "grade @/class-N --labs 2a --seeds 1";
 
+const GRADED = /(\d+) submissions graded, \1 with full points/;
+
 const STUDENTS_ROWS: readonly Row[] = [
   once("handout", "help", /^Usage/),
   once("handout", "make list", /^2a/m),
@@ -61,15 +63,15 @@ const INSTRUCTORS_ROWS: readonly Row[] = [
   once("course", "salt", /^\S{20,}$/m),
   once("course", "site", /site/),
   once("course", "bundle gradescope #.zip", /out\.zip/),
-  scaledIn("course", "dialects, N students in pairs", SIZES.roster, "dialects --roster @/roster-N.csv", /^s1,/m),
+  scaledIn("course", "dialects, N students in pairs", SIZES.roster, "dialects --roster @/roster-N.csv", /,s599,/),
   [["grade-one, Lab 2A", typing("course", "grade-one @/right --labs 2a", /100/)]],
-  scaledIn("course", "grade, one seed, N students", SIZES.class, `${GRADE} --out @/grades-N`, /report\.html/),
-  scaledIn("course", "grade, nothing new, N students", SIZES.class, "grade --out @/grades-N", /report\.html/),
-  scaledIn("course", "merge, N students", SIZES.class, "merge @/grades-N --out #", /report\.html/),
+  scaledIn("course", "grade, one seed, N students", SIZES.class, `${GRADE} --out @/grades-N`, GRADED),
+  scaledIn("course", "grade, nothing new, N students", SIZES.class, "grade --out @/grades-N", GRADED),
+  scaledIn("course", "merge, N students", SIZES.class, "merge @/grades-N --out #", GRADED),
   scaledIn("course", "costs, N students", SIZES.class, "costs @/grades-N", /2a/i),
   scaledIn("course", "jplag-export, N students", SIZES.class, "jplag-export @/class-N #", /jplag/i),
-  scaled("download, N students", 30, (students) => (desk) => withCanvas(desk, "download", students)),
-  scaled("upload, N students", 30, (students) => (desk) => withCanvas(desk, "upload", students)),
+  scaled("download, N students", 20, (students) => (desk) => withCanvas(desk, "download", students)),
+  scaled("upload, N students", 20, (students) => (desk) => withCanvas(desk, "upload", students)),
   [["mutants, one program", typing("clone", "mutants two-votes-a-term --until first --fresh", /two-votes-a-term/)]],
 ];
 
@@ -88,7 +90,10 @@ async function* timeRow(row: Row, desk: Desk): AsyncGenerator<Figure | Skipped> 
     }
 }
 
-/** A course's first commands are compared with the older kit's. The others run once, in this kit only. */
+/**
+ * A course's first commands are compared with the older kit's. The others run once, in this kit only, so their
+ * times include filling their caches of compiled code.
+ */
 export async function* commands({ kits, scratch, rounds }: Bench): AsyncGenerator<Figure | Skipped> {
   const desk = newDesk(kits[1], scratch);
   yield* courseCommands([newDesk(kits[0], scratch), desk], rounds);

@@ -1,5 +1,5 @@
 /** The folders in which the users of one kit type commands, and the inputs for those commands. */
-import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, chmodSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { allMutants, REFERENCE } from "../../programs/bank";
 import { writeProgram } from "../../programs/build";
@@ -29,6 +29,7 @@ export function bothSizes(size: number): number[] {
 
 export function newDesk(clone: string, parent: string): Desk {
   const scratch = mkdtempSync(join(parent, "desk-"));
+  chmodSync(scratch, 0o755);
   return { clone, scratch, course: join(scratch, "course"), handout: join(scratch, "handout") };
 }
 

@@ -1,5 +1,5 @@
 /** `make bench`: compares how long users wait with this kit and with an older one. See docs/internals/speed.md. */
-import { existsSync, mkdtempSync, rmSync } from "node:fs";
+import { chmodSync, existsSync, mkdtempSync, rmSync } from "node:fs";
 import { availableParallelism, cpus, tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
@@ -64,6 +64,8 @@ export async function measureWaiting(asked: readonly string[], options: WaitingO
   );
   if (missing !== undefined) throw new UsageError(`There is no file or folder ${missing}.`);
   const scratch = mkdtempSync(join(tmpdir(), "raftlab-bench-"));
+  // Under root, the strict sandbox runs as another user, who must be able to read the kits in here.
+  chmodSync(scratch, 0o755);
   process.once("exit", () => rmSync(scratch, { recursive: true, force: true, maxRetries: 3 }));
   for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => process.exit(EXIT.unknown));
   say(

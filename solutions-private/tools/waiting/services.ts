@@ -35,11 +35,11 @@ export async function withCanvas(desk: Desk, command: "download" | "upload", stu
     finished(["env", `${ACCESS_TOKEN}=${canvas.token}`, ...wordsOf(desk, typed)], desk.course, expected);
   const folder = join("@", `${command}-${students}`);
   try {
-    const download = await withToken(`download ${canvas.url} ${folder}`, /raftlab grade/);
+    const download = await withToken(`download ${canvas.url} ${folder}`, / fetched: /);
     if (command === "download") return download;
     const typed = `grade ${folder} --out ${folder}-grades --labs 2a --seeds 1`;
-    await type(desk, { where: "course", typed, expected: /raftlab upload/ });
-    return await withToken(`upload ${folder}-grades --yes`, /ploaded/);
+    await type(desk, { where: "course", typed, expected: / graded, / });
+    return await withToken(`upload ${folder}-grades --yes`, /(\d+) of \1 grades uploaded/);
   } finally {
     await canvas.stop();
   }
