@@ -4,7 +4,7 @@
  */
 import type { Bounds } from "../settings";
 
-export interface LinkedCourse {
+interface LinkedCourse {
   /** All exports of raftlab.config.ts. */
   settings: { bounds: Bounds };
   /** Returns the exports of labs/labs.ts. `kit` and `added` are the program's own kit.ts and course/added.ts. */

@@ -287,7 +287,7 @@ describe("in a course", () => {
       course,
     );
     const { code, stderr } = await runInstalled(course, `grade ${submissions} --out none`);
-    expect(stderr).toMatch(/^raftlab: labs\/2a\/hidden\/wrong\.ts:2: No matching export/);
+    expect(stderr).toMatch(/^raftlab: labs\/2a\/hidden\/wrong\.ts:2: .* has no exported member 'nothing'/);
     expect({ code, isGraded: existsSync(join(course, "none")) }).toEqual({ code: 1, isGraded: false });
   });
 });
