@@ -2,6 +2,9 @@
  * Tells whether a program's timers are why its cluster got no leader, or lost one: the votes split, a timeout is
  * shorter than the heartbeats, or it is too long. No single event proves that, so a rule is named only if the measured
  * timers account for the failure.
+ *
+ * The timeouts come from engine/trace/election-timing.ts. The code frame is the line that set the timer, so a program
+ * that polls a deadline gets none.
  */
 import { groupBy } from "../base/group-by";
 import { medianOf } from "../base/median";

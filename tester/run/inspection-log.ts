@@ -6,6 +6,8 @@
  * A turn's `ran` lists the branches that it executed. Its `probed` has one line for each report, which starts with the
  * probe's number. For a probe that watches a wait, `+` and a number follow when the wait begins, and `-` and a number
  * when it ends.
+ *
+ * A long replay keeps the values of its last turns, and of the first turns of each path through the code.
  */
 import type { Inspected } from "../engine/trace/inspected";
 

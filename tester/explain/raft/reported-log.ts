@@ -1,5 +1,8 @@
 /**
  * Reconstructs a Raft server's log from its messages, for the diagnosis of programs whose saves don't show their logs.
+ *
+ * A save that may be older than the server's memory proves nothing. Without readable saves or fields, a log is known
+ * only from the entries that its server has acknowledged.
  */
 import type { LogEnd, AppendRequest } from "./message";
 

@@ -9,6 +9,8 @@
  * A probe is an instrumented place in the source. A turn's `probed` text has a line for each report: the probe's
  * number, then its result. A wait reports `+id` when it begins and `-id` when it ends. A text that starts with "?" has
  * lost reports, and a turn without `previous` is a boot.
+ *
+ * Counting the passes also shows that a service has stopped reading `applyCh`.
  */
 import { getOrInsert } from "../../base/get-or-insert";
 import { groupBy } from "../../base/group-by";

@@ -2,6 +2,11 @@
  * Parses the Raft requests that the servers of one run send each other, whatever their fields are called, for the
  * diagnosis. It groups the requests by form (the method, plus the kind if a method carries several), and infers each
  * form's shape: which fields hold the term, the log position and the entries.
+ *
+ * A mistake that a program always makes, such as an index that is off by one, can look like a convention. "Broken
+ * first" may then name one of its consequences. A misreading is more likely in a run that fails before the servers
+ * apply new commands. If a Raft encodes the entries in its requests, they seem to have none, and "Broken first" may be
+ * false.
  */
 import { groupBy } from "../../../base/group-by";
 import { parseJson } from "../../../engine/trace/json-text";
