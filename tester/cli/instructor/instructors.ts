@@ -57,7 +57,7 @@ changes no other grade. Replaced grades and pages are saved in OUT/earlier.`;
 
 const LMS_NOTES = `
 Set ${ACCESS_TOKEN} to a teacher's access token. After an interruption,
-the same command resumes. It was tested on a real Moodle 4.5, and on a stand-in
+the same command resumes. It was tested on a real Moodle, and on a stand-in
 for Canvas, but has never met a real Canvas.
 
 Exit codes: 0 done; 1 bad usage, or the platform refuses; 2 something is left
