@@ -9,8 +9,8 @@ import type { Role } from "../engine/trace/event";
 /** The CPU limit per run. Each audit and each walk counts as a separate run. */
 export const RUN_CPU_LIMIT_MS = 5_000;
 /**
- * An inspected run gets at least this many times that limit. It repeats a run that has ended in time, but it also
- * records lines and values, which is much slower.
+ * An inspected run gets this many times the limit of an ordinary run in its language. It repeats a run that has ended
+ * in time, but it also records lines and values, which is much slower.
  */
 export const INSPECTED_CPU_FACTOR = 6;
 /**

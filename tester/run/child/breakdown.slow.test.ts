@@ -1,6 +1,6 @@
 /** Tests whether the submission or the machine is blamed when a child process exits without replying. */
 import { BUILT, builtPath } from "../../base/outputs";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { GivenUp, KitError } from "../../base/fault";
@@ -122,6 +122,17 @@ test("an inspected run gets more CPU time than a plain one", async () => {
   const runner = new ChildRunner(PROGRAM, "plain", { kit: kitWith(slow), cpuLimitMs: 600 });
   const { kind } = await runner.run({ ...REQUEST, inspects: true }).finally(() => runner.stop());
   expect(kind).toBe("reply");
+});
+
+test("an inspection that exceeds a limit isn't repeated", async () => {
+  const attempts = join(root, "attempts");
+  const outOfHeap = `const fs = require("fs");
+    fs.appendFileSync(${JSON.stringify(attempts)}, "x");
+    fs.writeSync(2, "FATAL ERROR: Reached heap limit Allocation failed - JavaScript heap out of memory");
+    process.abort();`;
+  const pool = new Pool(PROGRAM, 1, CONFINEMENT, kitWith(outOfHeap));
+  const { states } = await pool.run({ ...REQUEST, inspects: true }).finally(() => pool.close());
+  expect([states, readFileSync(attempts, "utf8")]).toEqual([undefined, "x"]);
 });
 
 test("a reply is accepted if the child crashes once and the retry succeeds", async () => {

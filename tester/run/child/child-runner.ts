@@ -151,7 +151,7 @@ export class ChildRunner {
 
   private get allowedMs(): number {
     const languageFactor = (this.program && languageOf(this.program)?.cpuFactor) ?? 1;
-    const factor = Math.max(languageFactor, this.request?.inspects ? INSPECTED_CPU_FACTOR : 1);
+    const factor = languageFactor * (this.request?.inspects ? INSPECTED_CPU_FACTOR : 1);
     return this.cpuLimitMs * factor * (1 + Math.min(this.extensions, EXTENSIONS_MAX));
   }
 

@@ -29,6 +29,7 @@ import {
   makeCrashedOutcome,
   isEndedFromOutside,
   makeRunawayOutcome,
+  makeUnfinishedOutcome,
   makeUnknownOutcome,
   makeUnloadableOutcome,
 } from "./runaway";
@@ -159,6 +160,7 @@ export class Pool implements Runner {
    * exceeds a limit is repeated in a monitored child.
    */
   private async execute(request: RunRequest): Promise<RunReply> {
+    if (request.inspects) return this.inspect(request);
     // The run will probably exceed a limit too, so go straight to a monitored child. Continue below only if the run
     // passes and has follow-ups to play.
     if (this.lastWasOverLimit) {
@@ -175,6 +177,14 @@ export class Pool implements Runner {
     }
     const ending = await this.attempt(request);
     return isOverLimit(ending) ? this.repeatAlone(request, ending) : this.resolveEnding(request, ending);
+  }
+
+  /** An inspection decides no verdict, so one that exceeds a limit isn't repeated to find out where. */
+  private async inspect(request: RunRequest): Promise<RunReply> {
+    const ending = await this.attempt(request);
+    return isOverLimit(ending)
+      ? { outcome: makeUnfinishedOutcome(request, "unknown") }
+      : this.resolveEnding(request, ending);
   }
 
   /**
