@@ -10,6 +10,7 @@ export const POINTS_FILE = "solutions-private/evidence/points.json";
 export const WALKS_FILE = "solutions-private/evidence/walks.json";
 const REPORTED_BUGS_FILE = "solutions-private/evidence/reported-bugs.json";
 const PROGRESS_BUGS_FILE = "solutions-private/evidence/reported-progress-bugs.json";
+const LEARNERS_FILE = "solutions-private/evidence/learners.json";
 
 /** The kinds of error that a campaign counts, named and ordered as on the trust page. */
 export const ERRORS = {
@@ -146,4 +147,20 @@ export function readReportedBugs(): ReportedBug[] {
   const casesIn = (file: string): ReportedBug[] =>
     z.object({ cases: z.array(reportedBugSchema) }).parse(read(file)).cases;
   return [...casesIn(REPORTED_BUGS_FILE).filter(({ kind }) => kind === "safety"), ...casesIn(PROGRESS_BUGS_FILE)];
+}
+
+const learnersSchema = z.object({
+  /** `screen` says whether the first screen shows the mistake. A commit without a failed test has none. */
+  commits: z.array(
+    z.object({ repository: z.string(), screen: z.enum(["yes", "partly", "no", "misleading"]).optional() }),
+  ),
+  /** Failures whose screens don't hold the mistake, as read on their pages. */
+  pages: z.array(z.object({ found: z.boolean(), writesHelped: z.boolean(), falseStatement: z.string().nullable() })),
+});
+
+/** How the reports did on the unfinished commits of public learners. */
+export type LearnersEvidence = z.infer<typeof learnersSchema>;
+
+export function readLearners(): LearnersEvidence {
+  return learnersSchema.parse(read(LEARNERS_FILE));
 }

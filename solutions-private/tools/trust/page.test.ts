@@ -10,6 +10,7 @@ import { describeUnseenWork } from "./unseen";
 /** The formatter pads the cells of a table. */
 const unpadded = (text: string): string => text.replace(/ +/g, " ").replace(/-{3,}/g, "---");
 
+const NO_LEARNERS = { commits: [], pages: [] };
 const WALKED = { programs: 5, labs: ["2a"], walks: 9_000, audits: 1_000, charges: [], warnings: ["one"] };
 
 test("the page matches the evidence, regardless of the kit's current hash", () => {
@@ -26,7 +27,26 @@ test("the first figures are on work that the tests hadn't seen", () => {
     { kind: "progress", caught: false, breaks: "A leader stays." },
     { kind: "progress", caught: false, breaks: null },
   ];
-  expect(describeUnseenWork(bugs)).toMatch(/Safety bugs.*1 of 1.*\n.*progress.*1 of 3.*\n.*requirement.*1 of 2/);
+  expect(describeUnseenWork(bugs, NO_LEARNERS)).toMatch(
+    /Safety bugs.*1 of 1.*\n.*progress.*1 of 3.*\n.*requirement.*1 of 2/,
+  );
+});
+
+test("the figures for learners count only the commits that fail", () => {
+  const text = describeUnseenWork([], {
+    commits: [
+      { repository: "a/raft", screen: "yes" },
+      { repository: "a/raft", screen: "partly" },
+      { repository: "a/raft" },
+      { repository: "b/raft", screen: "misleading" },
+    ],
+    pages: [
+      { found: true, writesHelped: false, falseStatement: null },
+      { found: false, writesHelped: false, falseStatement: "A value is wrong." },
+    ],
+  });
+  expect(text).toMatch(/of 2 public learners.*1 of 3.*\n.*with the page.*1 of 2/);
+  expect(text).toMatch(/4 commits.*, 1 got a misleading screen.*helped on 0 of the pages, and 1 had a false/);
 });
 
 test("the figure for public solutions is the sum of their evidence", () => {
@@ -34,7 +54,7 @@ test("the figure for public solutions is the sum of their evidence", () => {
   const rows = evidence.split("\n").map((row) => row.split("|").map((cell) => cell.trim()));
   const failed = rows.flatMap(([, , , count, , verdict]) => Array(Number(count) || 0).fill(verdict));
   const trueCount = failed.filter((verdict) => verdict === "true").length;
-  expect(describeUnseenWork([])).toContain(`**${trueCount} of ${failed.length}**`);
+  expect(describeUnseenWork([], NO_LEARNERS)).toContain(`**${trueCount} of ${failed.length}**`);
 });
 
 test("findings are summed, and a check that didn't run has no bound", () => {

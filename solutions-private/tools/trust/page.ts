@@ -6,6 +6,7 @@ import {
   ERROR_NAMES,
   ERRORS,
   EVIDENCE_FILE,
+  readLearners,
   readReportedBugs,
   TOLERATED,
   type Evidence,
@@ -81,7 +82,7 @@ export function trustPage(evidence: Evidence, points: PointsEvidence, walks: Wal
 
 A tester can pass a buggy program, or fail a correct one. Expect this one to miss many bugs that only slow or stall a cluster, or make its messages too large.
 
-${describeUnseenWork(readReportedBugs())}
+${describeUnseenWork(readReportedBugs(), readLearners())}
 
 ## On the bank
 
