@@ -107,6 +107,14 @@ export class RunLines {
     return getOrInsert(this.linesByPath, key, () => dropLinesAfterThrow(this.listLines(this.quotableIn(ran)), frames));
   }
 
+  /** Whether a statement that ran in a turn threw, or still waits at the turn's end. */
+  hasStoppedAt(turn: LoggedTurn, place: SourceLine): boolean {
+    const rest = this.branches.find(
+      ({ kind, file, decidedAt }) => kind === "rest" && file === place.file && decidedAt === place.line,
+    );
+    return hasFrameAt(turn.frames, place) || (rest !== undefined && !this.branchesOf(turn).includes(rest));
+  }
+
   /** Returns what the probes reported in a turn. */
   stepsOf(turn: LoggedTurn): RecordedStep[] {
     return getOrInsert(this.steps, turn, () =>

@@ -29,6 +29,7 @@ interface Pass {
 const POLLED_METHOD = /^getState$/i;
 /** Matches a statement that only prints. */
 const PRINT = /^\s*((console|log|fmt)\.(log|info|warn|error|f?print\w*)|(\w+\.)?(dprint\w*|dlog|debug\w*))\(/i;
+const UNFINISHED = "this call hasn't returned";
 
 /**
  * Returns the lines that ran in the end's turn, each with its values and a note. The values come from the last
@@ -53,15 +54,16 @@ export function collectEndLines(recording: Recording, end: MessageEnd, site: Sit
     const varies = values !== "" && executions.some((each) => valuesIn(each) !== values);
     const outcome = conditionNote(ran)?.replace("this was ", "");
     const note = [varies && "the last of several passes", missing, outcome].filter(Boolean).join("; ");
-    return { file, line, text, within, part, values, note };
+    const isUnfinished = PRINT.test(text) && runLines.hasStoppedAt(turn, ran);
+    return { file, line, text, within, part, values, note: isUnfinished ? UNFINISHED : note };
   });
 }
 
-/** Drops print statements (with their continuation lines), the bodies of printing functions, and `getState`. */
+/** Drops finished prints (with their continuation lines), the bodies of printing functions, and `getState`. */
 export function withoutClutter(lines: readonly EndLine[]): EndLine[] {
   let isPrint = false;
-  return lines.filter(({ text, part, within: { name = "" } }) => {
-    if (part !== "continuation") isPrint = PRINT.test(text);
+  return lines.filter(({ text, part, note, within: { name = "" } }) => {
+    if (part !== "continuation") isPrint = PRINT.test(text) && note !== UNFINISHED;
     return !isPrint && !POLLED_METHOD.test(name) && !PRINT.test(`${name}(`);
   });
 }

@@ -61,7 +61,7 @@ type instrumenter struct {
 func (p *program) addNotes(names []string) Notes {
 	n := instrumenter{sharing: p.sharing()}
 	files := slices.DeleteFunc(slices.Clone(p.files), func(file *File) bool { return !slices.Contains(names, file.Name) })
-	n.mayWait = p.reaching(func(node ast.Node) bool { return n.waitsFor(node) != "" })
+	n.mayWait = n.reachingWait(p)
 	n.mayLock = p.reaching(func(node ast.Node) bool { return strings.HasSuffix(n.waitsFor(node), "lock") })
 	n.locks = p.namedLocks(files)
 	for _, n.file = range files {

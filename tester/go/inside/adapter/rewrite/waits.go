@@ -45,6 +45,23 @@ func (n *instrumenter) waitsFor(node ast.Node) string {
 	return ""
 }
 
+// formatters lists the methods that the package fmt calls on the values that it prints.
+var formatters = []string{"String", "Error", "GoString", "Format"}
+
+// reachingWait returns a function that reports whether a node may wait. A print may if one of the formatters does.
+func (n *instrumenter) reachingWait(p *program) func(ast.Node) bool {
+	mayWait := p.reaching(func(node ast.Node) bool { return n.waitsFor(node) != "" })
+	for _, method := range all[*ast.FuncDecl](p) {
+		if method.Recv != nil && slices.Contains(formatters, method.Name.Name) && mayWait(method) {
+			return p.reaching(func(node ast.Node) bool {
+				call, isCall := node.(*ast.CallExpr)
+				return n.waitsFor(node) != "" || isCall && n.isPrint(call)
+			})
+		}
+	}
+	return mayWait
+}
+
 func (n *instrumenter) addWait(node ast.Node) int {
 	number := n.addProbe("wait", node, nil)
 	n.Probes[number].WaitsFor = n.waitsFor(node)
