@@ -1,5 +1,6 @@
 import type { Inspected } from "../../engine/trace/inspected";
 import { inspectLines } from "../../explain/replay/lines.fixture";
+import { renderTimelinePage } from "./html";
 import { buildTimelineReport } from "./page-content";
 import type { TimelineData } from "./timeline-data";
 import { listWrites } from "./write-history";
@@ -83,4 +84,26 @@ test("values that a long run dropped are a gap, and so are the events that the p
   expect(rowsOf("same", 5, data)).toEqual(["3 | gap", "1,2 | 1"]);
   expect(JSON.stringify(codeOf(data))).toContain("values not recorded from here");
   expect(rowsOf("same", 5, pageData(undefined, result.events.length - ticks[3]))).toEqual(["4,5 | 1", "0 | gap"]);
+});
+
+test("a field's writes include those of the object that holds it, but not those of its neighbors", async () => {
+  const run = await inspectLines(`begin() {
+  this.saved = JSON.parse("{}");
+  this.saved.vote = 1;
+  this.saved.other = 2;
+  this.saved = JSON.parse("{}");
+  throw new Error("enough");
+}`);
+  const { data } = buildTimelineReport({ ...run, runReport: run.runReport!, impl: "starter" });
+  const rows = listWrites(data, run.states[0].server, "vote", run.events.at(-1)!.n);
+  expect(rows.map(({ line }) => data.writes!.lines[line!].line)).toEqual([17, 15, 14]);
+});
+
+test("a failure's page says so if its code wasn't recorded", () => {
+  const pageWith = (code: typeof result.code | undefined): string =>
+    renderTimelinePage(buildTimelineReport({ ...result, code, runReport: result.runReport!, impl: "starter" }), {
+      script: "",
+      style: "",
+    });
+  expect([undefined, result.code].map((code) => pageWith(code).includes("was not recorded"))).toEqual([true, false]);
 });

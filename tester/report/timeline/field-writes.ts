@@ -71,6 +71,14 @@ function fieldsOf({ structure }: Recording, probe: Probe, later: ReadonlySet<Bra
   return changedField(probe) === undefined ? [] : [...new Set(targetOf(probe).slice(1))];
 }
 
+/** Adds to each write the fields inside its target: `this.saved = other` also writes those of `this.saved.term = 1`. */
+function withInnerFields(fields: ReadonlyMap<Probe, string[]>): Map<Probe, string[]> {
+  const paths = [...fields.values()].filter(({ length }) => length > 1);
+  const inside = (outer: string | undefined): string[] =>
+    paths.flatMap((path) => (path.includes(outer!) ? path.slice(path.indexOf(outer!) + 1) : []));
+  return new Map([...fields].map(([probe, path]) => [probe, [...new Set([...path, ...inside(path.at(-1))])]]));
+}
+
 function describeWrite({ lines }: Recording, step: RecordedStep): Omit<Row, "ns" | "line"> {
   const { turn, probe, result } = step;
   const reads = lines.valuesOf(turn, probe, lines.executionOf(step));
@@ -89,7 +97,9 @@ export function collectFieldWrites(run: Recording, omitted: number, anchors: rea
   const turns = [...new Set(events.slice(omitted).flatMap(({ n }) => lines.turnAt(n) ?? []))];
   const paths = new Set(turns.flatMap(({ trigger, ran }) => (trigger?.kind === "boot" ? [] : ran)));
   const later = new Set([...paths].flatMap((ran) => lines.branchesOf({ ran })));
-  const fields = new Map(structure.probes.map((probe) => [probe, fieldsOf(run, asWrite(run, probe), later)]));
+  const fields = withInnerFields(
+    new Map(structure.probes.map((probe) => [probe, fieldsOf(run, asWrite(run, probe), later)])),
+  );
   const historiesOf = (probe: Probe, turn: LoggedTurn): History[] =>
     fields
       .get(probe)!

@@ -61,9 +61,14 @@ function renderTopBar({ crumbs, isFailure, replay }: TimelineReport): string {
   return topBar(crumbs, tag + command);
 }
 
-function renderHeading({ headline, rule, data: { omitted } }: TimelineReport): string {
-  const note =
-    omitted === 0 ? "" : `<p class="faint">This run is long, so the page omits its first ${omitted} events.</p>`;
+function renderHeading({ headline, rule, isFailure, data: { omitted, writes } }: TimelineReport): string {
+  const gaps = [
+    omitted > 0 && `This run is long, so the page omits its first ${omitted} events.`,
+    isFailure &&
+      writes === undefined &&
+      "The code that ran was not recorded, so the page can’t list its lines or writes.",
+  ].filter(Boolean);
+  const note = gaps.length === 0 ? "" : `<p class="faint">${gaps.join(" ")}</p>`;
   const size = headline.length > LONG_HEADLINE ? ' class="long"' : "";
   return `<div id="heading"><h1${size}>${escape(headline)}</h1>${rule ? renderRule(rule) : ""}${note}</div>`;
 }
@@ -139,7 +144,7 @@ ${renderCodeCard(report)}
 const WRITES = `<dialog id="writes" aria-labelledby="writes-title">
 <form method="dialog" class="head"><h2 id="writes-title"></h2><button class="end" autofocus>Close</button></form>
 <ol id="write-list"></ol>
-<p class="foot">These lines name the field, or another field of that name. A change through another variable isn’t listed.</p>
+<p class="foot">These lines name a field of that name, or a field that holds it. A change through another variable, or to a whole embedded struct, may be missing.</p>
 </dialog>`;
 
 function renderHelp(numbers: Numbers): string {

@@ -25,7 +25,7 @@ function renderRow(run: PageRun, { ns, line, value, reads, isRestart }: HistoryR
   const timeOf = (n: number): string => formatSeconds(handledAtUs(run.data, n));
   const n = ns.at(-1)!;
   if (line === undefined) {
-    const text = isRestart ? "Restarts, and so loses its fields" : NOT_RECORDED;
+    const text = isRestart ? "Restarts" : NOT_RECORDED;
     return element("li", "foot", `${text} (${n < run.data.omitted ? "the start" : timeOf(n)}).`);
   }
   const source = run.data.writes!.lines[line];
