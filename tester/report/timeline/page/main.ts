@@ -208,7 +208,7 @@ class Timeline {
   private showServers(place: number): void {
     find("fields").replaceChildren(
       element("h2", "", this.detail.heading(this.choice.place)),
-      serverTable(this.run, this.run.animation.states.at(place)),
+      serverTable(this.run, place),
       ...fieldLists(this.run, place),
     );
   }

@@ -11,6 +11,7 @@ import { findConnectedSides } from "../../cluster-view/cuts";
 import { describeTrouble, type LogRow, type Moment, type ServerAppearance } from "../../cluster-view/moment";
 import { escape } from "../../html-text";
 import type { NarrativeStep } from "../../narrative/step";
+import { isCutAt, isStateStale, READ_EARLIER } from "../cut-turn";
 import type { PageRun } from "./run";
 
 export interface StepSelection {
@@ -105,7 +106,13 @@ function renderCell({ servers }: PageRun, log: LogRow, index: number, isFocus: b
   return `<span class="${className}" title="${escape(brief(command, 200))}">${escape(String(term ?? "?"))}${text && `<code>${escape(text)}</code>`}</span>`;
 }
 
-function timerText({ animation }: PageRun, { id, isUp }: ServerAppearance, { atUs }: Moment, place: number): string {
+function timerText(
+  { animation, data }: PageRun,
+  { id, isUp }: ServerAppearance,
+  { atUs }: Moment,
+  place: number,
+): string {
+  if (isCutAt(data, id, animation.turnEnd(place))) return "?";
   const due = animation.timers
     .at(animation.turnEnd(place))
     .flatMap(({ server, dueUs }) => (server === id ? dueUs : []));
@@ -117,13 +124,14 @@ function renderState(
   { describer, data }: PageRun,
   { id, isUp, isPaused, reach, role, title, term, note }: ServerAppearance,
   { groups }: Moment,
+  place: number,
 ): string {
   // If the servers run a service, the replica's notes (such as votes) are irrelevant, so show only a pause or a lost
   // connection.
   const remark = data.replicaClass === undefined ? note : describeTrouble(isPaused, reach);
   const group = groups.find(({ servers }) => servers.includes(id))?.name;
   const text = `${isUp && role === "leader" ? "★ " : ""}${title}${term === undefined ? "" : `, ${describer.numbers.term} ${term}`}`;
-  return `${escape(group ? `${group} ${text}` : text)} <small>${escape(remark)}</small>`;
+  return `${escape(group ? `${group} ${text}` : text)} <small>${escape([remark, isStateStale(data, id, place) && READ_EARLIER].filter(Boolean).join(", "))}</small>`;
 }
 
 export function renderMoment(run: PageRun, moment: Moment, selection: StepSelection): string {
@@ -142,7 +150,7 @@ export function renderMoment(run: PageRun, moment: Moment, selection: StepSelect
     );
     const cells = (hasLogs ? entries : [timerText(run, server, moment, place)]).map((cell) => `<td>${cell}</td>`);
     const endsBeforeColumnsCell = `<td colspan="${indices.length}"><small>${log.isApplied ? "applied up to" : "ends at"} ${log.last}</small></td>`;
-    const all = `<td>${renderState(run, server, moment)}</td>${log.last > 0 && log.last < indices[0] ? endsBeforeColumnsCell : cells.join("")}`;
+    const all = `<td>${renderState(run, server, moment, animation.turnEnd(place))}</td>${log.last > 0 && log.last < indices[0] ? endsBeforeColumnsCell : cells.join("")}`;
     return `<tr${blamed.includes(id) ? ' class="blamed"' : ""}><th>${animation.name(id)}</th>${all}</tr>`;
   });
   const committed = animation.picture.logWords?.committed ?? "committed";

@@ -2,9 +2,10 @@
  * Builds the timeline page's "Servers" tab: a table of every server's state at the selected event, and a list of each
  * server's fields.
  */
-import type { Known, ObservedState } from "../../../explain/server-state";
+import type { Known } from "../../../explain/server-state";
 import { roleTitleOf } from "../../cluster-view/moment";
 import { element } from "../../element";
+import { isStateStale, READ_EARLIER } from "../cut-turn";
 import { linkFieldNames } from "./field-links";
 import type { PageRun } from "./run";
 
@@ -18,7 +19,8 @@ function row(cellName: "th" | "td", head: string, cells: readonly string[]): HTM
 }
 
 /** Returns a table with one row for each server. It omits the columns that are unknown for all servers. */
-export function serverTable(run: PageRun, states: readonly ObservedState[]): HTMLElement {
+export function serverTable(run: PageRun, place: number): HTMLElement {
+  const states = run.animation.states.at(place);
   const facts = states.map((state, id) => run.factsOf(state, id));
   const columns = [...facts[0].keys()].filter(
     (i) => i === 0 || facts.some((serverFacts) => serverFacts[i].text.value !== undefined),
@@ -26,7 +28,8 @@ export function serverTable(run: PageRun, states: readonly ObservedState[]): HTM
   const rows = states.map((state, id) => {
     const [role, ...rest] = columns.map((i) => formatKnown(facts[id][i].text));
     const title = state.isUp ? `${role}${state.isPaused ? ", paused" : ""}` : roleTitleOf(run.animation, state);
-    return row("td", run.animation.name(id), [title, ...rest]);
+    const remark = isStateStale(run.data, id, run.animation.turnEnd(place)) ? ` (${READ_EARLIER})` : "";
+    return row("td", run.animation.name(id), [title + remark, ...rest]);
   });
   const names = columns.map((i) => facts[0][i].name);
   return element("table", "", row("th", "", names), ...rows);
