@@ -20,6 +20,11 @@ import { argumentsOf, formatCall, formatResult } from "./operations";
 import type { MethodCalled } from "./replica-methods";
 import { THREAD } from "./stalls";
 
+/** A trace holds what Go's labgob wrote as a JSON object, which is one byte longer than what the program saved. */
+function savedSize(text: string, sizeBytes: number): string {
+  return counted(text.startsWith('{"') && text.endsWith("\n}") ? sizeBytes - 1 : sizeBytes, "byte");
+}
+
 /** Whether a fault does nothing, because it affects no node or message: `disconnect` without a server. */
 export function isIdle(fault: Fault): boolean {
   if ("count" in fault) return fault.count === 0;
@@ -184,8 +189,8 @@ const FORMATS: FormatsByKind = {
   },
   save: {
     label: ({ snapshotBytes }) => (snapshotBytes === undefined ? "▪ saves" : "▪ saves with snapshot"),
-    line: ({ sizeBytes, snapshotBytes }) =>
-      `saves ${counted(sizeBytes, "byte")}${snapshotBytes === undefined ? "" : ` and a snapshot of ${counted(snapshotBytes, "byte")}`}`,
+    line: ({ state, sizeBytes, snapshot = "", snapshotBytes }) =>
+      `saves ${savedSize(state, sizeBytes)}${snapshotBytes === undefined ? "" : ` and a snapshot of ${savedSize(snapshot, snapshotBytes)}`}`,
   },
   invoke: {
     label: (event) => {
