@@ -4,8 +4,7 @@
  * a leader, and its ids still differ.
  *
  * Equal draws would fail correct programs that use one as a seed or an id. Servers under a service are never hasty.
- * Only one server is hasty at a time, because two would split the vote in any program. In Go, the build wraps each draw
- * that shows its range (tester/go/inside/adapter/rewrite/draws.go).
+ * Only one server is hasty at a time, because two would split the vote in any program.
  */
 import type { Stream } from "./random";
 import type { Luck } from "./unlucky-draw";

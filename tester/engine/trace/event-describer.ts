@@ -20,7 +20,7 @@ import { argumentsOf, formatCall, formatResult } from "./operations";
 import type { MethodCalled } from "./replica-methods";
 import { THREAD } from "./stalls";
 
-/** A trace holds what Go's labgob wrote as a JSON object, which is one byte longer than what the program saved. */
+/** A trace holds what labgob wrote as a JSON object, which is one byte longer than what the program saved. */
 function savedSize(text: string, sizeBytes: number): string {
   return counted(text.startsWith('{"') && text.endsWith("\n}") ? sizeBytes - 1 : sizeBytes, "byte");
 }

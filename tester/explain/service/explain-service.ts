@@ -1,8 +1,6 @@
 /**
  * Explains a failed run. It starts with the protocol's own diagnosis. If the run has clients, it adds facts and key
  * events about the service, because messages between replicas don't explain what a client saw.
- *
- * If a Go service ignores an old snapshot, the finding says only that an entry was applied twice.
  */
 import { brief } from "../../engine/trace/brief";
 import { EventDescriber, isIdle } from "../../engine/trace/event-describer";

@@ -52,7 +52,7 @@ class History {
   }
 }
 
-/** Returns a call that stores through a pointer, such as Go's `d.Decode(&rf.log)`, as a write to that field. */
+/** Returns a call that stores through a pointer, such as `d.Decode(&rf.log)`, as a write to that field. */
 function asWrite({ structure }: Recording, probe: Probe): Probe {
   const stores = probe.kind === "call" && /\.(Decode|Store|Add|Swap)\w*$/.test(probe.text);
   const target = stores

@@ -3,8 +3,8 @@
  * or an array of them.
  *
  * To add a story, export it here, and add a wrong program that it catches to
- * solutions-private/programs/story-proofs.ts. One with stalls needs such a program in
- * solutions-private/go/stall-proofs.ts. To delete a story, list it in ../../versions.ts.
+ * solutions-private/programs/story-proofs.ts. One with stalls needs a program with threads, in stall-proofs.ts. To
+ * delete a story, list it in ../../versions.ts.
  */
 export { bareMajority } from "../../scripting/checks/bare-majority";
 export { reboot } from "../../scripting/checks/reboot";

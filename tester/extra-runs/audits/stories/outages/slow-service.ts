@@ -2,8 +2,8 @@
  * A story that checks that a slow service is harmless. The service on one server falls behind, and its calls into the
  * replica arrive late.
  *
- * The service takes 1.4 s to accept a message, which is below the 2 s that count as a deadlock in Go. A call that it
- * has made is never delayed, because no schedule could do that. So a Go Raft may hold its lock while it sends, if
+ * The service takes 1.4 s to accept a message, which is below the 2 s that count as a deadlock of threads. A call
+ * that it has made is never delayed, because no schedule could do that. So a Raft may hold its lock while it sends, if
  * nothing deadlocks.
  */
 import { leaveBehind } from "../../../scripting/log-steps";
