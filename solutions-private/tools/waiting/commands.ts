@@ -39,7 +39,7 @@ const GRADE = "grade @/class-N --labs 2a --seeds 1";
 const GRADED = /(\d+) submissions graded, \1 with full points/;
 
 const STUDENTS_ROWS: readonly Row[] = [
-  once("handout", "help", /^Usage/),
+  once("handout", "help", /^Usage/m),
   once("handout", "make list", /^2a/m),
   [["make test-2a, a handout's first", typing("handout", "make test-2a IMPL=@/right", /100 of 100/)]],
   scaledIn("handout", "make test-2a, N seeds", 2, "make test-2a IMPL=@/right SEEDS=N", /^Lab 2A: |^Passed /m),
