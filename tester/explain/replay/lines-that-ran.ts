@@ -23,7 +23,7 @@ import {
   type RecordedStep,
 } from "./probed";
 import { isSameFunction, type ListedLine } from "./ran-line";
-import { hasFrameAt, parseFrame } from "../../engine/trace/stack-frame";
+import { hasFrameAt, parseFrame, type SourcePlace } from "../../engine/trace/stack-frame";
 
 /** A line that ran. */
 export interface RanLine extends ListedLine {
@@ -204,7 +204,8 @@ export class RunLines {
     const top = turn.frames.map(parseFrame).find((frame) => frame && structure.texts.has(frame.file));
     const text = structure.textAt(place);
     if (top?.file !== place.file || top.line !== place.line || /\b(throw|panic)\b/.test(text)) return false;
-    if (probe.kind === "test" || probe.kind === "write") return true;
+    if (probe.kind === "test") return !this.endsBefore(probe, top);
+    if (probe.kind === "write") return true;
     const unreported = structure.probes
       .filter(this.statementAt(place))
       .filter((each) => !execution.some((step) => step.probe === each));
@@ -212,6 +213,12 @@ export class RunLines {
       ? unreported.every(({ kind }) => kind !== "test" && kind !== "write")
       : unreported.length === 0;
     return mayBeWhole && (!this.isFinal(execution) || structure.repeatedPartOf(probe)?.name === undefined);
+  }
+
+  /** Whether an expression ends before a place in its line, such as the body of a loop that the tester has stopped. */
+  private endsBefore({ file, line, text }: Probe, place: SourcePlace): boolean {
+    const start = this.structure.texts.get(file)?.[line - 1]?.lastIndexOf(text) ?? -1;
+    return line === place.line && start >= 0 && start + text.length < (place.column ?? 0);
   }
 
   /**
