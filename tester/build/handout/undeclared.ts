@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { projectRoot } from "../../base/kit-root";
 import { line, shownLine, type Shown } from "../../base/text/shown";
+import { labNames } from "../../course/registry";
 import { isSecret } from "../course-sources/lab-files";
 import { listFiles } from "../course-sources/list-files";
 import { CODE } from "../course-sources/lab-source";
@@ -17,9 +18,14 @@ function isOtherCode({ labs }: Release, path: string): boolean {
   return /\.(test|fixture)\.ts$/.test(path) || !labs.includes(path.split("/")[1]);
 }
 
+/** Returns the manual's pages that some lab part links to. Those of a later part are released with it. */
+function listLinkedPages(release: Release): string[] {
+  return listLinkedFiles({ ...release, labs: labNames() }).filter((path) => path.startsWith("docs/"));
+}
+
 /** Returns the course's own files that lie among the released ones, and that nothing declares, imports or links to. */
 export function findUndeclared(release: Release): string[] {
-  const linked = listLinkedFiles(release);
+  const linked = [...listLinkedFiles(release), ...listLinkedPages(release)];
   const used = [...linked, ...listLabSources(release), ...listStarter(release), ...FILES_WITH_TESTER_PATHS];
   return READING_FOLDERS.flatMap((folder) => listFiles(release.root, folder))
     .filter((path) => !used.includes(path) && existsSync(join(projectRoot(), path)) && !isSecret(path))
