@@ -6,11 +6,13 @@ import { raftlab } from "../cli/command.fixture";
 import handout10 from "./files/0.10/handout.json";
 import handout11 from "./files/0.11/handout.json";
 import handout12 from "./files/0.12/handout.json";
+import handout13 from "./files/0.13/handout.json";
 
 const HANDOUTS = [
   ["0.10", handout10, commandsBelow("Update an older handout", read(kitRoot(), "CHANGELOG.md"))],
   ["0.11", handout11, "make update"],
   ["0.12", handout12, "make update"],
+  ["0.13", handout13, "make update"],
 ] as const;
 
 test.each(HANDOUTS)(

@@ -45,6 +45,7 @@ const VERSIONS = [
   { version: "0.10", totals: [1.8, 2], shardTotals: [2, 0], walk: 9 },
   { version: "0.11", totals: [1.8, 2], shardTotals: [2, 0], walk: 9 },
   { version: "0.12", totals: [1.8, 2], shardTotals: [2, 0], walk: 9 },
+  { version: "0.13", totals: [1.8, 2], shardTotals: [2, 0], walk: 9 },
 ];
 
 function totalsOf({ grades }: GradesFile): number[] {
@@ -119,7 +120,9 @@ describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals, wal
       SETTINGS_FILE,
     );
     expect(objectionToShape(settings)).toBeUndefined();
-    expect(settings).toMatchObject({ defaults: version, scope: "auto", continuations: true });
+    expect(settings).toMatchObject({ scope: "auto", continuations: true });
+    // Only courses up to 0.12 name their release.
+    if (Number(version.slice(2)) <= 12) expect(settings).toMatchObject({ defaults: version });
     const own = loadOwnTest("2a", "my-old", compileOwn(course, "labs/2a/scenarios/leader-away-twice.ts"));
     const { outcome } = await runOnce(new LoadedProgram(await toyOf("bob")), own, 3, "");
     expect(outcome.violation?.expected).toContain("leader");

@@ -13,7 +13,7 @@ function rowsOf(file: string): object[] {
   return rows.map(({ reason: _, ...row }) => row);
 }
 
-test.each(["0.5", "0.6", "0.7", "0.8", "0.9", "0.10", "0.11", "0.12"])(
+test.each(["0.5", "0.6", "0.7", "0.8", "0.9", "0.10", "0.11", "0.12", "0.13"])(
   "a graded folder from version %s gives the same grades and the same ledger",
   async (version) => {
     const stored = join(__dirname, "files", version);

@@ -22,6 +22,8 @@ import course11 from "./files/0.11/course.json";
 import exported11 from "./files/0.11/my-tests.json";
 import course12 from "./files/0.12/course.json";
 import exported12 from "./files/0.12/my-tests.json";
+import course13 from "./files/0.13/course.json";
+import exported13 from "./files/0.13/my-tests.json";
 import { testIf } from "../dev/skip.fixture";
 
 const COURSES = {
@@ -35,6 +37,7 @@ const COURSES = {
   "0.10": { ...course10, ...exported10 },
   "0.11": { ...course11, ...exported11 },
   "0.12": { ...course12, ...exported12 },
+  "0.13": { ...course13, ...exported13 },
 };
 const ENTRIES = {
   raftlab: "tester/api.ts",
