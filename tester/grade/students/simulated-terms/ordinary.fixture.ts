@@ -85,7 +85,7 @@ export class OrdinaryClass {
   rightTotal(pupil: Pupil): number | undefined {
     const { upload, members, adjustments } = this.teams.find((team) => team.members.includes(pupil))!;
     const added = adjustments.reduce((sum, [, points]) => sum + points, 0);
-    if (upload === undefined) return adjustments.length === 0 ? undefined : Math.max(0, added);
+    if (upload === undefined) return adjustments.length === 0 || added < 0 ? undefined : added;
     // Canvas names the uploader, whose extension stays with her upload.
     const extensions = [...members, ...(this.term.download === "Canvas" ? [upload.author] : [])];
     const extension = Math.max(...extensions.map((each) => each.extension));
