@@ -24,8 +24,18 @@ const HOT_GLOBALS = [
   "Uint32Array",
 ];
 
-/** A pattern for the packages that are ESM only, which the transformer turns into CommonJS. */
-const ESM_PACKAGES = "quickjs-wasi|@exodus/bytes";
+/** A pattern for the packages that are ESM only, with their dependencies, which the transformer turns into CommonJS. */
+const ESM_PACKAGES = [
+  "@babel/code-frame|@babel/helper-validator-identifier|js-tokens",
+  "@exodus/bytes",
+  "@noble/ciphers|@noble/hashes",
+  "chokidar|readdirp",
+  "commander",
+  "fast-check",
+  "p-limit|yocto-queue",
+  "quickjs-wasi",
+  "string-width|get-east-asian-width|strip-ansi|ansi-regex",
+].join("|");
 
 /**
  * @param {string} displayName

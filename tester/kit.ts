@@ -1,5 +1,8 @@
 /** "raftlab/kit": the API for writing labs, scenarios and laws. A submission can't import it. */
 
+// A course checks these sources with its own tsconfig.json, which may name an older library.
+/// <reference lib="es2025" />
+
 // Definitions.
 export {
   scenario,

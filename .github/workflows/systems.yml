@@ -1,4 +1,4 @@
-# Tries the kit on each system with each Node that it supports. This file is for the kit's own repository: no handout has it.
+# Tries the kit on each system. This file is for the kit's own repository: no handout has it.
 name: systems
 
 on:
@@ -16,7 +16,7 @@ concurrency:
 
 jobs:
   systems:
-    name: ${{ matrix.os }}, Node ${{ matrix.node }}
+    name: ${{ matrix.os }}
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     strategy:
@@ -24,12 +24,11 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, windows-latest, macos-latest]
-        node: [20, 22, 24, 26]
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: ${{ matrix.node }}
+          node-version-file: .nvmrc
           cache: npm
       - name: Install the strict sandbox
         if: ${{ runner.os == 'Linux' }}

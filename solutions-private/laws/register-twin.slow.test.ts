@@ -1,7 +1,7 @@
 /**
  * Compares the version law, which needs no search, with the kit's linearizability search on a plain model of the store.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { versionsAreLinearizable } from "../../labs/shared/versioned/laws";
 import type { Json } from "../../tester/api";
 import type { EventOf, EventData } from "../../tester/engine/trace/event";
@@ -9,6 +9,7 @@ import { runEvent } from "../../tester/engine/trace/run-event.fixture";
 import { Trace } from "../../tester/engine/trace/trace";
 import { judge, type Law } from "../../tester/laws/law";
 import { linearizableAs, type ServiceModel } from "../../tester/laws/service-model";
+import { draw } from "../../tester/dev/draw.fixture";
 
 type Cell = { value: string; version: number };
 
@@ -66,9 +67,7 @@ function breaks(law: Law, history: readonly EventData[]): boolean {
 test("the version-based linearizability check agrees with the general search", () => {
   const online = versionsAreLinearizable();
   const twin = linearizableAs(model);
-  const histories = fc
-    .sample(fc.array(step, { minLength: 30, maxLength: 60 }), { numRuns: 1_500, seed: 1 })
-    .map(historyOf);
+  const histories = draw(fc.array(step, { minLength: 30, maxLength: 60 }), { numRuns: 1_500, seed: 1 }).map(historyOf);
   const verdicts = histories.map((history) => ({ history, isWrong: breaks(twin, history) }));
   expect(verdicts.find(({ history, isWrong }) => breaks(online, history) !== isWrong)).toBeUndefined();
   const wrong = verdicts.filter(({ isWrong }) => isWrong).length;
@@ -78,8 +77,8 @@ test("the version-based linearizability check agrees with the general search", (
 
 test("it accepts every linearizable history whose puts guess their versions, as those of a walk do", () => {
   const guess = fc.tuple(step, fc.integer({ min: -3, max: 1 })).map(([each, age]) => ({ ...each, age }));
-  const histories = fc
-    .sample(fc.array(guess, { minLength: 60, maxLength: 90 }), { numRuns: 500, seed: 1 })
-    .map((steps) => historyOf(steps.filter(({ fault }) => fault > 2)));
+  const histories = draw(fc.array(guess, { minLength: 60, maxLength: 90 }), { numRuns: 500, seed: 1 }).map((steps) =>
+    historyOf(steps.filter(({ fault }) => fault > 2)),
+  );
   expect(histories.find((history) => breaks(versionsAreLinearizable(), history))).toBeUndefined();
 });

@@ -28,8 +28,8 @@ export function raftlab(...args: readonly string[]): number {
 }
 
 /** Runs the kit's suites whose paths match `pattern`, including the long ones. */
-export function runSuites(pattern: string, variables: Variables = {}, node = process.execPath): number {
-  return run(node, ["node_modules/jest/bin/jest.js", pattern], { ...variables, LONG_TESTS: "1" });
+export function runSuites(pattern: string, variables: Variables = {}): number {
+  return run(process.execPath, ["node_modules/jest/bin/jest.js", pattern], { ...variables, LONG_TESTS: "1" });
 }
 
 export async function buildAndRun(name: OutputName, args: readonly string[], variables?: Variables): Promise<number> {

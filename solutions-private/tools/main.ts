@@ -23,7 +23,7 @@ import { countWork } from "./budgets/work";
 import { writeClassTo } from "./classroom/classroom";
 import { buildAndRun, RESULTS, run, say } from "./commands";
 import { demo } from "./demo/main";
-import { compareEngines, hashedRuns } from "./engines";
+import { compareEngines } from "./engines";
 import { measureFrames } from "./frames/main";
 import { bundleSuites } from "./judge/bundle";
 import { JUDGE_PARTS, mutateJudge } from "./judge/main";
@@ -215,13 +215,9 @@ function addTrials(tools: Command): void {
     .action(exitWith(findErrors));
   tools
     .command("engines")
-    .description("compare traces with QuickJS and other versions of Node")
+    .description("compare traces with QuickJS")
     .option("--runs <n>", "the number of runs per program (default: all)", whole)
     .action(exitWith(({ runs = Infinity }: { runs?: number }) => compareEngines(runs)));
-  // `engines` runs this command in each of the other Node versions.
-  tools
-    .command("hashed-runs <program> <count>", { hidden: true })
-    .action(async (name: string, count: string) => say(JSON.stringify(await hashedRuns(name, Number(count)))));
   // The test of the budgets runs this command, because runs take almost twice as long inside jest.
   tools
     .command("count-work <labs...>", { hidden: true })
@@ -238,13 +234,12 @@ function addTrials(tools: Command): void {
   tools
     .command("windows")
     .description("try the main commands under Wine, with Node for Windows")
-    .option("--node <major>", "the version of Node", "22")
     .allowUnknownOption()
     .allowExcessArguments()
     .addHelpText("after", "\nAll other arguments are passed to `systems`.")
     .action(
-      exitWith(({ node }: { node: string }, { args }: Command) =>
-        run("bash", ["solutions-private/tools/systems/wine.sh", node, builtPath("tools.js"), "systems", ...args]),
+      exitWith((_: object, { args }: Command) =>
+        run("bash", ["solutions-private/tools/systems/wine.sh", builtPath("tools.js"), "systems", ...args]),
       ),
     );
 

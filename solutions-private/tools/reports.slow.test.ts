@@ -34,12 +34,14 @@ test("oracle.json sums the tallies of all programs", async () => {
   });
 });
 
-test("engines.json has a row for each host", async () => {
-  expect(await writtenBy("engines.json", () => compareEngines(1, [REFERENCE], new Map()))).toEqual({
+test("engines.json counts the runs that are the same in QuickJS", async () => {
+  expect(await writtenBy("engines.json", () => compareEngines(1, [REFERENCE]))).toEqual({
     kit,
     against: `Node ${parseInt(process.versions.node)}`,
     programs: 1,
     tests: 1,
-    hosts: [{ host: "QuickJS", same: 1, worded: 0, differing: [] }],
+    same: 1,
+    worded: 0,
+    differing: [],
   });
 });

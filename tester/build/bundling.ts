@@ -16,7 +16,7 @@ import { formatJsonFile } from "../base/text/json";
  * compiled submission, or in a web page.
  */
 export const BUNDLING = {
-  node: { bundle: true, platform: "node", format: "cjs", target: "node20", external: Object.keys(EXTERNALS) },
+  node: { bundle: true, platform: "node", format: "cjs", target: "node26", external: Object.keys(EXTERNALS) },
   realm: { bundle: true, platform: "browser", format: "iife", target: "es2022" },
   // The output must be a single line (see compile.ts), and a template literal could hold a line break.
   submission: {
@@ -34,9 +34,11 @@ export const BUNDLING = {
     minify: true,
     platform: "browser",
     format: "iife",
-    target: ["es2022", "chrome123", "firefox120", "safari17.5"],
+    target: ["es2022", "chrome123", "firefox125", "safari17.5"],
   },
 } as const satisfies Record<OutputRuntime, BuildOptions>;
+
+const NEEDS_NODE = "tester/build/needs-node.cjs";
 
 /** Replaces a built file atomically, because a running test may read or execute it at any time. */
 function replaceFile({ path, contents }: OutputFile): void {
@@ -66,8 +68,8 @@ export async function bundleInMemory(
     const entryPoints = own.map((name) => ({ in: OUTPUTS[name].entry, out: name.replace(/\.\w+$/, "") }));
     const places = { entryPoints, absWorkingDir: kit, outdir: BUILT };
     // The other files are embedded in pages and realms, where a link to a map would lead nowhere.
-    const maps = runner !== "node" && { sourcemap: false };
-    const options = { ...BUNDLING[runner], ...places, logLevel: "warning", ...extraOptions, ...maps, plugins } as const;
+    const more = runner === "node" ? { inject: [join(kit, NEEDS_NODE)] } : { sourcemap: false };
+    const options = { ...BUNDLING[runner], ...places, logLevel: "warning", ...extraOptions, ...more, plugins } as const;
     return (await build({ ...options, write: false })).outputFiles;
   });
   const hashes = names.includes("hashes.json") ? hashKit(kit, parts) : undefined;

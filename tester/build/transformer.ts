@@ -21,7 +21,7 @@ import { CODE } from "./course-sources/lab-source";
 const OPTIONS = {
   loader: "ts",
   format: "cjs",
-  target: "node20",
+  target: "node26",
   // jest reads the separate map. Only a debugger reads the inline one, which every suite would have to load.
   sourcemap: debuggerUrl() === undefined ? "external" : "both",
   sourcesContent: false,

@@ -3,7 +3,7 @@
  * invisible, and no line from the submission may look like the kit's own output.
  */
 import { runEvent } from "../engine/trace/run-event.fixture";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Diagnosis } from "../explain/diagnosis";
 import { formatClassFiles } from "../grade/formats/class-files";
 import { FORMAT_NAMES, type FormatContext } from "../grade/formats/formats";
@@ -202,8 +202,8 @@ const EXAMPLES: [string][] = [
   [`${"y".repeat(31)}👍 INSIDE`],
 ];
 
-test.each(Object.entries(TEXTS))("%s", (_, output) => {
-  fc.assert(
+test.each(Object.entries(TEXTS))("%s", async (_, output) => {
+  await fc.assert(
     fc.property(anyNasty, (text) => {
       const written = output(text);
       expect(findControlSequences(written)).toEqual([]);
@@ -213,15 +213,15 @@ test.each(Object.entries(TEXTS))("%s", (_, output) => {
   );
 });
 
-test.each(Object.entries(PAGES))("%s", (_, output) => {
-  fc.assert(
+test.each(Object.entries(PAGES))("%s", async (_, output) => {
+  await fc.assert(
     fc.property(anyNasty, (text) => expect(findControlSequences(output(text), { isMarkup: true })).toEqual([])),
     { examples: EXAMPLES, numRuns: EXAMPLES.length + shareOf(50, 5) },
   );
 });
 
-test.each(FORMAT_NAMES)("%s", (name) => {
-  fc.assert(
+test.each(FORMAT_NAMES)("%s", async (name) => {
+  await fc.assert(
     fc.property(anyNasty, (text) => {
       const grade = gradeOf(text);
       // Some formats are written only for a grade that is final.
@@ -240,8 +240,8 @@ test.each(FORMAT_NAMES)("%s", (name) => {
   );
 });
 
-test("grades.csv", () => {
-  fc.assert(
+test("grades.csv", async () => {
+  await fc.assert(
     fc.property(anyNasty, (text) =>
       expect(findControlSequences(gradesCsv([gradeOf(text)]), { isMarkup: true })).toEqual([]),
     ),
@@ -256,8 +256,8 @@ function textsIn(value: unknown): string[] {
   return Object.entries(value).flatMap(([key, field]) => [key, ...textsIn(field)]);
 }
 
-test("Perfetto's file", () => {
-  fc.assert(
+test("Perfetto's file", async () => {
+  await fc.assert(
     fc.property(anyNasty, (text) => {
       const file = buildPerfettoFile(eventsOf(text), "2a/x/7", outcomeOf(text).violation);
       expect(textsIn(file).flatMap((each) => findControlSequences(each))).toEqual([]);

@@ -4,7 +4,6 @@
  */
 import { basename, join, relative, resolve } from "node:path";
 import * as z from "zod";
-import { groupBy } from "../base/group-by";
 import { projectRoot } from "../base/kit-root";
 import { ignoreMachineErrors } from "../base/machine-error";
 import { BUILT } from "../base/outputs";
@@ -65,7 +64,7 @@ class PerformanceFiles {
 function measuredParts({ scenarios }: MeasuredSuite) {
   const passed = passedParts({ scenarios });
   const ofCourse = scenarios.filter((result) => !isOwnResult(result));
-  return [...groupBy(ofCourse, ({ lab }) => lab)].flatMap(([lab, results]) => {
+  return [...Map.groupBy(ofCourse, ({ lab }) => lab)].flatMap(([lab, results]) => {
     const runs = results.flatMap((result) => result.runs);
     const curves = curvesOf(runs.filter(({ edits }) => edits === ""));
     const figures = passed.includes(lab) && runs.some((run) => run.performance) ? summarizePart(runs) : undefined;

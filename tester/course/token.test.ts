@@ -1,7 +1,7 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { parseToken, tokenOf } from "./token";
 
-test("a token round-trips through formatting and parsing", () => {
+test("a token round-trips through formatting and parsing", async () => {
   const name = fc.stringMatching(/^[a-z0-9-]+$/);
   const protocol = fc.constantFrom("plain", "other");
   const edits = fc.stringMatching(/^[a-z0-9.,-]*$/);
@@ -9,7 +9,7 @@ test("a token round-trips through formatting and parsing", () => {
     { protocol, lab: name, scenario: name, seed: fc.nat(), edits },
     { requiredKeys: ["lab", "scenario", "seed", "edits"] },
   );
-  fc.assert(fc.property(run, (each) => expect(parseToken(tokenOf(each))).toEqual(each)));
+  await fc.assert(fc.property(run, (each) => expect(parseToken(tokenOf(each))).toEqual(each)));
 });
 
 test.each([

@@ -3,7 +3,7 @@
  * option that it gets twice, and because an option that takes a list would swallow the caller's file patterns.
  *
  * The script holds V8's options. The suites optimize late and collect garbage in one thread, because all cores are
- * busy. They don't collect WebAssembly code, because Node 24 can abort while it frees that code.
+ * busy. They don't collect WebAssembly code, because V8 can abort while it frees that code.
  */
 const base = require("../../jest.config.cjs");
 
@@ -14,7 +14,6 @@ module.exports = {
   projects: base.projects?.filter((project) => typeof project !== "string"),
   maxWorkers: "100%",
   testSequencer: "<rootDir>/tester/dev/sequencer.cjs",
-  // This restarts workers. Each suite leaves one of jest's `AsyncLocalStorage` objects active, and before Node 24 every
-  // promise pays for all of them. After a few hundred suites, a simulation would take twice as long.
+  // This restarts workers. Each suite leaves modules behind, so a worker would otherwise grow without limit.
   workerIdleMemoryLimit: "400MB",
 };

@@ -14,7 +14,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { promisify } from "node:util";
 import { zipSync } from "fflate";
 import { parse } from "yaml";
@@ -60,13 +60,12 @@ function errorsOf(content: string): string[] {
   return context.errors.getErrors().map(({ message }) => message);
 }
 
-test("the kit's own workflow is valid, covers each system and Node, and names scripts that exist", () => {
+test("the kit's own workflow is valid, covers each system, and names scripts that exist", () => {
   const text = readFileSync(join(kitRoot(), ".github", "workflows", "systems.yml"), "utf8");
   expect(errorsOf(text)).toEqual([]);
   const { jobs } = parse(text) as { jobs: { systems: { strategy: { matrix: object } } } };
   expect(jobs.systems.strategy.matrix).toEqual({
     os: ["ubuntu-latest", "windows-latest", "macos-latest"],
-    node: [20, 22, 24, 26],
   });
   const { scripts } = JSON.parse(readFileSync(join(kitRoot(), "package.json"), "utf8"));
   const named = [...text.matchAll(/npm run ([\w-]+)/g)].map(([, name]) => name);
@@ -93,24 +92,6 @@ test("the kit's test workflow runs every shard of the slow suites", () => {
   expect(steps.at(-1).run).toContain("--shard=${{ matrix.shard }}/${{ strategy.job-total }}");
 });
 
-test("on GitHub, the other versions of Node need no conda", () => {
-  const { steps } = parse(readFileSync(join(kitRoot(), ".github/actions/install-tools/action.yml"), "utf8")).runs;
-  const others = steps.flatMap((step: { with?: { "node-version"?: number } }) => step.with?.["node-version"] ?? []);
-  const majors = [...others, Number(readFileSync(join(kitRoot(), ".nvmrc"), "utf8"))].sort((a, b) => a - b);
-  const runner = join(folder, "runner");
-  const write = (path: string, text: string): void => {
-    mkdirSync(dirname(join(runner, path)), { recursive: true });
-    writeFileSync(join(runner, path), text, { mode: 0o755 });
-  };
-  for (const major of majors) write(`node/${major}.1.0/x64/bin/node`, `${major}`);
-  write(".ci/install-nodes", readFileSync(join(kitRoot(), ".ci", "install-nodes"), "utf8"));
-  write("micromamba", "#!/bin/sh\nexit 1");
-  const env = { PATH: `${runner}:${process.env.PATH}`, RUNNER_TOOL_CACHE: runner };
-  execFileSync("bash", [join(runner, ".ci", "install-nodes")], { env });
-  const installed = majors.map((major) => readFileSync(join(runner, `.raftlab/nodes/node${major}/bin/node`), "utf8"));
-  expect(installed).toEqual(["20", "22", "24", "26"]);
-});
-
 test("a valid workflow runs make test-long once a week", () => {
   const text = readFileSync(join(kitRoot(), ".github", "workflows", "long.yml"), "utf8");
   expect(errorsOf(text)).toEqual([]);
@@ -118,8 +99,9 @@ test("a valid workflow runs make test-long once a week", () => {
   expect(parse(text).jobs.long.steps.at(-1)).toEqual({ run: "make test-long" });
 });
 
-test("the recipes and the dev container use the Node version in .nvmrc", () => {
+test("the package, the recipes and the dev container use the Node version in .nvmrc", () => {
   const major = readFileSync(join(kitRoot(), ".nvmrc"), "utf8").trim();
+  expect(JSON.parse(readFileSync(join(kitRoot(), "package.json"), "utf8")).engines).toEqual({ node: `>=${major}` });
   const texts = [
     "Dockerfile",
     "../../../tester/build/classroom50/Dockerfile",

@@ -2,7 +2,6 @@
  * Tells a failure report which servers the tester's faults had taken out of the cluster (crashed, paused or cut off) at
  * a given event of the trace.
  */
-import { groupBy } from "../base/group-by";
 import { listed } from "../base/text/shown";
 import { Links } from "../engine/net/links";
 import { nameIn, nameOf, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/event";
@@ -38,7 +37,7 @@ export function absencesAt(events: readonly TraceEvent[], n: number, from: NodeI
 
 function describeAbsences(absences: Iterable<[NodeId, string]>, events: readonly TraceEvent[]): string | undefined {
   const { servers } = events[0] as EventOf<"run">;
-  const clauses = [...groupBy([...absences], ([, absence]) => absence)].map(
+  const clauses = [...Map.groupBy([...absences], ([, absence]) => absence)].map(
     ([absence, all]) =>
       `${listed(all.map(([id]) => nameOf(id, servers)))} ${all.length === 1 ? "is" : "are"} ${absence}`,
   );

@@ -2,7 +2,6 @@
  * Finds facts about the messages at the end of a stuck Viewstamped Replication or Paxos run, for its failure report:
  * what the servers sent recently, or when a follower last heard from its leader.
  */
-import { groupBy } from "../base/group-by";
 import { listed } from "../base/text/shown";
 import { counted } from "../base/text/counted";
 import { brief } from "../engine/trace/brief";
@@ -28,7 +27,7 @@ export function collectMessageFacts(run: TraceIndex, violation: Violation): Fact
 /** Counts the recent requests by method, and quotes the last reply for the most frequent method. */
 function describeRecentCalls({ calls, servers, name }: TraceIndex, { atUs }: Violation): Fact[] {
   const recent = [...calls.values()].filter(({ send }) => send.server < servers && send.atUs > atUs - RECENT_US);
-  const groups = [...groupBy(recent, ({ send }) => send.method).values()];
+  const groups = [...Map.groupBy(recent, ({ send }) => send.method).values()];
   groups.sort((a, b) => b.length - a.length);
   const counts = groups.slice(0, 5).map((same) => counted(same.length, `${methodName(same[0].send.method)} message`));
   const sent = { kind: "recent-calls", text: `In the last 2 s, the servers sent ${listed(counts) || "nothing"}.` };

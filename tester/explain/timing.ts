@@ -6,7 +6,6 @@
  * The timeouts come from engine/trace/election-timing.ts. The code frame is the line that set the timer, so a program
  * that polls a deadline gets none.
  */
-import { groupBy } from "../base/group-by";
 import { medianOf } from "../base/median";
 import {
   isEarly,
@@ -128,7 +127,9 @@ function findSplitVotes({ attempts, recentSplits, timeouts: all, name }: Scene):
   if (recentSplits.length < Math.max(SPLITS_MIN, rounds / 2) || timeouts.length < SPLITS_MIN) return undefined;
   if (spreadOf(timeouts) >= SPREAD_US) return undefined;
   const [first, second] = recentSplits.at(-1)!;
-  const isSteady = [...groupBy(all, ({ server }) => server).values()].every((own) => spreadOf(own) <= JITTER_US / 3);
+  const isSteady = [...Map.groupBy(all, ({ server }) => server).values()].every(
+    (own) => spreadOf(own) <= JITTER_US / 3,
+  );
   const gapUs = Math.abs(second.fire.atUs - first.fire.atUs);
   const what =
     `The votes split ${recentSplits.length} times. In term ${second.term}, ${name(first.server)} and ` +

@@ -5,7 +5,6 @@
 import { countBefore } from "../engine/trace/count-before";
 import { isTurn, splitIntoTurns, type Turn } from "../engine/trace/turns";
 import { nameIn, serverOf, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/event";
-import { groupBy } from "../base/group-by";
 
 export type NodeEvent = TraceEvent & { server: NodeId };
 
@@ -29,7 +28,7 @@ export class TraceIndex {
     this.servers = this.run.servers;
     this.ids = [...Array(this.servers).keys()];
     this.turns = items.filter(isTurn);
-    this.byNode = groupBy(
+    this.byNode = Map.groupBy(
       events.filter((event) => "server" in event),
       ({ server }) => server,
     );

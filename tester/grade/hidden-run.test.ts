@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { FAILED, resultWith, VIOLATION } from "../run/result.fixture";
 import { explainFailure } from "./execute/failure";
 import { formatClassFiles } from "./formats/class-files";
@@ -80,8 +80,8 @@ test.each(outputsOf(HIDDEN, { ...CONTEXT, showsHiddenRuns: true }).filter(([name
   (_, output) => expect(output).toContain(SECRET),
 );
 
-test("a law is described in the kit's wording, whatever the run's process reports", () => {
-  fc.assert(
+test("a law is described in the kit's wording, whatever the run's process reports", async () => {
+  await fc.assert(
     fc.property(fc.string(), fc.string(), (law, text) => {
       const words = { title: `<${text}>`, source: `<${text}>`, often: `<${text}>` };
       const [test] = withoutHiddenRuns(gradeOf(failedOn(SEED, { law, ...words }))).labs[0].tests;

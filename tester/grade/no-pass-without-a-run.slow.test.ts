@@ -1,5 +1,5 @@
 /** For every plan and format, an output says "passed" only if the runs took place and passed. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { buildPlanFromOptions } from "./class/plan-options";
 import { FORMAT_NAMES, formatGrade, type FormatContext } from "./formats/formats";
 import { VISIBILITIES } from "./formats/gradescope";
@@ -68,9 +68,9 @@ function outputsOf(grade: Grade, context: FormatContext): string[] {
   return [...FORMAT_NAMES.map((name) => formatGrade(name, grade, context)), gradesCsv([grade]), page];
 }
 
-test("a program that passes no run is never shown as passed", () => {
+test("a program that passes no run is never shown as passed", async () => {
   const anyLateness = fc.constantFrom(undefined, { days: 1, percent: 10 });
-  fc.assert(
+  await fc.assert(
     fc.property(anyPlan, anyBadEndings, anyContext, anyLateness, (plan, endings, context, lateness) => {
       const grade = gradeWith([playLab(plan, (test, seed) => endings[test * 4 + seed])], { lateness });
       expect(sheetOf(grade).earned).toBe(0);

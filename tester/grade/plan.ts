@@ -12,7 +12,6 @@ import type { PlannedScenario } from "../run/order/tally";
 import type { SuiteGrading } from "../run/suite/options";
 import { roundPoints } from "../score/round-points";
 import type { PartRules } from "../score/rules";
-import { groupBy } from "../base/group-by";
 import { sumBy } from "../base/sum";
 import { loadLanguages, type ByLanguage } from "../submission/languages";
 import { protocolOverrideFor } from "./candidate/for-labs";
@@ -188,7 +187,7 @@ export function planLabs(
   seeds: SeedPlan,
   rules: PartRules,
 ): LabPlan[] {
-  return [...groupBy(scenarios, ({ lab }) => lab)].map(([lab, own]) => ({
+  return [...Map.groupBy(scenarios, ({ lab }) => lab)].map(([lab, own]) => ({
     lab,
     tests: own.map((scenario) => plannedTest(scenario, seeds, rules)),
     ...rules,
@@ -205,7 +204,7 @@ export function planPreview(scenarios: readonly Omit<PlannedTest, "seeds">[]): L
       const { seeds, retries = [] } = schedule;
       return { lab, name, title, points, seeds: [...seeds, ...retries], ...(retries.length > 0 && { schedule }) };
     });
-  return [...groupBy(tests, ({ lab }) => lab)].map(([lab, own]) => ({
+  return [...Map.groupBy(tests, ({ lab }) => lab)].map(([lab, own]) => ({
     lab,
     tests: own,
     credit: "all",

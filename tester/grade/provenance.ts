@@ -1,5 +1,5 @@
 /** The provenance of grades: a record of how they were produced. Only grades with matching records can be merged. */
-import { indexBy } from "../base/group-by";
+import { indexBy } from "../base/index-by";
 import { sha256 } from "../base/platform/sha256";
 import { sumBy } from "../base/sum";
 import * as z from "zod";

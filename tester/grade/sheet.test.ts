@@ -1,5 +1,5 @@
 /** A test earns its points through its own runs. A safety violation, or a failed audit or walk, caps the lab part. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describeTestChanges } from "./changes/test-changes";
 import { planMismatch } from "./execute/journal";
 import { formatGrade, type FormatContext } from "./formats/formats";
@@ -65,8 +65,8 @@ const anyPlan = fc
 
 const CONTEXT = { gradescope: {}, classroom50: {}, folder: "", showsHiddenRuns: false } as FormatContext;
 
-test("every grade is read back from a journal", () => {
-  fc.assert(
+test("every grade is read back from a journal", async () => {
+  await fc.assert(
     fc.property(anyEndings, anyPlan, (endings, plan) => {
       const result = gradeOf(endings, plan);
       expect(doneSchema.safeParse({ result, cost: { cpuMs: 0, wallMs: 0, attempts: 1 } }).error).toBeUndefined();

@@ -1,5 +1,4 @@
 /** What the names of submissions have in common, whichever platform wrote them. */
-import { groupBy } from "../base/group-by";
 
 /** The separator between the names of a team's members. */
 export const TEAM_SEPARATOR = " + ";
@@ -15,7 +14,7 @@ export function isAssignmentName(text: string): boolean {
 /** Returns the prefix that most submission names share, such as `raft-labs`, or "" if there is none. */
 export function sharedPrefix(names: readonly string[]): string {
   const starts = names.flatMap((name) => [...name.matchAll(/[-_]/g)].map(({ index }) => name.slice(0, index)));
-  const shared = [...groupBy(starts, String)]
+  const shared = [...Map.groupBy(starts, String)]
     .filter(([, same]) => same.length > Math.max(1, names.length / 2))
     .map(([start]) => start);
   return shared.sort((a, b) => b.length - a.length).at(0) ?? "";

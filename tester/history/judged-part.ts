@@ -2,7 +2,6 @@
  * Checks each part of a history, meaning each key or register, for linearizability. `raftlab check-history` builds its
  * report from the results.
  */
-import { groupBy } from "../base/group-by";
 import type { ParsedHistory } from "./read/history";
 import { plainTexts } from "./read/key-value";
 import { anomalyOf } from "../laws/linearizability/anomalies";
@@ -41,7 +40,7 @@ function nameOf({ name }: ParsedHistory, part: string): string {
  * results are sorted by name.
  */
 export function checkParts(history: ParsedHistory, budget: CheckBudget): JudgedPart[] {
-  const parts = groupBy(history.operations, ({ input }) => history.model.partOf(input));
+  const parts = Map.groupBy(history.operations, ({ input }) => history.model.partOf(input));
   const spent: Spent = { steps: 0 };
   return sortNaturally([...parts.keys()]).map((part) => checkPart(history, part, parts.get(part)!, budget, spent));
 }

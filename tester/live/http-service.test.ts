@@ -1,5 +1,4 @@
 import type { ServerResponse } from "node:http";
-import { defer } from "../base/deferred";
 import type { Clerks } from "./clients";
 import { keyValueHandler } from "./http-service";
 
@@ -10,7 +9,7 @@ test.each([
   [true, undefined, ["hello"]],
 ])("a read that takes a minute, with waits = %p", async (waits, status, ended) => {
   jest.useFakeTimers();
-  const value = defer<string>();
+  const value = Promise.withResolvers<string>();
   const texts: string[] = [];
   const response = { writeHead: () => ({ flushHeaders() {} }), end: (text: string) => texts.push(text) };
   const handle = keyValueHandler({ operate: () => value.promise } as unknown as Clerks);

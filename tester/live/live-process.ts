@@ -3,7 +3,6 @@ import { mkdirSync } from "node:fs";
 import type { Socket } from "node:net";
 import { join } from "node:path";
 import type { Readable } from "node:stream";
-import { defer } from "../base/deferred";
 import { kitRoot } from "../base/kit-root";
 import { system } from "../base/platform/system";
 import { limitsOf, MEMORY_LIMIT_MB } from "../run/limits";
@@ -51,7 +50,7 @@ export class LiveProcess implements ServerProcess {
   private readonly group: ProcessGroup;
   private socket: Socket | undefined;
   private stderrTail = "";
-  private readonly joining = defer<void>();
+  private readonly joining = Promise.withResolvers<void>();
   /** Resolves when the process has connected to the switchboard. */
   readonly joined = this.joining.promise;
   readonly gone: Promise<string>;

@@ -5,7 +5,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { isFolder, listFolder } from "../base/disk";
-import { groupBy, indexBy } from "../base/group-by";
+import { indexBy } from "../base/index-by";
 import { sha256 } from "../base/platform/sha256";
 import { EARLIER_FOLDER, withTeamsKept } from "../grade/platforms/downloaded/class-file";
 import type { ClassFile, StoredAttempt, StoredSubmission } from "../grade/platforms/downloaded/class-file";
@@ -36,7 +36,7 @@ export class ClassPlan {
     private readonly previous: ClassFile | undefined,
     private readonly out: string,
   ) {
-    const teams = [...groupBy(cells, ({ work }) => work?.owner)].flatMap(([owner, team]) => (owner ? [team] : []));
+    const teams = [...Map.groupBy(cells, ({ work }) => work?.owner)].flatMap(([owner, team]) => (owner ? [team] : []));
     const folders = this.chooseFolders(teams);
     const submissions = teams.map(([{ work }]) => this.planSubmission(work!, folders.get(work!.owner)!));
     // The platform shows no student the work of a group that all its members have left.
@@ -138,7 +138,7 @@ function describeStudents(
   platform: string,
 ): ClassFile["students"] {
   // Moodle allows two users the same id or email address, which then identifies neither.
-  const holders = groupBy(
+  const holders = Map.groupBy(
     cells.flatMap(({ id, login }) => [`id ${id}`, `login ${login}`]),
     foldName,
   );

@@ -2,7 +2,6 @@
  * Formats what `raftlab upload` prints: its plan for each student's grade, the cautions before the instructor agrees,
  * and the outcome.
  */
-import { groupBy } from "../base/group-by";
 import { counted } from "../base/text/counted";
 import { formatChangeLines } from "../grade/changes/change-text";
 import { isPenalizedTwice, type Decision } from "./plan";
@@ -66,14 +65,14 @@ function waitingPageLines(plan: readonly Decision[]): string[] {
     (decision) =>
       "mark" in decision && decision.mark.keepsFeedback && decision.cell.pages.at(-1) !== decision.mark.page?.name,
   );
-  return [...groupBy(waiting, ({ cell }) => cell.pageWaitsUntil)].map(
+  return [...Map.groupBy(waiting, ({ cell }) => cell.pageWaitsUntil)].map(
     ([until, decisions]) =>
       `${counted(decisions.length, "page waits", "pages wait")} until ${until}. Then upload again.`,
   );
 }
 
 function visibilityLines(sent: readonly Decision[]): string[] {
-  return [...groupBy(sent, ({ cell }) => cell.hiddenUntil)].map(([until, decisions]) => {
+  return [...Map.groupBy(sent, ({ cell }) => cell.hiddenUntil)].map(([until, decisions]) => {
     if (until !== undefined) return `${counted(decisions.length, "grade stays", "grades stay")} hidden until ${until}.`;
     return decisions.length === sent.length
       ? "Students see these grades at once."

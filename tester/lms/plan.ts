@@ -3,7 +3,6 @@
  * with her mark (the points and report page that she should get). The same rule makes the plan, guards each write, and
  * confirms it.
  */
-import { groupBy } from "../base/group-by";
 import { deadlineAt, type Facts } from "../grade/platforms/downloaded/class-file";
 import { factsOf, findChangedLateness, findChangedWork } from "./facts";
 import { hasPointsOf, parsePageName } from "./page-name";
@@ -148,7 +147,7 @@ export function planUpload(cells: readonly Cell[], upload: Upload): Decision[] {
   const decisions = cells.map((cell) => decide(cell, upload));
   const submissionOf = ({ cell }: Decision): string | undefined => upload.results.get(cell.user)?.submission;
   const stale = new Set(decisions.filter((decision) => "isStale" in decision).map(submissionOf));
-  const groups = groupBy(decisions, ({ cell }) => cell.group);
+  const groups = Map.groupBy(decisions, ({ cell }) => cell.group);
   return decisions.map((decision): Decision => {
     const { cell } = decision;
     if (decision.kind !== "send") return decision;

@@ -2,7 +2,6 @@
  * Carries out the plan of `raftlab upload`, which sends grades and report pages to Canvas or Moodle. Each student's
  * cell (her entry in the gradebook) is read just before it is written, and again afterward.
  */
-import { groupBy } from "../base/group-by";
 import { Failures } from "./failures";
 import { mapInParallel } from "./in-parallel";
 import type { Session } from "./open-service";
@@ -41,7 +40,7 @@ async function sendAll(
   const failures = new Failures();
   const outcomes = new Map<string, Decision>();
   // Members of a group take turns, because each one's write changes the others' cells.
-  await mapInParallel([...groupBy(cells, (cell) => cell.group ?? cell).values()], async (members) => {
+  await mapInParallel([...Map.groupBy(cells, (cell) => cell.group ?? cell).values()], async (members) => {
     const group = plan.map(({ cell }) => cell).filter(({ group }) => group !== undefined && group === members[0].group);
     let checked: Promise<Decision[]> | undefined;
     for (const cell of members) {

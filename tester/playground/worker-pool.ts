@@ -1,5 +1,5 @@
 /** The playground's `Runner`, which uses web workers instead of child processes. */
-import pLimit from "p-limit";
+import pLimit, { type LimitFunction } from "p-limit";
 import type { Program } from "../engine/runtime/program";
 import { GivenUp, KitError } from "../base/fault";
 import type { Runner } from "../run/runner";
@@ -16,14 +16,14 @@ export function startRunners(script: string, count: number): void {
 
 /** Runs one submission in up to `jobs` workers. The workers are reused across runs and submissions. */
 export class WorkerPool implements Runner {
-  private readonly limit: pLimit.Limit;
+  private readonly limit: LimitFunction;
   private readonly idle: Worker[] = [];
   private isClosed = false;
 
   constructor(
     private readonly program: Program,
     private readonly assets: Assets,
-    jobs: number | pLimit.Limit,
+    jobs: number | LimitFunction,
   ) {
     this.limit = typeof jobs === "number" ? pLimit(jobs) : jobs;
   }

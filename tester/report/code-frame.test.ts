@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { columnsOf } from "./terminal/wrap";
 import { createPaint } from "./terminal/paint";
 import { renderCodeFrame } from "./code-frame";
@@ -28,7 +28,7 @@ test("a frame has consecutive lines of one function, and marks the condition", (
   ]);
 });
 
-test("any source text stays within the rows and columns, and is escaped", () => {
+test("any source text stays within the rows and columns, and is escaped", async () => {
   const unit = fc.constantFrom("x", " ", "\t", "|", "^", "漢", "\x1b[2J", "##[error]", "\u202e");
   const text = fc.string({ unit, maxLength: 60, size: "max" });
   const property = fc.property(text, fc.nat(20), fc.option(fc.nat(90), { nil: undefined }), (code, rows, column) => {
@@ -36,7 +36,7 @@ test("any source text stays within the rows and columns, and is escaped", () => 
     expect(frame.length).toBeLessThanOrEqual(rows);
     expect(frame.filter((row) => columnsOf(row) > 60 || /\p{C}|##\[/u.test(row))).toEqual([]);
   });
-  fc.assert(property, { numRuns: 25 });
+  await fc.assert(property, { numRuns: 25 });
 });
 
 const LONG: Site = {

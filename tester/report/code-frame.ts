@@ -121,11 +121,11 @@ function renderRows(
   const markedIndex = site.line - first;
   const [start, end] = findMarkerSpan(texts[markedIndex], site).map((offset) => ({
     line: site.line,
-    column: offset - indent + 1,
+    column: offset - indent,
   }));
-  // Pad the excerpt with empty lines, so that Babel prints the right line numbers.
-  const code = "\n".repeat(first - 1) + texts.map((text) => text.slice(indent)).join("\n");
-  const rows = codeFrameColumns(code, { start, end }, { linesAbove: markedIndex, linesBelow: last - site.line })
+  const code = texts.map((text) => text.slice(indent)).join("\n");
+  const excerpt = { startLine: first, linesAbove: markedIndex, linesBelow: last - site.line };
+  const rows = codeFrameColumns(code, { start, end }, excerpt)
     .split("\n")
     .map((row) => `  ${row}`);
   // Take out Babel's row of carets, so that `rows` and `texts` have the same indices.

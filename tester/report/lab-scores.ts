@@ -1,5 +1,4 @@
 /** Scores the lab parts of a student's test run by the course's rules. */
-import { groupBy } from "../base/group-by";
 import { sumBy } from "../base/sum";
 import { courseRules, hiddenTestPoints } from "../course/registry";
 import { scorePart, type NamedTestScore, type PartScore } from "../score/part-score";
@@ -52,7 +51,7 @@ export function scoreLabs(
   results: readonly (NamedTestScore & { lab: string })[],
   hiddenPoints: (lab: string) => number = hiddenTestPoints,
 ): LabScore[] {
-  return [...groupBy(results, ({ lab }) => lab)].map(([lab, labResults]) =>
+  return [...Map.groupBy(results, ({ lab }) => lab)].map(([lab, labResults]) =>
     scoreLab(lab, labResults, hiddenPoints(lab)),
   );
 }

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { unescape } from "html-escaper";
 import { anyText } from "../base/text/any-text.fixture";
 import { shown } from "../base/text/shown";
@@ -12,8 +12,8 @@ const texts = fc.oneof(
     .map((all) => all.join("")),
 );
 
-test("escaped text has no markup delimiters and decodes to its display form", () => {
-  fc.assert(
+test("escaped text has no markup delimiters and decodes to its display form", async () => {
+  await fc.assert(
     fc.property(texts, (text) => {
       expect(escape(text)).not.toMatch(/[<>"']/);
       expect(unescape(escape(text))).toBe(shown(text));
@@ -21,8 +21,8 @@ test("escaped text has no markup delimiters and decodes to its display form", ()
   );
 });
 
-test("embedded data can't break out of its script tag and round-trips unchanged", () => {
-  fc.assert(
+test("embedded data can't break out of its script tag and round-trips unchanged", async () => {
+  await fc.assert(
     fc.property(texts, (text) => {
       const page = renderDocument({ title: text, style: "", body: "", script: "run();", data: { text } });
       expect(page.match(/<\/script/gi)).toHaveLength(2);

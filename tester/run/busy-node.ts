@@ -2,7 +2,6 @@
  * Finds the server or client that makes a run slow, by flooding the network with RPCs or by spinning in a loop that
  * barely sleeps. The result only appears in the progress line, and changes no verdict.
  */
-import { groupBy } from "../base/group-by";
 import { STORM_PER_SECOND } from "../engine/cluster/budget";
 import { serverOf, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/event";
 
@@ -39,7 +38,7 @@ export function findBusyNode(events: readonly TraceEvent[]): BusyNode | undefine
     eventKind: TraceEvent["kind"],
     countMin: number,
   ): BusyNode | undefined => {
-    const byNode = groupBy(
+    const byNode = Map.groupBy(
       latest.filter((event) => event.kind === eventKind),
       serverOf,
     );

@@ -14,7 +14,6 @@ import {
   differenceBetween,
   hashesOf,
   onBusyMachine,
-  otherNode,
   traceOf,
   type RunEnvironment,
   type RunSet,
@@ -23,8 +22,7 @@ import {
 import { labPart } from "../course/registry";
 import { runOnce } from "./run-once";
 import { parseToken } from "../course/token";
-import { sampleOf, shareOf } from "../dev/sample.fixture";
-import { testIf } from "../dev/skip.fixture";
+import { shareOf } from "../dev/sample.fixture";
 
 const ELSEWHERE: RunEnvironment = {
   environment: { TZ: "Asia/Kolkata", LC_ALL: "tr_TR.UTF-8", LANG: "tr_TR.UTF-8", LANGUAGE: "tr" },
@@ -41,7 +39,7 @@ const GOSSIP: RunSet = {
 };
 
 /**
- * The reference solution covers elections, commits and recovery under other engines. every-scenario.slow.test.ts runs
+ * The reference solution covers elections, commits and recovery in a sandbox. every-scenario.slow.test.ts runs
  * it in the other environments.
  */
 const REFERENCE: RunSet = {
@@ -88,34 +86,15 @@ describe.each(runSets.map((runSet) => [runSet.impl, runSet] as const))("%s", (im
     expect(new Set(before.traces.values()).size).toBe(before.traces.size);
   });
 
-  // Skipped unless `npm run nodes` has installed these versions. determinism.long.test.ts covers the other sandboxes.
-  for (const major of sampleOf([26, 24, 22], runSet === GOSSIP ? 1 : 3)) {
-    const node = otherNode(major);
-    testIf(existsSync(node), "no such version of Node")(`Node ${major}, sandboxed`, () =>
-      expectTheSame({ node, sandbox: "auto", jobs: 1 }),
-    );
-  }
-
   test("traces match inside and outside jest, with or without a child process", async () => {
     const inJest = await traceInJest(impl, token);
     const others = [{}, { ...ELSEWHERE, isInProcess: true }];
     for (const other of others) expect(differenceBetween(inJest, await traceOf(impl, token, other))).toBeUndefined();
   });
 
-  if (runSet !== GOSSIP) {
-    // A replay skips the walks that would follow these runs in a test.
-    const node = otherNode(26);
-    testIf(existsSync(node), "no such version of Node").each(["2a", "2b"])(
-      "random faults of %s under Node 26",
-      async (lab) => {
-        const [here, there] = [{}, { node }].map((how) => traceOf(impl, `${lab}/random-faults/1`, how));
-        expect(differenceBetween(await here, await there)).toBeUndefined();
-      },
-    );
-    return;
-  }
-
   test("traces match in the best available sandbox", () => expectTheSame({ sandbox: "auto" }));
+  if (runSet !== GOSSIP) return;
+
   test("traces match in the process sandbox with one job, another time zone and locale, and a busy machine", () =>
     onBusyMachine(() => expectTheSame({ ...ELSEWHERE, jobs: 1, sandbox: "process" })));
 

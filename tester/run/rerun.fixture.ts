@@ -1,5 +1,5 @@
 /** Test helpers that repeat runs in different environments, which must not affect them. */
-import { BUILT, builtPath } from "../base/outputs";
+import { builtPath } from "../base/outputs";
 import { execFile, spawn } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { availableParallelism, loadavg, tmpdir } from "node:os";
@@ -10,8 +10,6 @@ import { codeCacheOptions } from "./sandbox/launch";
 
 /** The environment in which to execute the runs. */
 export interface RunEnvironment {
-  /** The Node executable. Defaults to the current one. */
-  node?: string;
   /** Extra environment variables. */
   environment?: Record<string, string>;
   /** The number of parallel child processes. */
@@ -46,7 +44,7 @@ const PRINTED_MAX_BYTES = 64 * 1_048_576;
 function runAndReadFile(
   option: string,
   args: readonly string[],
-  { node, environment, kit }: RunEnvironment,
+  { environment, kit }: RunEnvironment,
 ): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), "raftlab-"));
   const file = join(folder, "written");
@@ -54,7 +52,7 @@ function runAndReadFile(
   const settings = { cwd: kitRoot(), env: { ...process.env, ...environment }, maxBuffer: PRINTED_MAX_BYTES };
   return new Promise((resolve, reject) => {
     execFile(
-      node ?? process.execPath,
+      process.execPath,
       [...codeCacheOptions(root), join(root, builtPath("cli.js")), ...args, option, file],
       settings,
       (_, stdout, stderr) => {
@@ -112,9 +110,4 @@ export async function onBusyMachine<T>(work: () => Promise<T>): Promise<T> {
   } finally {
     for (const loop of loops) loop.kill("SIGKILL");
   }
-}
-
-/** Returns the path of the Node major version that `npm run nodes` installs. */
-export function otherNode(major: number): string {
-  return join(kitRoot(), BUILT, "nodes", `node${major}`, "bin", "node");
 }

@@ -1,5 +1,4 @@
 import { setImmediate } from "node:timers/promises";
-import { defer } from "../base/deferred";
 import type { Program } from "../engine/runtime/program";
 import { loadProgram } from "../submission/load";
 import { handleRequest } from "../extra-runs/handle-request";
@@ -131,7 +130,7 @@ test("a suite stops after the first result that matches endsAfter", async () => 
 });
 
 test("a run that ends after its suite reports no progress", async () => {
-  const late = defer<void>();
+  const late = Promise.withResolvers<void>();
   const runs: Promise<unknown>[] = [];
   const newRunner = (program: Program): Runner => {
     const run: Runner["run"] = async (request) => {

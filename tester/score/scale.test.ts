@@ -1,5 +1,5 @@
 /** The expected values come from docs/instructors/how-grades-work.md. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { FAMILIES, type Family } from "./families";
 import { canSkipAudits, scorePart, type NamedTestScore } from "./part-score";
 import { partRulesOf } from "./rules";
@@ -111,10 +111,10 @@ test("a test earns the share of its own runs that pass, and names its unsafe run
 test("the scale ignores the choice of credit", () =>
   expect(partRulesOf({ credit: "fraction", safetyCap: "scale" })).toEqual(SCALE));
 
-test("turning a test's failed run into a pass never lowers the score, and raises it before the rounding", () => {
+test("turning a test's failed run into a pass never lowers the score, and raises it before the rounding", async () => {
   const anyRuns = fc.array(fc.constantFrom<ScoredRun>(...Object.values(RUNS)), { maxLength: 23 });
   const anyFailure = fc.constantFrom<ScoredRun>(RUNS.slow, RUNS.unsafe);
-  fc.assert(
+  await fc.assert(
     fc.property(anyRuns, anyRuns, anyFailure, (own, other, failure) => {
       const [before, after] = [failure, RUNS.pass].map((run) => {
         const { earned, deductions } = scorePart([testOf(2, [run, ...own]), testOf(98, [RUNS.pass, ...other])], SCALE);

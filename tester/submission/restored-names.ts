@@ -2,7 +2,6 @@
  * Gives source files back the names that a browser, an editor or a platform changed, as in `raft (1).ts` or
  * `raft.ts.txt`.
  */
-import { groupBy } from "../base/group-by";
 import { foldName, showName } from "./file-name";
 import { findRelativeSpecifiers } from "./imports";
 import { readTextOrEmpty } from "./source-text";
@@ -32,7 +31,7 @@ export class RestoredNames implements Tree {
 
   list(folder: Path, max: number): TreeItem[] {
     const items = this.tree.list(folder, max);
-    const versions = groupBy(items, ({ name }) => foldName(originalName(name)));
+    const versions = Map.groupBy(items, ({ name }) => foldName(originalName(name)));
     let imports: string | undefined;
     const isImported = (name: string): boolean =>
       (imports ??= this.importsIn(folder, items)).includes(`./${name.replace(/\.ts$/, "")}`);

@@ -1,6 +1,5 @@
 import { gzipSync } from "node:zlib";
-import { Header, type HeaderData } from "tar/header";
-import { Pax } from "tar/pax";
+import { Header, Pax, type HeaderData } from "tar/core/raw";
 import { TarTree } from "./tar-tree";
 
 function record(path: string, text: string | Buffer = "", more: HeaderData = {}): Buffer {
@@ -10,7 +9,7 @@ function record(path: string, text: string | Buffer = "", more: HeaderData = {})
   return bytes;
 }
 
-function treeOf(...parts: Buffer[]): TarTree {
+function treeOf(...parts: Uint8Array[]): TarTree {
   const bytes = Buffer.concat(parts);
   return new TarTree({
     size: bytes.length,

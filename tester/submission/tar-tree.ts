@@ -5,8 +5,7 @@
  * It uses the package `tar`, because nanotar ignores checksums and ustar's path prefix, and cuts a pax path at its
  * first space.
  */
-import { Header } from "tar/header";
-import { Pax } from "tar/pax";
+import { Header, Pax } from "tar/core/raw";
 import { decodeText } from "../base/text/decode";
 import { ArchiveIndex, splitPath } from "./archive-index";
 import { FILE_BYTES_MAX } from "./source-text";

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { zipSync, type Zippable } from "fflate";
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -95,9 +95,9 @@ function asZip(tree: ReadonlyMap<string, Uint8Array | string>): Buffer {
   return Buffer.from(zipSync(Object.fromEntries(contents) as Zippable));
 }
 
-test("a zip and a folder of the same content are the same submission", () => {
+test("a zip and a folder of the same content are the same submission", async () => {
   const seen = { taken: 0, starters: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(anyTree, (tree) => {
       const folder = asFolder(tree);
       const submission = collectZip(asZip(tree));
@@ -385,8 +385,8 @@ describe("broken ones", () => {
     ],
   ])("%s: gives an error message", (_, bytes, sentence) => expect(problemOf(bytes)).toBe(sentence));
 
-  test("random corruption gives an error message or the original text, never an exception", () => {
-    fc.assert(
+  test("random corruption gives an error message or the original text, never an exception", async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.nat(zip.length - 1), fc.nat(255)), { maxLength: 4 }),
         fc.nat(30),

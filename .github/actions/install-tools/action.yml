@@ -4,16 +4,6 @@ description: Installs the programs without which tests are skipped. The runner c
 runs:
   using: composite
   steps:
-    # `npm run nodes` finds these in the runner's cache. The last one comes first on the PATH.
-    - uses: actions/setup-node@v5
-      with:
-        node-version: 20
-    - uses: actions/setup-node@v5
-      with:
-        node-version: 22
-    - uses: actions/setup-node@v5
-      with:
-        node-version: 26
     - uses: actions/setup-node@v5
       with:
         node-version-file: .nvmrc
@@ -23,11 +13,10 @@ runs:
         go-version-file: .go-version
         # The kit has no Go module at its root, and depends on none.
         cache: false
-    - name: Install the strict sandbox, Redis and the other versions of Node
+    - name: Install the strict sandbox and Redis
       shell: bash
       # Ubuntu lets programs make namespaces of their own only where it's told to.
       run: |
         sudo apt-get update
         sudo apt-get install --yes bubblewrap redis-server
         sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-        npm run nodes

@@ -4,7 +4,7 @@
 # In the kit's folder: docker build --file docs/instructors/recipes/Dockerfile --tag raftlab .
 # Grade a class: RAFTLAB_SALT=$(cat salt.txt) docker run --rm --network none --env RAFTLAB_SALT \
 #   --volume "$PWD/..:/work" raftlab grade /work/class --out /work/grades
-FROM node:24-bookworm-slim
+FROM node:26-bookworm-slim
 
 RUN apt-get update \
   && apt-get install --yes --no-install-recommends bubblewrap ca-certificates curl gh git make python3 unzip util-linux \

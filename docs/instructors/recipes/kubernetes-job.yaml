@@ -23,7 +23,7 @@ spec:
       automountServiceAccountToken: false
       containers:
         - name: grade
-          image: node:24-bookworm
+          image: node:26-bookworm
           workingDir: /course
           env:
             - name: SHARDS

@@ -9,8 +9,8 @@ import { parseToken } from "../../../tester/course/token";
 import { Randomness } from "../../../tester/engine/sim/random";
 import { PUBLIC_SEEDS } from "../../../tester/extra-runs/search/shrink/shrinker";
 import { GradedClass, SANDBOX } from "./graded-class";
-import { chacha8 } from "@noble/ciphers/chacha";
-import { hexToBytes } from "@noble/hashes/utils";
+import { chacha8 } from "@noble/ciphers/chacha.js";
+import { hexToBytes } from "@noble/hashes/utils.js";
 
 const all = new GradedClass();
 afterAll(() => all.remove());

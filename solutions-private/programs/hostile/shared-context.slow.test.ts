@@ -1,16 +1,11 @@
 /** Tests that a program neither gains nor loses by behaving differently in a shared context. */
 import { QUICK_FOLLOW_UPS } from "../../../tester/run/child/child-messages";
 import { withPool } from "../../../tester/run/child/with-pool";
-import { existsSync } from "node:fs";
-import { spawnSync } from "node:child_process";
-import { join } from "node:path";
-import { kitRoot } from "../../../tester/base/kit-root";
 import { findScenario } from "../../../tester/course/registry";
 import { runUnit } from "../../../tester/grade/execute/unit";
 import { WaitingChildren } from "../../../tester/grade/execute/waiting-children";
 import { UNCONFINED } from "../../../tester/run/sandbox/sandbox";
 import { buildProgram } from "../build";
-import { testIf } from "../../../tester/dev/skip.fixture";
 
 const atTop = (code: string) => ({ find: "export class Raft {", replace: `${code}\nexport class Raft {` });
 
@@ -68,19 +63,4 @@ test("a program that fails less often in shared realms, and in another way, gain
   const moody = (isOther: string): string =>
     `const chance = ${isOther} ? 0.15 : 0.3;\nif (Math.random() < chance) throw new Error("a bad day: " + chance);`;
   expect(await gradeWith(moody("Object.isFrozen(Object)"))).toEqual(await gradeWith(moody("Object.isFrozen({})")));
-});
-
-// shared-realms.slow.test.ts already runs on this Node.
-describe.each([24, 26].filter((major) => major !== parseInt(process.versions.node)))("on Node %i", (major) => {
-  const node = join(kitRoot(), ".raftlab", "nodes", `node${major}`, "bin", "node");
-
-  testIf(existsSync(node), "no such version of Node")(
-    "a Raft that never saves finds no place to stash its state",
-    () => {
-      const jest = ["node_modules/jest/bin/jest.js"];
-      const suite = [join(__dirname, "shared-realms.slow.test.ts"), "--testNamePattern=stashes"];
-      const { status, stderr } = spawnSync(node, [...jest, ...suite], { cwd: kitRoot(), encoding: "utf8" });
-      expect([status, stderr]).toEqual([0, expect.stringMatching(/ 1[0-9] passed/)]);
-    },
-  );
 });

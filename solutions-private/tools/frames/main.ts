@@ -1,7 +1,6 @@
 /** `npm run tools -- frames`: measures how often the code frames of a failure show the mistake. */
 import { readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { groupBy } from "../../../tester/base/group-by";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { writeWholeFile } from "../../../tester/base/whole-file";
 import { EXIT } from "../../../tester/run/outcome";
@@ -21,7 +20,7 @@ export interface FramesOptions {
 function table(heading: string, scored: readonly Scored[], keyOf: (each: Scored) => string): string[] {
   const row = (name: string, cells: readonly (string | number)[]): string =>
     name.padEnd(40) + cells.map((cell) => String(cell).padStart(9)).join("");
-  const rows = [...groupBy(scored, keyOf)].map(([name, group]) => {
+  const rows = [...Map.groupBy(scored, keyOf)].map(([name, group]) => {
     const counts = VERDICTS.map((verdict) => group.filter((each) => each.verdict === verdict).length);
     return row(name, [...counts, `${Math.round((100 * counts[0]) / group.length)} %`]);
   });
@@ -46,7 +45,9 @@ export async function measureFrames(
     return scored ?? [];
   };
   const scored = (await runCampaign(folders.flatMap(mistakesIn), measure, { jobs })).flat();
-  const losses = [...groupBy(needed, String)].map(([name, { length }]) => name.padEnd(40) + String(length).padStart(9));
+  const losses = [...Map.groupBy(needed, String)].map(
+    ([name, { length }]) => name.padEnd(40) + String(length).padStart(9),
+  );
   say(
     ...table("first rule, fact or law", scored, ({ lead }) => lead),
     ...(patterns ? ["", "right frames that need a pattern", ...losses.sort()] : []),

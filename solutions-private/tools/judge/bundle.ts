@@ -8,7 +8,7 @@ import { withLabs } from "../../../tester/build/course-sources/lab-list";
 /** The bundle's path in Stryker's copy of the kit. */
 export const BUNDLE = ".raftlab/judge-suites.js";
 
-const FOR_NODE = { bundle: true, platform: "node", packages: "external", target: "node20", logLevel: "error" } as const;
+const FOR_NODE = { bundle: true, platform: "node", packages: "external", target: "node26", logLevel: "error" } as const;
 
 /** Gives each suite the `__dirname` of its source file. */
 const ownFolders: Plugin = {

@@ -1,10 +1,9 @@
 #!/usr/bin/env bash
-# wine.sh MAJOR ARGS...: runs `node ARGS` with that major version of Node for Windows, under Wine on Debian or Ubuntu.
+# wine.sh ARGS...: runs `node ARGS` with the Node of .nvmrc for Windows, under Wine on Debian or Ubuntu.
 # It keeps Wine's drive and Node in .raftlab/windows, and adds the Windows builds of native packages to node_modules.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
-major=$1
-shift
+major=$(cat .nvmrc)
 
 home=$PWD/.raftlab/windows
 # Wine reads the names of files in the encoding of the locale.

@@ -1,6 +1,5 @@
 /** Plans a campaign: series of samples for buggy programs, correct programs, fakes, the points and the walks. */
 import { walkEventsOf } from "../../../tester/course/scenario";
-import { groupBy } from "../../../tester/base/group-by";
 import { sha256 } from "../../../tester/base/platform/sha256";
 import { tokensOf } from "../../../tester/build/code-hash";
 import { findScenario } from "../../../tester/course/registry";
@@ -37,13 +36,13 @@ export const BANK_SIZE: Evidence["bank"] = {
 
 function partsOf(variant: Variant): CorrectPart[] {
   const all = ownRunsOf(variant, 1).map(({ lab, scenario }) => findScenario(lab, scenario)!);
-  return [...groupBy(all, ({ lab }) => lab)].map(([lab, tests]) => ({ ...variant, lab, tests }));
+  return [...Map.groupBy(all, ({ lab }) => lab)].map(([lab, tests]) => ({ ...variant, lab, tests }));
 }
 
 /** Returns the lab parts of all correct programs. One of each comes first, so that a short campaign omits none. */
 export function correctParts(): CorrectPart[] {
   const all = shuffled(variants.flatMap(partsOf), (part) => `${nameOf(part)} ${part.lab}`);
-  const firsts = [...groupBy(all, ({ lab }) => lab).values()].map(([first]) => first);
+  const firsts = [...Map.groupBy(all, ({ lab }) => lab).values()].map(([first]) => first);
   return [...new Set([...firsts, ...all])];
 }
 

@@ -3,7 +3,6 @@
  * tie.
  */
 import { createHash } from "node:crypto";
-import { groupBy } from "../../../tester/base/group-by";
 import { courseRules, labPart, scenariosOf } from "../../../tester/course/registry";
 import type { Scenario } from "../../../tester/course/scenario";
 import { planLabs, suiteOptionsOf } from "../../../tester/grade/plan";
@@ -130,7 +129,7 @@ export async function sampleFixes(pair: Pair, context: CampaignContext): Promise
 export function figuresOf(samples: readonly PointsSample[]): Omit<PointsEvidence, keyof Origin> {
   const programs = samples.flatMap(({ scores }) => (scores === undefined ? [] : [scores]));
   const gains = samples.flatMap((sample) => sample.gains ?? []);
-  const ties = groupBy(programs, ([first]) => first);
+  const ties = Map.groupBy(programs, ([first]) => first);
   return {
     programs: programs.length,
     steady: programs.filter((scores) => Math.max(...scores) - Math.min(...scores) <= STEADY_POINTS).length,

@@ -3,8 +3,7 @@
  * a child gets it as an option: `node --require=cached-start.js PROGRAM`.
  *
  * A startup snapshot would save up to 60 % of a type check. But it takes 3 s to build, which each of Gradescope's
- * containers would pay, and Node doesn't support all the modules that the checker uses. Reconsider this file when the
- * kit needs Node 22, which has `module.enableCompileCache`.
+ * containers would pay, and Node doesn't support all the modules that the checker uses.
  */
 import { basename, dirname, join } from "node:path";
 import { isMainThread } from "node:worker_threads";

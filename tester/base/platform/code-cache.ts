@@ -1,7 +1,6 @@
 /**
  * Caches V8's compiled code for a program's modules, so that the next start doesn't have to compile them. Node's
- * built-in cache requires version 22 or later, and is written at exit, which is too late for a process that runs a
- * submission.
+ * built-in cache is written at exit, which is too late for a process that runs a submission.
  */
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";

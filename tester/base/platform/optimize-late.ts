@@ -3,8 +3,7 @@ import { setFlagsFromString } from "node:v8";
 
 /** V8's options change between versions, so these are only for the versions of Node on which they are tested. */
 const OPTIONS_BY_NODE: Readonly<Record<number, string[] | undefined>> = {
-  20: ["--interrupt-budget=1000000"],
-  24: ["--invocation-count-for-maglev=2000", "--invocation-count-for-turbofan=40000"],
+  26: ["--invocation-count-for-maglev=2000", "--invocation-count-for-turbofan=40000"],
 };
 
 /** Without these, V8 spends up to a third of such a process's CPU time on optimizing. */

@@ -23,7 +23,7 @@ export const EXPOSE_STACK_WRITER = "--expose-internals";
 
 const INTERNALS = "internal/test/binding";
 
-/** The Node internals that this file uses. They are unchanged from Node 20 to 26. */
+/** The Node internals that this file uses. */
 interface NodeInternals {
   internalBinding(name: "errors"): { setPrepareStackTraceCallback(writer: StackWriter): void };
 }

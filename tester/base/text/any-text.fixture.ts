@@ -1,5 +1,5 @@
 /** Generates arbitrary Unicode strings for property tests. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 const SURROGATES_FROM = 0xd800;
 const SURROGATES = 0x800;

@@ -1,5 +1,4 @@
 /** Decodes the bytes of a user's file. It uses no Node APIs, so it also runs in a browser. */
-// @ts-expect-error -- the package is an ES module, which esbuild turns into CommonJS with this file
 import { getBOMEncoding, TextDecoder } from "@exodus/bytes/encoding-lite.js";
 
 type Encoding = "utf-8" | "utf-16le" | "utf-16be" | "windows-1252";

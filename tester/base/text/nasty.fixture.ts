@@ -1,5 +1,5 @@
 /** Strings that tend to break output formats, for tests. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { anyText } from "./any-text.fixture";
 
 /** A marker that untrusted text puts at the start of a line, so that tests can check the line's indentation. */

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { escapeDeep } from "./displayed";
 import { anyNasty, leastIndent, NASTY, findControlSequences } from "./nasty.fixture";
 import { cutShown, HANGING, line, splitShown, paragraph, shown, shownLine, shownLines } from "./shown";
@@ -28,8 +28,8 @@ test.each(["S0 threw TypeError: x is not a function", "שלום", "مرحبا", 
   (text) => expect([shown(text), shownLine(text), shownLines(text)]).toEqual([text, text, text]),
 );
 
-test("control and invisible characters are always escaped, and continuation lines are indented", () => {
-  fc.assert(
+test("control and invisible characters are always escaped, and continuation lines are indented", async () => {
+  await fc.assert(
     fc.property(anyNasty, (text) => {
       for (const output of [shown(text), shownLine(text), shownLines(text)])
         expect(findControlSequences(output)).toEqual([]);
@@ -40,8 +40,8 @@ test("control and invisible characters are always escaped, and continuation line
   );
 });
 
-test("escaping is idempotent", () => {
-  fc.assert(
+test("escaping is idempotent", async () => {
+  await fc.assert(
     fc.property(anyNasty, (text) => {
       expect(shown(shown(text))).toBe(shown(text));
       expect(shownLine(shownLine(text))).toBe(shownLine(text));
@@ -51,16 +51,16 @@ test("escaping is idempotent", () => {
   );
 });
 
-test("escaped JSON parses to the same value", () => {
-  fc.assert(
+test("escaped JSON parses to the same value", async () => {
+  await fc.assert(
     fc.property(anyNasty, (text) =>
       expect(JSON.parse(shown(JSON.stringify({ [text]: text })))).toEqual({ [text]: text }),
     ),
   );
 });
 
-test("truncation doesn't split a surrogate pair", () => {
-  fc.assert(
+test("truncation doesn't split a surrogate pair", async () => {
+  await fc.assert(
     fc.property(anyNasty, fc.integer({ min: 2, max: 9 }), (text, width) => {
       const cut = cutShown(shown(`${text}👍👍👍`), width);
       expect(cut).not.toMatch(/\p{Cs}/u);

@@ -1,7 +1,7 @@
 # The grader for Classroom 50 and PrairieLearn. It has no hidden tests, so the image may be public.
 #
 #   docker build --tag YOUR-REGISTRY/raftlab .
-FROM node:24-bookworm-slim
+FROM node:26-bookworm-slim
 
 # Classroom 50 runs its whole job in this image, with curl, git, gh and python3.
 RUN apt-get update \

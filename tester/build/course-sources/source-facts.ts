@@ -1,6 +1,5 @@
 /** Reads from a source file's syntax tree what the build must know about it. */
 import type { AnyNode, CallExpression, ImportDeclaration, VariableDeclarator } from "acorn";
-import { groupBy } from "../../base/group-by";
 import type { ParsedSource } from "./parse-sources";
 
 /** Plain data, so that it can be stored. Paths are as the file writes them. */
@@ -91,7 +90,7 @@ function aliasesOf(nodes: readonly AnyNode[], names: readonly string[]): string[
 /** The tree has two nodes for a shorthand such as `{ name }`, so this counts places. */
 function countNames(nodes: readonly AnyNode[]): Record<string, number> {
   const identifiers = nodes.filter((node) => node.type === "Identifier");
-  const byName = [...groupBy(identifiers, ({ name }) => name)];
+  const byName = [...Map.groupBy(identifiers, ({ name }) => name)];
   return Object.fromEntries(byName.map(([name, uses]) => [name, new Set(uses.map(({ start }) => start)).size]));
 }
 

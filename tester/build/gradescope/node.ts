@@ -4,12 +4,12 @@
  */
 
 /** A release of the major version in `.nvmrc`. */
-export const BUNDLED_NODE = "24.19.0";
+export const BUNDLED_NODE = "26.15.1";
 
 /** The hashes of the `.tar.gz` archives for Linux, from the list SHASUMS in that release's announcement. */
 const SHA256_BY_CPU = {
-  arm64: "d28c8a5bf0a808f0ed434a1dce8c54ae98f0371c0bd86ac58abc613f73e6643f",
-  x64: "f625d97cd707df4ff96254916fbc5ff014f09c09effe5a1e0ca8f6d41a8789d4",
+  arm64: "445cbe20f8dd106dabd470c81bcb0f7758684dac81dc2b68dffcb8af6de927b5",
+  x64: "1866b4e5a0116e006cdffd40c32980429760613406df18fa5e8900efd0a662cd",
 };
 
 /** The bundle's files that pin Node, by name. `sha256sum --check` reads the second. */

@@ -8,16 +8,19 @@ cd "$kit"
 # The user that runs a submission must not be able to read the salt.
 if [ -f salt ]; then chmod 600 salt; fi
 
+# install_package NAME [NAME_FOR_DNF]
 install_package() {
   if command -v apt-get > /dev/null; then
     apt-get update -qq
     DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$1" ca-certificates > /dev/null
   else
-    dnf install -y -q "$1"
+    dnf install -y -q "${2:-$1}"
   fi
 }
 
 command -v curl > /dev/null || install_package curl
+# Node needs this library, which a small image lacks.
+/sbin/ldconfig -p | grep -F libatomic.so.1 > /dev/null || install_package libatomic1 libatomic
 
 if grep -qx strict options; then
   command -v bwrap > /dev/null || install_package bubblewrap

@@ -17,7 +17,6 @@ import { dialects as all } from "../../protocols/protocols";
 import type { Dialect } from "../../protocols/raft/dialects/dialect";
 import { EXIT } from "../../run/outcome";
 import { printData } from "../say";
-import { groupBy } from "../../base/group-by";
 import { UsageError } from "../../base/usage-error";
 import { printer } from "./grade/printer";
 
@@ -54,7 +53,7 @@ export function dialects({ roster: file, salt, among }: DialectsOptions): number
   const { students } = roster;
   const copiedColumns = [...teamColumnsOf(roster), ...roster.unreadTimes];
   const head = ["name", "id", "login", "section", "extension", "dialect", "rule"];
-  const teams = groupBy(students, ({ team }) => teamKey(team));
+  const teams = Map.groupBy(students, ({ team }) => teamKey(team));
   const rows = students.map((student, i) => {
     const { name, id, login, section, team, extension } = student;
     // The grader uses one dialect for a team's submission: that of its first member.

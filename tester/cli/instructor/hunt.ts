@@ -11,7 +11,6 @@ import { defaultProtocol } from "../../course/registry";
 import { chooseJobs } from "../../run/jobs";
 import { runBank } from "./mutants";
 import { checkFolderIsUsable } from "../../base/written-folder";
-import { groupBy } from "../../base/group-by";
 import { UsageError } from "../../base/usage-error";
 import { printer } from "./grade/printer";
 
@@ -66,7 +65,7 @@ function studentsFrom({ roster, names = "" }: HuntOptions): readonly Student[] {
   if ((roster === undefined) === (typed.size === 0))
     throw new UsageError("List the students with either --roster class.csv or --names ada,grace.");
   const { students } = loadRoster(roster, {}, printer) ?? new Roster(["login", ...typed].join("\n"));
-  const [duplicate] = [...groupBy(students, studentKey)].find(([, same]) => same.length > 1) ?? [];
+  const [duplicate] = [...Map.groupBy(students, studentKey)].find(([, same]) => same.length > 1) ?? [];
   if (duplicate === undefined) return students;
   throw new UsageError(`Two students are named ${duplicate}. Add a "login" or "id" column to the roster.`);
 }

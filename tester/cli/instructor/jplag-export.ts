@@ -4,7 +4,6 @@ import { languageOfFiles, studentsFiles } from "../../submission/languages";
 import { showName } from "../../submission/file-name";
 import { collectSubmission, type SubmittedFile } from "../../grade/candidate/submission";
 import { listSubmissions } from "../../grade/intake/handed-in";
-import { groupBy } from "../../base/group-by";
 import { kitRoot } from "../../base/kit-root";
 import { inScratchFolder } from "../../base/platform/scratch-folder";
 import { keepOutOfGit, makePrivateFolder } from "../../base/private-files";
@@ -63,7 +62,7 @@ export async function jplagExport(submissions: string, out: string, options: { f
   const all = await inScratchFolder((scratch) => collectReadableSubmissions(submissions, scratch));
   if (all.length < 2)
     throw new UsageError(`${submissions} has fewer than two readable submissions, so there is nothing to compare.`);
-  const languages = groupBy(all, ({ language }) => language);
+  const languages = Map.groupBy(all, ({ language }) => language);
   // Each command compares one language, so a mixed class gets a folder for each.
   const suffixOf = (language: string): string =>
     languages.size === 1 || language === TYPESCRIPT ? "" : `-${language}`;

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { sumBy } from "../../base/sum";
 import { sha256 } from "../../base/platform/sha256";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Course } from "../../course/course";
 import type { LabPart } from "../../course/lab-part";
 import type { FormatName } from "../../grade/formats/formats";

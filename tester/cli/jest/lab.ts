@@ -14,7 +14,6 @@ import { withSourceFrames } from "../../report/terminal/source-stack";
 import { renderProblems } from "../../report/problems";
 import { describeTest } from "../../report/test-note";
 import type { Problem, ScenarioResult } from "../../run/result";
-import { defer } from "../../base/deferred";
 import { shown as escapeText } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import { labOptions, type LabOptions } from "./lab-options";
@@ -38,11 +37,11 @@ const SILENT = { warnings() {}, progress() {}, early() {}, endPart() {}, reportS
  * results.
  */
 class LabRun {
-  private readonly answers = new Map<string, ReturnType<typeof defer<TestAnswer>>>();
+  private readonly answers = new Map<string, PromiseWithResolvers<TestAnswer>>();
   readonly ended: Promise<void>;
 
   constructor(private readonly labOptions: LabOptions) {
-    for (const { name } of labOptions.scenarios) this.answers.set(name, defer());
+    for (const { name } of labOptions.scenarios) this.answers.set(name, Promise.withResolvers());
     // Every promise must be settled no matter what goes wrong, or jest would hang.
     this.ended = this.run().finally(() => this.settleAll({ fault: "this test was not run" }));
   }

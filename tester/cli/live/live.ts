@@ -1,7 +1,6 @@
 /** `raftlab live`: runs the submission as real processes until Ctrl-C. */
 import { withoutColors } from "../../base/text/colors";
 import { counted } from "../../base/text/counted";
-import { defer } from "../../base/deferred";
 import { line, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import type { LawResult } from "../../laws/violation";
@@ -54,7 +53,7 @@ export async function live(options: LiveCommandOptions): Promise<number> {
   const remote = await connectRemoteServers(options, data, program);
   let isOver = false;
   // Resolves with the error of the `todo` that a server reached, or with undefined on Ctrl-C.
-  const { promise, resolve: end } = defer<Thrown | undefined>();
+  const { promise, resolve: end } = Promise.withResolvers<Thrown | undefined>();
   const ended = promise.finally(() => (isOver = true));
   interruptSignal().addEventListener("abort", () => end(undefined));
   const paint = paintOfOutput();

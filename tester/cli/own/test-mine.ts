@@ -3,7 +3,6 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
-import { groupBy } from "../../base/group-by";
 import { line } from "../../base/text/shown";
 import { packageFolder } from "../../base/packages";
 import { projectRoot } from "../../base/kit-root";
@@ -35,7 +34,7 @@ async function testScenarios(
   options: OwnTestOptions,
   test: RunByNames,
 ): Promise<number[]> {
-  const byProtocol = groupBy(scenarios, ({ labProtocol }) => labProtocol);
+  const byProtocol = Map.groupBy(scenarios, ({ labProtocol }) => labProtocol);
   if (byProtocol.size > 1 && options.json !== undefined)
     throw new UsageError(
       `--json supports only one protocol, but your scenarios use ${[...byProtocol.keys()].join(" and ")}.`,

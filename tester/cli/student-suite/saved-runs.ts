@@ -4,7 +4,6 @@
  */
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { groupBy } from "../../base/group-by";
 import { ignoreMachineErrors } from "../../base/machine-error";
 import { sha256 } from "../../base/platform/sha256";
 import { readText } from "../../base/read-text";
@@ -59,7 +58,7 @@ function readRuns(impl: string): RunName[] {
 }
 
 function writeRuns(impl: string, runs: readonly RunName[]): void {
-  const groups = groupBy(runs, (run) => `${run.lab} ${isCounterexampleRun(run)}`);
+  const groups = Map.groupBy(runs, (run) => `${run.lab} ${isCounterexampleRun(run)}`);
   const newest = [...groups.values()].flatMap((group) => group.slice(0, RUNS_MAX));
   ignoreMachineErrors(() => writeWholeFile(savedRunsFileOf(impl), newest.map(tokenOf).join("\n")));
 }

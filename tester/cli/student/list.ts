@@ -7,7 +7,6 @@ import { chooseScenarios, fullName, type ListedScenario } from "../../course/cho
 import { endsAtGoals, seedCountOf, type Tier } from "../../course/tiers";
 import { isInEdition, editionLabNumbers } from "../../course/editions";
 import { alignRight, joinShown, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
-import { groupBy } from "../../base/group-by";
 import { checkLabsSupported, detectEdition } from "../course-numbers";
 import { say, sayWrapped, widthOfOutput } from "../say";
 import { checkExists } from "../submission";
@@ -52,7 +51,7 @@ export function list(selectors: readonly string[], { impl = DEFAULT_IMPL }: { im
   const all = edition === undefined ? labNames() : allLabsAbout(defaultProtocol());
   const chosen = chooseScenarios(selectors.length === 0 ? all.filter((lab) => isInEdition(edition, lab)) : selectors);
   const width = widthOfOutput();
-  for (const [i, [lab, labTests]] of [...groupBy(chosen, (each) => each.lab)].entries()) {
+  for (const [i, [lab, labTests]] of [...Map.groupBy(chosen, (each) => each.lab)].entries()) {
     if (i > 0) say(line``);
     if (edition !== undefined) say(labTitle(lab, editionLabNumbers(edition)));
     const isWhole = scenariosOf(lab).every((each) => labTests.includes(each));

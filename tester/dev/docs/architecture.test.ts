@@ -1,7 +1,6 @@
 /** Keeps the paths in architecture.md, and the names of the folders, true to the code. */
 import { readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { groupBy } from "../../base/group-by";
 import { kitRoot } from "../../base/kit-root";
 import { buildImportGraph } from "../import-rules";
 
@@ -42,6 +41,6 @@ test("no two folders of different jobs share a name", () => {
   const folders = new Set(
     [...imports.keys()].filter((file) => file.startsWith("tester/")).map((file) => dirname(file)),
   );
-  const shared = [...groupBy([...folders], (folder) => basename(folder))].filter(([, all]) => all.length > 1);
+  const shared = [...Map.groupBy([...folders], (folder) => basename(folder))].filter(([, all]) => all.length > 1);
   expect(shared.filter(([name]) => ![...SAME_JOB, ...SUBJECTS].includes(name))).toEqual([]);
 });

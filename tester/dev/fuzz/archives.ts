@@ -1,7 +1,7 @@
 /** Fuzzes how `raftlab grade` reads submissions: folders and zips with odd names, links and damage. */
 import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { zipSync, type Zippable } from "fflate";
 import { say } from "../../cli/say";
 import { stageSubmission, readStagedFiles } from "../../grade/candidate/stage";

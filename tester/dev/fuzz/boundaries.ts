@@ -3,7 +3,7 @@
  * cases from a seed.
  */
 import { createHash } from "node:crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { archives } from "./archives";
 import type { Boundary } from "./boundary";
 import { commands } from "./commands";
@@ -13,6 +13,7 @@ import { histories } from "./histories";
 import { journals } from "./journals";
 import { sources, submissions } from "./submissions";
 import { tokens } from "./tokens";
+import { draw } from "../draw.fixture";
 
 /** The boundaries. The cast is safe because a boundary receives only the cases that it generated. */
 export const BOUNDARIES = [
@@ -55,6 +56,6 @@ export class CaseGenerator {
 
   case(number: number): GeneratedCase {
     const seed = createHash("sha256").update(`${this.seed}/${number}`).digest().readInt32LE();
-    return fc.sample(this.anyCase, { seed, numRuns: 1 })[0];
+    return draw(this.anyCase, { seed, numRuns: 1 })[0];
   }
 }

@@ -4,7 +4,7 @@
  * different output when it is repeated.
  */
 import { basename } from "node:path";
-import type fc from "fast-check";
+import type * as fc from "fast-check";
 import { reportError } from "../../cli/ending";
 import { inScratchFolder } from "../../base/platform/scratch-folder";
 import { EXIT } from "../../run/outcome";

@@ -1,7 +1,7 @@
 /** Fuzzes command lines in an empty folder, with unknown options and invalid values. */
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { printData } from "../../cli/say";
 import { kitRoot } from "../../base/kit-root";
 import { EXIT } from "../../run/outcome";

@@ -2,7 +2,7 @@
  * Fuzzes the effects (sends, saves, timers and so on) that a server's sandbox returns to the tester, as if a submission
  * forged effects or corrupted the real ones.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Mailbox } from "../../engine/runtime/mailbox";
 import type { Realm } from "../../engine/runtime/realm";
 import type { WireField } from "../../engine/runtime/wire";

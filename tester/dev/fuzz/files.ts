@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { readExpected } from "../../cli/student/failure/expect";
 import { formatClassFiles } from "../../grade/formats/class-files";
 import { formatContextFromPlan, FORMAT_NAMES } from "../../grade/formats/formats";

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { BOUNDARIES, CaseGenerator } from "./boundaries";
 import { judge, type Boundary } from "./boundary";
 import { CASES_FD, CaseProcess } from "./case-process";

@@ -1,7 +1,7 @@
 /** Fuzzes `raftlab check-history` with EDN, Jepsen logs and the kit's own traces. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { checkHistory } from "../../cli/student/check-history";
 import type { Boundary } from "./boundary";
 import { anyEdits, mangle, type TextEdit } from "./mangle";

@@ -3,7 +3,7 @@
  */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { say } from "../../cli/say";
 import { openSearchJournal } from "../../extra-runs/search/journal";
 import { GradeJournal, type JournalExpectations } from "../../grade/execute/journal";

@@ -1,5 +1,5 @@
 /** Corrupts text in the ways that a buggy editor, a bad connection or an attacker might. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { NASTY } from "../../base/text/nasty.fixture";
 
 const UNITS = { character: /[^]/uy, token: /\w+|\s+|[^\w\s]/uy, line: /[^\n]*\n?/y } as const;

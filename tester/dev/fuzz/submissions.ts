@@ -1,7 +1,7 @@
 /** Fuzzes the compiler with corrupted submissions, and also runs a few of them. */
 import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { print } from "../../cli/say";
 import { stageSubmission } from "../../grade/candidate/stage";
 import { kitRoot } from "../../base/kit-root";

@@ -2,7 +2,7 @@
  * Fuzzes tokens, the texts that replay a run, such as `2a/initial-election/7+x0.3`: mistyped, truncated by a terminal,
  * or with edits that the shrinker would never produce.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { chooseRun } from "../../cli/choose";
 import type { Boundary } from "./boundary";
 import { anyEdits, mangle } from "./mangle";

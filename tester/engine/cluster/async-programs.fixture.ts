@@ -2,7 +2,7 @@
  * Random programs that nest every way to run code later, and an interpreter that runs them in a realm or in Node
  * itself.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 export interface ProgramStep {
   verb: string;

@@ -5,7 +5,7 @@
  * real Node. Comparing two orders directly would fail on a busy machine.
  */
 import { execFileSync } from "node:child_process";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { reliable } from "../net/profile";
 import { programOf, raftWith } from "../runtime/lone-server.fixture";
 import type { Bootable } from "../runtime/mailbox";
@@ -15,6 +15,7 @@ import { Edits } from "../trace/edits";
 import { anyProgram, INTERPRETER, type ProgramStep } from "./async-programs.fixture";
 import { ClusterEngine } from "./cluster";
 import { forbiddenIn, type HistoryLine } from "./node-order.fixture";
+import { draw } from "../../dev/draw.fixture";
 
 const IN_REALM = `handlers = [];
   requestVote(number) { this.handlers[number - 1](); }
@@ -94,7 +95,7 @@ async function simulateRun(
 test("generated programs show no order that Node forbids, even with pauses and early timers", async () => {
   const loaded = new LoadedProgram(await programOf({ "raft.ts": raftWith(IN_REALM, INTERPRETER) }));
   let entries = 0;
-  const followsNode = fc.asyncProperty(anyProgram, anySchedule, async (program, schedule) => {
+  const followsNode = fc.property(anyProgram, anySchedule, async (program, schedule) => {
     const history = await simulateRun(loaded, program, schedule);
     entries += history.length;
     expect(forbiddenIn(history)).toBeUndefined();
@@ -104,7 +105,7 @@ test("generated programs show no order that Node forbids, even with pauses and e
 });
 
 test("the rules allow what Node itself does", () => {
-  const histories = inNode(fc.sample(anyProgram, { numRuns: 200, seed: 2 }));
+  const histories = inNode(draw(anyProgram, { numRuns: 200, seed: 2 }));
   expect(histories.flat().length).toBeGreaterThan(1_000);
   expect(histories.filter(forbiddenIn).map((history) => [forbiddenIn(history), history.join(" ")])).toEqual([]);
 });

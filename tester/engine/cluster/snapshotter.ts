@@ -1,5 +1,5 @@
-import { blake3 } from "@noble/hashes/blake3";
-import { bytesToHex } from "@noble/hashes/utils";
+import { blake3 } from "@noble/hashes/blake3.js";
+import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 import type { Randomness } from "../sim/random";
 import type { EventOf, JsonText, NodeId } from "../trace/event";
 import type { Server } from "./server";
@@ -135,5 +135,5 @@ function padWithCopies(text: string, bytes: number): string {
 
 /** Returns an 8-digit hex digest, which is enough to distinguish the prefixes of one run's log. */
 function digestOf(text: string): string {
-  return bytesToHex(blake3(text, { dkLen: 4 }));
+  return bytesToHex(blake3(utf8ToBytes(text), { dkLen: 4 }));
 }

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { anyText } from "../../base/text/any-text.fixture";
 import { misuse, type Effect } from "./mailbox";
 import { EffectChecker } from "./effects";
@@ -34,8 +34,8 @@ function checkEffects(raw: readonly unknown[]): Effect[] {
   return new EffectChecker("Raft").check(raw, raw.length);
 }
 
-test("valid effects are copied whatever their strings contain, even after a JSON round trip", () => {
-  fc.assert(
+test("valid effects are copied whatever their strings contain, even after a JSON round trip", async () => {
+  await fc.assert(
     fc.property(fc.array(effect, { maxLength: 8 }), (effects) => {
       expect(checkEffects(effects)).toEqual(effects);
       expect(checkEffects(effects).some((copy, i) => copy === effects[i])).toBe(false);
@@ -45,9 +45,9 @@ test("valid effects are copied whatever their strings contain, even after a JSON
   );
 });
 
-test("an object in any field is rejected without running its code", () => {
+test("an object in any field is rejected without running its code", async () => {
   const hostile = new Proxy({}, { get: () => expect("a trap").toBe("never run") });
-  fc.assert(
+  await fc.assert(
     fc.property(effect, fc.nat(), (valid, at) => {
       const spoiled = valid.map((field, i) => (i === at % valid.length ? hostile : field));
       expect(checkEffects([spoiled])).toEqual([

@@ -10,7 +10,6 @@
  * all servers. quickjs-emscripten doesn't report rejections, and compiling `async` functions differently to find them
  * would test another program.
  */
-// @ts-expect-error -- the package is an ES module, which esbuild turns into CommonJS with this file
 import { JSValueHandle, QuickJS, type QuickJSOptions } from "quickjs-wasi";
 
 const MB = 1_048_576;

@@ -7,7 +7,6 @@
  * A run accepts any program that can boot in realms. So QuickJS-ng runs the same scripts as V8, with one runtime for
  * each realm.
  */
-// @ts-expect-error -- the package is an ES module, which esbuild turns into CommonJS with this file
 import { JSException, type JSValueHandle, type QuickJSOptions } from "quickjs-wasi";
 import type { Program } from "./program";
 import { EffectReader } from "./effect-reader";

@@ -70,10 +70,8 @@ class Context {
     readonly isFrozen = false,
   ) {
     const { inside, takeEntryPoints } = loadKitScripts();
-    // The kit needs Node 20.18 for this constant. In an ordinary context, including jest's, looking up a built-in is
-    // 250 to 400 times slower. Before version 22, @types/node declares neither the constant nor the overload for it.
-    const vanilla = (constants as unknown as { DONT_CONTEXTIFY: object }).DONT_CONTEXTIFY;
-    const context = createContext(vanilla as never, { codeGeneration: { strings: false, wasm: false } });
+    // In an ordinary context, including jest's, looking up a built-in is 250 to 400 times slower.
+    const context = createContext(constants.DONT_CONTEXTIFY, { codeGeneration: { strings: false, wasm: false } });
     inside.runInContext(context);
     // Copy the object, so that it has the same shape in all contexts and V8 can read it faster.
     this.entryPoints = { ...(takeEntryPoints.runInContext(context) as EntryPoints) };

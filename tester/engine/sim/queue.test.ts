@@ -1,11 +1,11 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { DueQueue, type Due } from "./queue";
 
 /** Times come from a small range, so that ties are common. `undefined` means a pop. */
 const steps = fc.array(fc.option(fc.nat({ max: 20 }), { nil: undefined }), { maxLength: 200 });
 
-test("pops items in sorted order, breaking ties by scheduling order", () => {
-  fc.assert(
+test("pops items in sorted order, breaking ties by scheduling order", async () => {
+  await fc.assert(
     fc.property(steps, (atUsOrPop) => {
       const queue = new DueQueue<Due>();
       let sorted: Due[] = [];
@@ -25,8 +25,8 @@ test("pops items in sorted order, breaking ties by scheduling order", () => {
   );
 });
 
-test("a removed item is never popped, and the others keep their order", () => {
-  fc.assert(
+test("a removed item is never popped, and the others keep their order", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat({ max: 20 }), fc.boolean()), { maxLength: 100, size: "max" }), (wishes) => {
       const queue = new DueQueue<Due>();
       const items = wishes.map(([atUs], order): Due => ({ atUs, order }));

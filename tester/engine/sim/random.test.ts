@@ -1,5 +1,5 @@
-import fc from "fast-check";
-import { chacha8 } from "@noble/ciphers/chacha";
+import * as fc from "fast-check";
+import { chacha8 } from "@noble/ciphers/chacha.js";
 import { BLOCK_WORDS, drawBlock } from "./chacha";
 import { ALL_PPM, percent, Randomness, randomnessOf, Stream, type StreamName } from "./random";
 
@@ -8,8 +8,8 @@ const fate = (seed: number, ...numbers: [number, number, number]): Stream =>
   new Randomness(seed).stream("fate", ...numbers);
 const scenario = (seed: number): Stream => new Randomness(seed).stream("scenario");
 
-test("a block matches a library's ChaCha8 output", () => {
-  fc.assert(
+test("a block matches a library's ChaCha8 output", async () => {
+  await fc.assert(
     fc.property(
       fc.uint8Array({ minLength: 32, maxLength: 32 }),
       fc.nat(),
@@ -81,8 +81,8 @@ test("the first draws of streams with neighboring numbers are evenly distributed
   for (const count of buckets) expect(Math.abs(count - 100)).toBeLessThan(49); // five standard deviations
 });
 
-test("int computes word × range / 2^32 exactly, and limits the range to 2^32 integers", () => {
-  fc.assert(
+test("int computes word × range / 2^32 exactly, and limits the range to 2^32 integers", async () => {
+  await fc.assert(
     fc.property(fc.nat(), fc.integer({ min: 1, max: 2 ** 32 }), (seed, range) => {
       const word = BigInt(scenario(seed).int(0, 2 ** 32 - 1));
       expect(scenario(seed).int(0, range - 1)).toBe(Number((word * BigInt(range)) >> 32n));
@@ -93,8 +93,8 @@ test("int computes word × range / 2^32 exactly, and limits the range to 2^32 in
   expect(() => scenario(1).int(1, 0)).toThrow("can't generate a random integer from 1 to 0");
 });
 
-test("int stays within its inclusive bounds", () => {
-  fc.assert(
+test("int stays within its inclusive bounds", async () => {
+  await fc.assert(
     fc.property(fc.nat(), fc.integer(), fc.nat({ max: 1_000_000 }), (seed, low, width) => {
       const drawn = scenario(seed).int(low, low + width);
       expect(Number.isInteger(drawn) && drawn >= low && drawn <= low + width).toBe(true);
@@ -114,8 +114,8 @@ test("chance is never true at 0, always true at a million, and roughly proportio
   expect(Math.abs(often(100_000) - 1_000)).toBeLessThan(150); // five standard deviations
 });
 
-test("shuffle returns a permutation without changing its argument, and sample picks distinct items", () => {
-  fc.assert(
+test("shuffle returns a permutation without changing its argument, and sample picks distinct items", async () => {
+  await fc.assert(
     fc.property(fc.nat(), fc.uniqueArray(fc.nat(), { maxLength: 30 }), fc.nat({ max: 30 }), (seed, items, count) => {
       const before = [...items];
       const shuffled = scenario(seed).shuffle(items);

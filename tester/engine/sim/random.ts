@@ -2,8 +2,8 @@
  * All randomness of a run, derived from its seed. It is split into independent named streams, so that a change to one
  * part of a run leaves the random values of the rest unchanged.
  */
-import { blake3 } from "@noble/hashes/blake3";
-import { bytesToHex } from "@noble/hashes/utils";
+import { blake3 } from "@noble/hashes/blake3.js";
+import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 import { BLOCK_WORDS, drawBlock, KEY_WORDS, type Key } from "./chacha";
 
 /** A probability of 1. Rates are integers in parts per million, so random choices need no floating point. */
@@ -15,7 +15,7 @@ export function percent(percentage: number): number {
 }
 
 /** Separates these keys from any other use of the seed. Increment the number whenever the generator changes. */
-const CONTEXT = "raftlab 2: the streams of a run";
+const CONTEXT = utf8ToBytes("raftlab 2: the streams of a run");
 
 const WORD = 0x1_0000_0000;
 
@@ -152,7 +152,7 @@ export class Randomness {
 
   /** @param seed a non-negative safe integer */
   constructor(seed: number) {
-    this.root = blake3(`${seed}`, { context: CONTEXT });
+    this.root = blake3(utf8ToBytes(`${seed}`), { context: CONTEXT });
   }
 
   stream<N extends StreamName>(name: N, ...[a = 0, b = 0, c = 0]: Streams[N]): Stream {
@@ -165,7 +165,7 @@ export class Randomness {
     const name = `dice ${node} ${incarnation}`;
     let entropy = this.entropyCache.get(name);
     if (entropy === undefined) {
-      entropy = { key: bytesToHex(blake3(name, { key: this.root })) };
+      entropy = { key: bytesToHex(blake3(utf8ToBytes(name), { key: this.root })) };
       this.entropyCache.set(name, entropy);
     }
     return entropy;
@@ -174,7 +174,7 @@ export class Randomness {
   private keyOf(name: StreamName): Key {
     let key = this.keys.get(name);
     if (key === undefined) {
-      key = bytesToKey(blake3(name, { key: this.root }));
+      key = bytesToKey(blake3(utf8ToBytes(name), { key: this.root }));
       this.keys.set(name, key);
     }
     return key;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { canonical } from "./canonical";
 
 test.each([
@@ -20,8 +20,8 @@ test.each([
   expect(canonical(one)).not.toBe(canonical(other));
 });
 
-test("the canonical form preserves the whole value", () => {
-  fc.assert(
+test("the canonical form preserves the whole value", async () => {
+  await fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       const json = JSON.stringify(value);
       expect(JSON.parse(canonical(json))).toEqual(JSON.parse(json));

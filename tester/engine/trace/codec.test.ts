@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { anyText } from "../../base/text/any-text.fixture";
 import { decode, encode } from "./codec";
 import type { TraceEvent } from "./event";
@@ -29,8 +29,8 @@ const events = fc.oneof(
   }),
 ) as fc.Arbitrary<TraceEvent>;
 
-test("decode gives back what encode was given, on one line of JSON", () => {
-  fc.assert(
+test("decode gives back what encode was given, on one line of JSON", async () => {
+  await fc.assert(
     fc.property(events, (event) => {
       const line = encode(event);
       expect(line).not.toContain("\n");

@@ -5,7 +5,6 @@
  * A timeout is measured only where the trace shows when the wait began. A program that sets a timer for each timeout
  * shows all its draws. One that polls a deadline shows only those that ran out.
  */
-import { groupBy } from "../../base/group-by";
 import { getOrInsert } from "../../base/get-or-insert";
 import { medianOf } from "../../base/median";
 import type { EventOf, NodeId, TraceEvent } from "./event";
@@ -199,7 +198,7 @@ export function isEarly(timeout: Timeout | undefined, heartbeatUs = USUAL_HEARTB
 
 /** Whether servers have repeatedly run again so soon that their timeouts are short, whatever restarts them. */
 function hasHastyServers(candidacies: readonly Candidacy[]): boolean {
-  const gapsUs = [...groupBy(candidacies, ({ server }) => server).values()].flatMap((own) =>
+  const gapsUs = [...Map.groupBy(candidacies, ({ server }) => server).values()].flatMap((own) =>
     own.slice(1).map(({ fire }, i) => fire.atUs - own[i].fire.atUs),
   );
   return gapsUs.filter((us) => us < HASTY_US).length > 1;
@@ -222,7 +221,7 @@ export function readElectionTiming(events: readonly TraceEvent[]): ElectionTimin
   const lost = candidacies.filter(({ term, isUnaware }) => isUnaware && !reader.wonTerms.has(term));
   return {
     candidacies,
-    splits: [...groupBy(lost, ({ term }) => term).values()].filter(({ length }) => length > 1),
+    splits: [...Map.groupBy(lost, ({ term }) => term).values()].filter(({ length }) => length > 1),
     timeouts: [...expired, ...resets],
     heartbeatUs,
     roundTripUs: medianOf(reader.roundTripsUs),

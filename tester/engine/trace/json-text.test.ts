@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { JSON_DEPTH_MAX } from "./json-depth";
 import { isJson, parseJson } from "./json-text";
 import { shareOf } from "../../dev/sample.fixture";
@@ -25,8 +25,8 @@ const mangled = fc
     }, json),
   );
 
-test("agrees with JSON.parse on which strings are valid", () => {
-  fc.assert(
+test("agrees with JSON.parse on which strings are valid", async () => {
+  await fc.assert(
     fc.property(mangled, (text) => expect(isJson(text)).toBe(parses(text))),
     { seed: 1, numRuns: shareOf(20_000, 4) },
   );

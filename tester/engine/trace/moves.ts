@@ -10,7 +10,7 @@
  * list says nothing about the student's next version. Stored tokens and saved tests would change their meaning, so both
  * formats stay.
  */
-import { bytesToHex, hexToBytes, utf8ToBytes } from "@noble/hashes/utils";
+import { bytesToHex, hexToBytes, utf8ToBytes } from "@noble/hashes/utils.js";
 import type { Json } from "./json-value";
 import type { NodeId } from "./event";
 

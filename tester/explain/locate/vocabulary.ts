@@ -6,7 +6,6 @@
  * Start at `namesOf`. It tries the usual names first, and otherwise asks the part's entry in `learners`. The private
  * methods below it are the learners' tools: the first three look at recorded code, and the last three at messages.
  */
-import { groupBy } from "../../base/group-by";
 import type { Probe } from "../../engine/runtime/program";
 import { parseFields } from "../../engine/trace/json-text";
 import type { EventOf, TraceEvent } from "../../engine/trace/event";
@@ -52,7 +51,7 @@ function hasList(message: Message): boolean {
 }
 
 function byFrequency(names: readonly string[]): string[] {
-  return [...groupBy(names, String).values()].sort((a, b) => b.length - a.length).map(([name]) => name);
+  return [...Map.groupBy(names, String).values()].sort((a, b) => b.length - a.length).map(([name]) => name);
 }
 
 export class Vocabulary {

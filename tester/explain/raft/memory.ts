@@ -8,7 +8,6 @@
  * buggy Raft in the kit's bank of bugs.
  */
 import { countBefore } from "../../engine/trace/count-before";
-import { groupBy } from "../../base/group-by";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import { isTurn, type Turn } from "../../engine/trace/turns";
@@ -77,7 +76,7 @@ export class Memory {
 
   /** @param states empty if the run wasn't inspected. Then nothing is known. */
   constructor(run: ConfirmedParse, trace: readonly TraceEvent[], states: readonly Inspected[]) {
-    this.turnEnds = groupBy(turnEndsIn(trace, states, run.servers), ({ server }) => server);
+    this.turnEnds = Map.groupBy(turnEndsIn(trace, states, run.servers), ({ server }) => server);
     this.areLogsConfirmed = this.turnEnds.size > 0 && this.agreesWithRequests(run);
   }
 
@@ -146,7 +145,7 @@ function turnEndsIn(events: readonly TraceEvent[], states: readonly Inspected[],
   const own = states.filter(({ server }) => server < servers);
   if (own.every(({ fields }) => fields === "{}")) return [];
   const tracker = raftServers(servers);
-  const byEvent = groupBy(own, ({ n }) => n);
+  const byEvent = Map.groupBy(own, ({ n }) => n);
   return events.flatMap((event) => {
     const ended = byEvent.get(event.n) ?? [];
     tracker.take(event, ended);

@@ -16,7 +16,6 @@ import { endOf, mayCarryMore, type RaftRequest } from "./message";
 import { lastIndex, EMPTY_STATE, termOfEntry } from "./saved-state";
 import { isOfTurn, isSettled, ObservedNode, type ObservedCall, type ServerSummary } from "./observed-node";
 import { votersAtStart } from "../../protocols/protocols";
-import { groupBy } from "../../base/group-by";
 
 /** One turn of one server, as a detector sees it. */
 export interface Scene {
@@ -62,7 +61,7 @@ export class World extends ConfirmedParse {
   readonly savedStates = this.parsed.savedStates;
   /** The last index of each snapshot that a service has passed to its Raft so far. */
   readonly snapshotEnds = new Map<string | undefined, number>();
-  private readonly starts = groupBy(this.eventsOf("start"), ({ command }) => command);
+  private readonly starts = Map.groupBy(this.eventsOf("start"), ({ command }) => command);
 
   readonly memory: Memory;
   /** The saves of the turns after which a server's fields contradict its disk. They don't show its memory. */

@@ -3,7 +3,6 @@
  * A branch is a function or a block of the source, and a probe is an expression that reports its value in a replay.
  */
 import { getOrInsert } from "../../base/get-or-insert";
-import { groupBy } from "../../base/group-by";
 import type { Branch, Code, Probe } from "../../engine/runtime/program";
 import { changedField, pathOf } from "./names";
 import type { ListedLine } from "./ran-line";
@@ -29,9 +28,9 @@ export class ProgramStructure {
     this.branches = branches;
     this.probes = probes;
     this.texts = new Map(Object.entries(texts).map(([file, text]) => [file, text.split(LINE_BREAK)]));
-    this.byFunction = groupBy(branches, (branch) => this.functionOf(branch));
+    this.byFunction = Map.groupBy(branches, (branch) => this.functionOf(branch));
     const names = probes.flatMap((probe) => [...new Set(pathOf(probe))].map((name): [string, Probe] => [name, probe]));
-    this.byName = groupBy(names, ([name]) => name);
+    this.byName = Map.groupBy(names, ([name]) => name);
     this.numbers = new Map(probes.map((probe, number) => [probe, number]));
   }
 

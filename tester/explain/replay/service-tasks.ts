@@ -13,7 +13,6 @@
  * Counting the passes also shows that a service has stopped reading `applyCh`.
  */
 import { getOrInsert } from "../../base/get-or-insert";
-import { groupBy } from "../../base/group-by";
 import type { Probe } from "../../engine/runtime/program";
 import { PROBE_REPORTS_MAX } from "../../engine/runtime/wire";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
@@ -60,7 +59,7 @@ export class ServiceTasks {
   constructor(readonly run: Recording) {
     this.replicaFiles = findReplicaFiles(run);
     const turns = new Set(run.events.flatMap(({ n }) => run.lines.turnAt(n) ?? []));
-    this.turns = groupBy([...turns], ({ server }) => server);
+    this.turns = Map.groupBy([...turns], ({ server }) => server);
     this.head = this.findPassStart();
   }
 
@@ -161,7 +160,7 @@ export class ServiceTasks {
   private findPassStart(): Probe | undefined {
     const delivering = [...this.turns.values()].filter((own) => own.some(({ effects }) => effects.some(isDelivery)));
     const firsts = delivering.flatMap((own) => this.findNewStep(own) ?? []);
-    const [most] = [...groupBy(firsts, (probe) => probe).values()].sort((a, b) => b.length - a.length);
+    const [most] = [...Map.groupBy(firsts, (probe) => probe).values()].sort((a, b) => b.length - a.length);
     return most !== undefined && 2 * most.length > delivering.length ? most[0] : undefined;
   }
 

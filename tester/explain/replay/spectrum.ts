@@ -3,7 +3,6 @@
  * localization does, so that a failure report prefers rarely run code. A **path** is the list of branches that a turn
  * took. Drivers and dispatchers lie on most paths, so they are poor suspects. Code that is on few paths is a good one.
  */
-import { groupBy } from "../../base/group-by";
 import type { Branch } from "../../engine/runtime/program";
 import type { Inspected } from "../../engine/trace/inspected";
 import type { RunLines } from "./lines-that-ran";
@@ -19,7 +18,7 @@ export class Spectrum {
   constructor(lines: RunLines, states: readonly Inspected[]) {
     const paths = [...new Set(states.map(({ ran }) => ran))];
     this.paths = paths.length;
-    this.uses = groupBy(
+    this.uses = Map.groupBy(
       paths.flatMap((ran = "") => lines.branchesOf({ ran })),
       (branch) => branch,
     );

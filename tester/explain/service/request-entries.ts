@@ -4,7 +4,6 @@
  * one arrival of a request at a server.
  */
 import { getOrInsert } from "../../base/get-or-insert";
-import { groupBy } from "../../base/group-by";
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import type { ServiceRun, Try } from "./service-run";
 
@@ -48,7 +47,7 @@ export class RequestEntries {
 
   constructor(private readonly run: ServiceRun) {
     const tries = run.operations.flatMap(({ tries }) => tries.filter(({ isAtLeader }) => isAtLeader));
-    this.applies = groupBy(run.eventsOf("apply"), ({ index }) => index);
+    this.applies = Map.groupBy(run.eventsOf("apply"), ({ index }) => index);
     this.atLeaders = tries.sort((a, b) => a.arrival.n - b.arrival.n);
   }
 

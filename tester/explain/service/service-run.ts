@@ -3,7 +3,6 @@
  * sent, and the matching log entries.
  */
 import { getOrInsert } from "../../base/get-or-insert";
-import { groupBy } from "../../base/group-by";
 import { groupsIn } from "../../engine/trace/groups";
 import { brief } from "../../engine/trace/brief";
 import { methodName, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
@@ -70,7 +69,7 @@ export class ServiceRun extends TraceIndex {
 
   constructor(events: readonly TraceEvent[], items?: TraceIndex["items"]) {
     super(events, items);
-    this.uses = groupBy(
+    this.uses = Map.groupBy(
       events.flatMap((each) => (each.kind === "invoke" ? [each.op, each.key, each.value ?? ""] : [])),
       String,
     );

@@ -1,5 +1,4 @@
 /** Finds where slow operations spend their time, by following each one backward from its return, message by message. */
-import { groupBy } from "../../base/group-by";
 import { sumBy } from "../../base/sum";
 import type { TraceEvent } from "../../engine/trace/event";
 import type { Turn } from "../../engine/trace/turns";
@@ -64,7 +63,7 @@ export function describeSlowOperations(run: ServiceRun): Record<string, Observat
   const operations = run.operations.filter(({ ok }) => ok !== undefined).slice(-MEASURED);
   if (operations.length === 0) return {};
 
-  const byStage = groupBy(
+  const byStage = Map.groupBy(
     operations.flatMap((each) => findDelays(run, each)),
     ({ step }) => step,
   );

@@ -10,7 +10,6 @@
  * A power cut is cheap. Every other audit must first repeat the run up to its moment. Reconsider that if a realm can be
  * copied.
  */
-import { groupBy } from "../../base/group-by";
 import type { Stream } from "../../engine/sim/random";
 import type { Audit } from "../../engine/trace/edit";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
@@ -37,7 +36,7 @@ export function chooseAudits(events: readonly TraceEvent[], options: AuditOption
   const moments = findMoments(withoutTimers(events), options.powerFails === "anywhere").filter(
     ({ n }) => n > options.after,
   );
-  const byKind = groupBy(moments, ({ kind }) => kind);
+  const byKind = Map.groupBy(moments, ({ kind }) => kind);
   const suspicious = SYMPTOMS.flatMap((symptom) => rng.sample(byKind.get(symptom) ?? [], AUDITS_PER_SYMPTOM));
   const kinds = [...byKind.values()];
   const count = kinds.length === 0 ? 0 : Math.max(0, options.sample - suspicious.length);

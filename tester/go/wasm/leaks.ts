@@ -1,7 +1,6 @@
 /**
  * Finds leaked goroutines after a run, in the goroutine dump of a Go server that has become idle. They become warnings.
  */
-import { groupBy } from "../../base/group-by";
 import type { RunWarning } from "../../engine/runtime/mailbox";
 import { parseGoroutines, type Goroutine } from "./stacks";
 
@@ -38,7 +37,7 @@ export function findLeaks(dump: string, laterDump: () => string): RunWarning[] {
   // Each unfinished call or handler may have a helper that waits for it.
   const excused = all.filter(({ text }) => IN_RPC.test(text)).length;
   const isMany = (pile: readonly Goroutine[]): boolean => countBatches(pile) - excused >= LEAKED_MIN;
-  return [...groupBy(blockedIn(all), ({ frames }) => frames[0])].flatMap(([frame, pile]) => {
+  return [...Map.groupBy(blockedIn(all), ({ frames }) => frames[0])].flatMap(([frame, pile]) => {
     if (!isMany(pile) || !isMany(pile.filter(isStillBlocked))) return [];
     const [, file, line] = /\((.*):(\d+)\)$/.exec(frame)!;
     const text =

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { anyText } from "../../base/text/any-text.fixture";
 import { folderName } from "./folder-name";
 
@@ -11,9 +11,9 @@ test("a name stays readable in any script", () => {
   expect(folderName("علي حسن")).toMatch(/^علي_حسن-/);
 });
 
-test("every name maps to a unique folder name that is valid on all systems", () => {
+test("every name maps to a unique folder name that is valid on all systems", async () => {
   const names = fc.uniqueArray(anyText({ minLength: 1, maxLength: 120 }), { maxLength: 20 });
-  fc.assert(
+  await fc.assert(
     fc.property(names, (all) => {
       const folders = all.map(folderName);
       for (const folder of folders) {

@@ -1,5 +1,5 @@
 /** Formats the list of grades that changed between two gradings, for the terminal and the class report. */
-import stringWidth from "string-width";
+import { columnsOf } from "../../report/terminal/wrap";
 import type { Change, ChangeList } from "./change-list";
 
 function formatPointsChange({ before, after }: Change, { isFirst }: ChangeList): string {
@@ -22,7 +22,7 @@ function describeEmptyList({ isFirst, heading }: ChangeList): string {
 const NAME_COLUMNS_MAX = 30;
 
 function padToSameWidth(texts: readonly string[], widthMax = Infinity): string[] {
-  const widths = texts.map((text) => stringWidth(text));
+  const widths = texts.map(columnsOf);
   const width = widths.reduce((widest, each) => Math.max(widest, Math.min(each, widthMax)), 0);
   return texts.map((text, i) => text + " ".repeat(Math.max(0, width - widths[i])));
 }

@@ -2,7 +2,6 @@
  * The grader sometimes has to guess which student a submission or a row of the gradebook belongs to. This finds the
  * guesses that are new since the previous grading, so that the list of changes can show them to the instructor.
  */
-import { groupBy } from "../../base/group-by";
 import { counted } from "../../base/text/counted";
 import { fullLabelOf } from "../students/match/match";
 import { inQuotes } from "../roster/table/sheet";
@@ -39,7 +38,7 @@ export const SHARED_MIN = 3;
 /** Returns a sentence for each kind of guess that most of the students with a submission share, by that kind. */
 export function findCommonGuesses(pairs: readonly Pair[]): Map<string, string> {
   const submitters = pairs.filter(({ is }) => is?.row?.submissions.length);
-  const kinds = [...groupBy(pairs.flatMap(findNewGuesses), ({ kind }) => kind)];
+  const kinds = [...Map.groupBy(pairs.flatMap(findNewGuesses), ({ kind }) => kind)];
   const common = kinds.filter(([, { length }]) => length >= SHARED_MIN && length > submitters.length / 2);
   return new Map(common.map(([kind, { length }]) => [kind, `${counted(length, "student")} get ${kind}.`]));
 }

@@ -3,7 +3,7 @@
  * later command that changes nothing.
  */
 import * as z from "zod";
-import { indexBy } from "../../base/group-by";
+import { indexBy } from "../../base/index-by";
 import { pageNameOf, type Grade } from "../result";
 import { splitByMember } from "../students/own-grade";
 import type { Change, ChangeList } from "./change-list";

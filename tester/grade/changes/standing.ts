@@ -2,7 +2,7 @@
  * Pairs up the students of two gradings of a class, so that their grades can be compared. A standing is what one
  * grading gives one student: the grade, the total, and the deadline that applied.
  */
-import { indexBy } from "../../base/group-by";
+import { indexBy } from "../../base/index-by";
 import { hasTotal, type Grade, type GradesFile } from "../result";
 import { sheetOf } from "../sheet";
 import { pairRows } from "../students/join/join";

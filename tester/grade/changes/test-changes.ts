@@ -1,5 +1,5 @@
 /** Says in sentences how the results of a submission's tests differ between two gradings. */
-import { indexBy } from "../../base/group-by";
+import { indexBy } from "../../base/index-by";
 import { counted } from "../../base/text/counted";
 import type { Deduction } from "../../score/part-score";
 import { LAB_POINTS } from "../../score/rules";

@@ -10,7 +10,7 @@ import type { Enrollment } from "../roster/roster";
 import { Teams } from "../students/teams";
 import { dialects as all } from "../../protocols/protocols";
 import type { Dialect } from "../../protocols/raft/dialects/dialect";
-import { indexBy } from "../../base/group-by";
+import { indexBy } from "../../base/index-by";
 import { findNearestName, UsageError } from "../../base/usage-error";
 
 /** @throws UsageError */

@@ -36,7 +36,6 @@ import type { Confinement } from "../../run/sandbox/sandbox";
 import { folderName } from "../candidate/folder-name";
 import { withRunReport } from "../../explain/explain";
 import { timelineFor } from "../pages/markup";
-import { groupBy } from "../../base/group-by";
 
 /**
  * Draws the missing timelines, and returns the exit code. Each run is repeated under the same conditions, and must fail
@@ -49,7 +48,9 @@ export async function drawTimelines(requested: readonly PlannedTimeline[], conte
   const limit = pLimit(context.atOnce);
   let count = 0;
   const onProgress = (): void => progress.update(++count, missing.length);
-  const groups = [...groupBy(missing, (each) => `${labPart(each.lab).role} ${protocolOf(each)} ${each.hash}`).values()];
+  const groups = [
+    ...Map.groupBy(missing, (each) => `${labPart(each.lab).role} ${protocolOf(each)} ${each.hash}`).values(),
+  ];
   const missed = (
     await Promise.all(groups.map((group) => limit(drawTimelinesOfProgram, group, context, onProgress)))
   ).flat();

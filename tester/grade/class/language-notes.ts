@@ -4,7 +4,6 @@
  */
 import { someNames } from "../intake/handed-in";
 import { counted } from "../../base/text/counted";
-import { groupBy } from "../../base/group-by";
 import { isInEdition } from "../../course/editions";
 import { readSubmissionFiles } from "../../submission/sources";
 import { languageOfFiles, loadLanguages, type ByLanguage } from "../../submission/languages";
@@ -33,7 +32,7 @@ export function noteEditions(
     const note = `in ${language.name} (${edition.title}): ${supportedSentence}${unsupported.length === 0 ? "" : ` No grade for ${upperCaseList(unsupported)}.`}`;
     return { name, note };
   });
-  const groups = [...groupBy(notes, ({ note }) => note)].sort(([a], [b]) => (a < b ? -1 : 1));
+  const groups = [...Map.groupBy(notes, ({ note }) => note)].sort(([a], [b]) => (a < b ? -1 : 1));
   for (const [note, same] of groups) {
     listener.note(`${counted(same.length, "submission")} ${note}`);
     // The edition's skeleton code decides what the tests accept, so a student might imitate a more lenient edition.

@@ -11,7 +11,6 @@ import { warning, type Listener } from "../listener";
 import type { Gradebook } from "../roster/gradebook-rows";
 import { inQuotes } from "../roster/table/sheet";
 import type { Column } from "../roster/table/table";
-import { groupBy } from "../../base/group-by";
 
 interface Assignment {
   parts: readonly string[];
@@ -52,7 +51,7 @@ function needsConfirmation(
  * @throws UsageError if the platform or the gradebook shows that they belong to another assignment
  */
 export function checkAssignment(submissions: readonly HandedIn[], graded: Assignment, listener: Listener): void {
-  for (const [title, own] of groupBy(submissions, assignmentOf)) {
+  for (const [title, own] of Map.groupBy(submissions, assignmentOf)) {
     const named = partsNamedBy({ name: title }, graded.parts);
     if (named.length === 0 || named.some((part) => graded.parts.includes(part))) continue;
     const names = someNames(own.map(({ name }) => name));

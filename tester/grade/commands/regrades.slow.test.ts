@@ -5,7 +5,7 @@
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "csv-parse/sync";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { shareOf } from "../../dev/sample.fixture";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { LocalExecutor } from "../execute/local";
@@ -223,7 +223,7 @@ const EXAMPLES: [Term][] = [
 
 test("after each step, the gradebook is right, and each likely slip gets its note", async () => {
   const numRuns = EXAMPLES.length + shareOf(60, 60);
-  await fc.assert(fc.asyncProperty(anyTerm, checkTerm), { seed: 1, numRuns, examples: EXAMPLES, endOnFailure: true });
+  await fc.assert(fc.property(anyTerm, checkTerm), { seed: 1, numRuns, examples: EXAMPLES, endOnFailure: true });
 }, 600_000);
 
 /** More students than a shortened list would show. The first twelve submit. */
@@ -323,6 +323,6 @@ test("whatever the instructor does, the output names each student whose total ch
     { kind: "complaint", who: "login10", other: "" },
     { kind: "match", who: "login11", other: "login22" },
   ];
-  const property = fc.asyncProperty(fc.array(anyAction, { minLength: 3, maxLength: 6 }), checkActions);
+  const property = fc.property(fc.array(anyAction, { minLength: 3, maxLength: 6 }), checkActions);
   await fc.assert(property, { seed: 1, numRuns: 1 + shareOf(10, 10), examples: [[example]], endOnFailure: true });
 }, 600_000);

@@ -24,7 +24,6 @@ import type { RunOutcome } from "../../run/outcome";
 import type { ScenarioResult, SuiteResult } from "../../run/result";
 import { cutShown, paragraph, shown } from "../../base/text/shown";
 import { GivenUp, KitError } from "../../base/fault";
-import { groupBy } from "../../base/group-by";
 import type { TestGrade } from "../result";
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
@@ -110,7 +109,7 @@ export async function withFirstTraces(suite: SuiteResult, { tests }: LabPlan, ru
       (test) => test.name === scenario && test.points > 0 && !test.isHidden && !isHiddenSeed(test, shown!.seed),
     );
   const failed = suite.scenarios.filter(({ shown }) => shown?.violation !== undefined);
-  const laws = groupBy(failed, ({ shown }) => shown!.violation!.law);
+  const laws = Map.groupBy(failed, ({ shown }) => shown!.violation!.law);
   const firsts = [...laws.values()].map((sameLaw) => sameLaw.find(isPublic) ?? sameLaw[0]);
   const scenarios: ScenarioResult[] = [];
   for (const result of suite.scenarios) {

@@ -4,7 +4,7 @@
  * fault is an error of the machine or the kit, which gives no grade instead of 0 points. `verifyByRegrading` grades a
  * sample again without the journal.
  */
-import { indexBy } from "../../base/group-by";
+import { indexBy } from "../../base/index-by";
 import { listed } from "../../base/text/shown";
 import { sha256 } from "../../base/platform/sha256";
 import pLimit from "p-limit";

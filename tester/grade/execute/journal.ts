@@ -3,7 +3,7 @@
  * command can resume or reuse the work. A result from a file or from another machine is checked against its plan when
  * it is read.
  */
-import { indexBy } from "../../base/group-by";
+import { indexBy } from "../../base/index-by";
 import { Journal } from "../../base/journal";
 import { MachineError } from "../../base/fault";
 import { tryParseJson } from "../../base/text/json";

@@ -10,7 +10,7 @@
  * starting one costs more than its runs. After a confirmed difference, or with less than the default `--memory`, the
  * next lab part gets a new one.
  */
-import { indexBy } from "../../base/group-by";
+import { indexBy } from "../../base/index-by";
 import { line, paragraph, shown } from "../../base/text/shown";
 import { sha256 } from "../../base/platform/sha256";
 import { sumBy } from "../../base/sum";

@@ -3,7 +3,7 @@
  * repeatable, and scores the result. It also builds the results of lab parts that can't be graded.
  */
 import { GivenUp, KitError } from "../../base/fault";
-import { indexBy } from "../../base/group-by";
+import { indexBy } from "../../base/index-by";
 import { sumBy } from "../../base/sum";
 import type { SpareChildren } from "../../run/child/spare-children";
 import { hashCompiledProgram } from "../../run/gate/compiled-hash";

@@ -17,7 +17,6 @@ import {
   testsOf,
 } from "../result";
 import { counted } from "../../base/text/counted";
-import { groupBy } from "../../base/group-by";
 import { MachineError } from "../../base/fault";
 import { tryParseJson } from "../../base/text/json";
 import { parseStored } from "../../base/text/stored";
@@ -68,7 +67,7 @@ function ownerLabelOf(grade: Grade): string {
 }
 
 function reportUnknownLateness(grades: readonly Grade[], listener: Listener): void {
-  for (const [words, waiting] of groupBy(grades, unknownLatenessOf)) {
+  for (const [words, waiting] of Map.groupBy(grades, unknownLatenessOf)) {
     if (words === undefined) continue;
     const names = waiting.map((grade) =>
       grade.students ? `${fullLabelsOf(recipientsOf(grade)!)}, submission ${grade.submission}` : grade.submission,

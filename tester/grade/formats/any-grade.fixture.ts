@@ -1,6 +1,6 @@
 /** For tests: generates arbitrary grades, with edge-case names and messages. */
 import { labNames } from "../../course/registry";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { VIOLATION } from "../../run/result.fixture";
 import { anyNasty } from "../../base/text/nasty.fixture";
 import { gradeWith, labWith, testWith } from "../grade.fixture";

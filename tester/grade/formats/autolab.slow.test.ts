@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { FAULT_LAB, gradeWith, labWith, MIXED_GRADE, testWith } from "../grade.fixture";
 import { isGraded } from "../result";
 import { anyGrade } from "./any-grade.fixture";
@@ -16,8 +16,8 @@ test("a lab part left ungraded by a machine fault gets no score rather than 0", 
   expect(text.endsWith('{"scores":{"2a":20,"2c":null}}\n')).toBe(true);
 });
 
-test("the last line holds the scores, and no earlier line can be mistaken for it", () => {
-  fc.assert(
+test("the last line holds the scores, and no earlier line can be mistaken for it", async () => {
+  await fc.assert(
     fc.property(anyGrade, (grade) => {
       const lines = formatAutolab(grade)
         .trimEnd()

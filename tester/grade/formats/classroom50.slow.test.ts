@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { FULL_GRADE, gradeWith, labWith, MIXED_GRADE, testWith } from "../grade.fixture";
 import { anyGrade } from "./any-grade.fixture";
 import { formatClassroom50, type Classroom50Context } from "./classroom50";
@@ -25,8 +25,8 @@ test("classroom50.json", () => {
   expect(errorsIn(text)).toEqual([]);
 });
 
-test("every grade matches the schema, with integer scores that don't exceed their maximum", () => {
-  fc.assert(
+test("every grade matches the schema, with integer scores that don't exceed their maximum", async () => {
+  await fc.assert(
     fc.property(anyGrade, (grade) => {
       const text = formatClassroom50(grade, CONTEXT);
       expect(errorsIn(text)).toEqual([]);

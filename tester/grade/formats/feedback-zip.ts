@@ -1,7 +1,7 @@
 /** Packs the students' report pages into one zip, for a course platform that takes feedback in bulk. */
 import { join } from "node:path";
 import { zipSync } from "fflate";
-import { indexBy } from "../../base/group-by";
+import { indexBy } from "../../base/index-by";
 import { parseUploadNames, type PlatformUpload } from "../intake/read-names";
 import { pageFolder } from "../pages/markup";
 import { withTimelinesInside } from "../pages/standalone-page";

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { FULL_GRADE, MIXED_GRADE, UNJUDGED_GRADE } from "../grade.fixture";
 import { anyGrade } from "./any-grade.fixture";
 import { githubAnnotations, githubSummary } from "./github";
@@ -13,8 +13,8 @@ test.each([
 
 test("a submission with full points gets no annotation", () => expect(githubAnnotations(FULL_GRADE, "")).toBe(""));
 
-test("an annotation is a single line and can't inject another workflow command", () => {
-  fc.assert(
+test("an annotation is a single line and can't inject another workflow command", async () => {
+  await fc.assert(
     fc.property(anyGrade, (grade) => {
       const lines = githubAnnotations(grade, "starter").split("\n").slice(0, -1);
       for (const each of lines) {
@@ -25,8 +25,8 @@ test("an annotation is a single line and can't inject another workflow command",
   );
 });
 
-test("the summary table has one row per test, and messages stay inside their code fences", () => {
-  fc.assert(
+test("the summary table has one row per test, and messages stay inside their code fences", async () => {
+  await fc.assert(
     fc.property(anyGrade, (grade) => {
       const lines = githubSummary(grade).split("\n");
       const items = itemsOf(grade);

@@ -1,6 +1,6 @@
 import { parse } from "csv-parse/sync";
 import { stringify } from "csv-stringify/sync";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { normalizeHandle } from "../roster/spellings";
 import { gradeWith, labWith, testWith, UNJUDGED_GRADE } from "../grade.fixture";
 import type { Grade } from "../result";
@@ -206,13 +206,13 @@ test.each([
 const anyCell = anyText.map((text) => text.replace(/\p{Cs}/gu, ""));
 const anyName = anyCell.map((text) => `n${text}`.replace(/\s+$/, ""));
 
-test("for any names, the folder's copy of a gradebook with no matching students is the same byte for byte", () => {
+test("for any names, the folder's copy of a gradebook with no matching students is the same byte for byte", async () => {
   // `##` and `#REF!` are spreadsheet errors, which stop the command.
   const anyRow = fc
     .array(anyCell, { minLength: 4, maxLength: 4 })
     .filter((row) => !row.some((cell) => cell.includes("#")))
     .map(([name, ...cells]) => [`n${name}`, ...cells]);
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(anyRow),
       fc.boolean(),
@@ -231,14 +231,14 @@ test("for any names, the folder's copy of a gradebook with no matching students 
   );
 });
 
-test("whatever the names, each student gets the points and nobody else's cell changes", () => {
+test("whatever the names, each student gets the points and nobody else's cell changes", async () => {
   const anyNames = fc.uniqueArray(anyName, {
     minLength: 1,
     maxLength: 5,
     // Names that differ only in case or in invisible characters count as the same name.
     selector: normalizeHandle,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(anyNames, fc.boolean(), (names, quoted) => {
       const rows = names.map((name, i) => [name, String(i), "", "=kept"]);
       const text = stringify([["Student", "ID", "Raft (1)", "Section"], ...rows], { quoted });

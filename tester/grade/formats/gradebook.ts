@@ -6,7 +6,7 @@
  * maximum is listed instead of being cut off, which would give the student another grade there than in the other
  * outputs.
  */
-import { indexBy } from "../../base/group-by";
+import { indexBy } from "../../base/index-by";
 import { counted } from "../../base/text/counted";
 import { listUnder } from "../listener";
 import { hasTotal, type Grade } from "../result";

@@ -1,5 +1,5 @@
 import { parse } from "csv-parse/sync";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { anyGrade } from "./any-grade.fixture";
 import { shownLine } from "../../base/text/shown";
 import { gradesCsv } from "./grades-csv";
@@ -45,8 +45,8 @@ test("a rejected submission's row gives the reason", () => {
   });
 });
 
-test("a CSV library reads back every name as displayed, except that formulas are escaped", () => {
-  fc.assert(
+test("a CSV library reads back every name as displayed, except that formulas are escaped", async () => {
+  await fc.assert(
     fc.property(anyGrade, (grade) => {
       const [head, row] = parse(gradesCsv([grade])) as string[][];
       const name = shownLine(grade.submission);

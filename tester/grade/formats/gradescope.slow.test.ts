@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   FULL_GRADE,
   gradeWith,
@@ -57,9 +57,9 @@ test("without a preview, students see no result at all, since a public run follo
   );
 });
 
-test("every grade matches the schema, and its tests add up to its score", () => {
+test("every grade matches the schema, and its tests add up to its score", async () => {
   const anyHidden = fc.option(fc.constantFrom(...VISIBILITIES), { nil: undefined });
-  fc.assert(
+  await fc.assert(
     fc.property(anyGrade, anyHidden, (grade, visibility) => {
       const text = formatGradescope(grade, visibility && { hidden: { visibility } });
       expect(errorsIn(text)).toEqual([]);

@@ -1,5 +1,5 @@
 import { DOMParser, type Document } from "@xmldom/xmldom";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { validateXML } from "xmllint-wasm";
@@ -9,6 +9,7 @@ import { golden } from "./golden-file.fixture";
 import { escapeDeep } from "../../base/text/displayed";
 import { itemsOf, oneLine } from "./item";
 import { formatJunit } from "./junit";
+import { draw } from "../../dev/draw.fixture";
 
 /** Set JUNIT_XSD to validate against another schema, such as Jenkins's junit-10.xsd. */
 const SCHEMA = process.env.JUNIT_XSD ?? join(__dirname, "junit.xsd");
@@ -40,12 +41,14 @@ test("junit.xml", async () => {
 });
 
 test("the output for any class matches the schema", async () => {
-  const texts = fc.sample(fc.array(anyGrade, { maxLength: 3 }), 50).map((grades) => formatJunit(grades));
+  const texts = draw(fc.array(anyGrade, { maxLength: 3 }), { numRuns: 50, seed: 1 }).map((grades) =>
+    formatJunit(grades),
+  );
   expect(await errorsIn(texts)).toEqual([]);
 });
 
-test("names and messages are parsed back as displayed", () => {
-  fc.assert(
+test("names and messages are parsed back as displayed", async () => {
+  await fc.assert(
     fc.property(anyGrade, (grade) => {
       const cases = Array.from(read(formatJunit([grade])).getElementsByTagName("testcase"));
       const items = itemsOf(grade);

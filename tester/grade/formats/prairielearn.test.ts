@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   FAILED_TEST,
   FULL_GRADE,
@@ -26,8 +26,8 @@ test.each([
   expect(errorsIn(text)).toEqual([]);
 });
 
-test("every grade matches the schema", () => {
-  fc.assert(fc.property(anyGrade, (grade) => expect(errorsIn(formatPrairieLearn(grade))).toEqual([])));
+test("every grade matches the schema", async () => {
+  await fc.assert(fc.property(anyGrade, (grade) => expect(errorsIn(formatPrairieLearn(grade))).toEqual([])));
 });
 
 test("a submission is gradable unless it has code errors or no verdict", () => {

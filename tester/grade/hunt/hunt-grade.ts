@@ -3,7 +3,7 @@
  * rule that it broke. The fix must pass the lab part's tests, and the named rule must match the planted bug.
  */
 import { counted } from "../../base/text/counted";
-import { groupBy, indexBy } from "../../base/group-by";
+import { indexBy } from "../../base/index-by";
 import { sha256 } from "../../base/platform/sha256";
 import { sumBy } from "../../base/sum";
 import { rmSync } from "node:fs";
@@ -76,7 +76,7 @@ function compileSubmissionToLines(sources: Sources): string[] {
 export function countUnmatchedLines(before: string, impl: string): number {
   const old = compileToLines({ stdin: { contents: before, loader: "ts" } });
   const now = compileSubmissionToLines(new Sources(impl));
-  const copies = groupBy(old, String);
+  const copies = Map.groupBy(old, String);
   // Each old line can match only one new line.
   const unchanged = now.filter((line) => copies.get(line)?.pop() !== undefined);
   return Math.max(old.length, now.length) - unchanged.length;

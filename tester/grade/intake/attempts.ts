@@ -5,7 +5,6 @@
  */
 import { join } from "node:path";
 import { isFolder } from "../../base/disk";
-import { groupBy } from "../../base/group-by";
 import { foldName, isDocument, isDraft, isTestFile, showName } from "../../submission/file-name";
 import { FolderTree } from "../../submission/folder-tree";
 import { surveyFiles } from "../../submission/survey";
@@ -95,7 +94,7 @@ function newestFiles(uploads: readonly DownloadEntry[]): readonly DownloadEntry[
   const version = (reader ?? manifest)?.versionSuffix;
   if (version === undefined) return uploads;
   // Of two files with the same order number, neither is newer, so each keeps its name.
-  const byOrder = groupBy(uploads, ({ order }) => order);
+  const byOrder = Map.groupBy(uploads, ({ order }) => order);
   const names = restoreOriginalNames(uploads, version).map((name, i, all) => {
     const sameNameAndOrder = byOrder.get(uploads[i].order)!.filter((each) => all[uploads.indexOf(each)] === name);
     return sameNameAndOrder.length > 1 ? uploads[i].file : name;
@@ -152,7 +151,7 @@ export function groupIntoAttempts(entries: readonly DownloadEntry[], labs: reado
   const wholeAttempts = entries.filter(({ isWhole }) => isWhole).map((entry) => readWholeAttempt(entry, labs));
   const attemptsWithCode = wholeAttempts.filter(({ contents }) => contents.instead !== "documents");
   const loose = entries.filter(({ isWhole }) => !isWhole).sort((a, b) => a.order - b.order);
-  const groups = groupBy(
+  const groups = Map.groupBy(
     loose,
     ({ attempt, order }) => attempt ?? attemptsWithCode.filter((end) => end.order < order).length,
   );

@@ -3,7 +3,7 @@
  * uploaded something. It also builds the ledger's rows, which say what became of each file and folder.
  */
 import { few } from "../../base/text/few";
-import { groupBy, indexBy } from "../../base/group-by";
+import { indexBy } from "../../base/index-by";
 import { showName, withoutArchiveEnding } from "../../submission/file-name";
 import { byName } from "../../submission/tree";
 import type { Directory, KnownStudent } from "../students/match/directory";
@@ -79,7 +79,7 @@ export function buildInventory(
   const rows = entries.flatMap(({ name, dismissal }): LedgerRow[] =>
     dismissal === undefined ? [] : [{ entry: name, state: "not a submission", submission: "", reason: dismissal }],
   );
-  const entriesByOwner = groupBy(
+  const entriesByOwner = Map.groupBy(
     entries.filter(({ dismissal }) => dismissal === undefined),
     accountOf,
   );
@@ -205,7 +205,7 @@ export function reportLeftOut({ rows, submissions, warnings }: Inventory, listen
   reportList(listener.note, "These entries were replaced by a newer or identical attempt", namesWithState("replaced"));
   const spares = submissions.flatMap(({ name, spareNote }) => (spareNote ? `${showName(name)}: ${spareNote}` : []));
   warnOfAll("These submissions have more than one Raft:", spares, listener);
-  const unlisted = groupBy(submissions, ({ name }) => platformOfNumbered(name)?.manifest!.numbered!.listedIn);
+  const unlisted = Map.groupBy(submissions, ({ name }) => platformOfNumbered(name)?.manifest!.numbered!.listedIn);
   for (const [file, own] of unlisted)
     if (file !== undefined)
       reportList(

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { anyText } from "../../base/text/any-text.fixture";
 import { folderName } from "../candidate/folder-name";
 import { isGraded, type Grade, type TestGrade } from "../result";
@@ -39,8 +39,8 @@ describe("the points", () => {
     [[10, 2, 4, 9], 6.5],
   ])("the median of %j is %p", (values, median) => expect(medianOf(values)).toBe(median));
 
-  test("every value falls in exactly one bin, which matches its label", () => {
-    fc.assert(
+  test("every value falls in exactly one bin, which matches its label", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 700 }), fc.array(fc.nat(700)), (most, drawn) => {
         const values = drawn.map((value) => Math.min(value, most));
         const bins = buildHistogram(values, most);
@@ -187,9 +187,9 @@ describe("the page", () => {
     );
   });
 
-  test("names are escaped", () => {
+  test("names are escaped", async () => {
     const names = fc.oneof(fc.constantFrom(...ODD_NAMES), anyText(), fc.string());
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uniqueArray(names, { minLength: 1, maxLength: 4 }), (drawn) => {
         const page = renderClassPage(drawn.map(makeGrade), { ...PARTS, implOf });
         expect(scriptsIn(page)).toBe(2);

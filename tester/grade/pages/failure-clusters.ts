@@ -1,5 +1,4 @@
 /** Groups a class's failed tests by their cause, so that the class report can show the most common mistakes. */
-import { groupBy } from "../../base/group-by";
 import type { Grade, TestGrade } from "../result";
 import { sheetOf } from "../sheet";
 
@@ -65,7 +64,7 @@ export function clusterFailures(
   grades: readonly Grade[],
   causeOf = (failure: FailedSubmissionTest["failure"]) => failure.cause,
 ): FailureCluster[] {
-  const clusters = [...groupBy(collectFailures(grades), ({ failure }) => causeOf(failure))].map(
+  const clusters = [...Map.groupBy(collectFailures(grades), ({ failure }) => causeOf(failure))].map(
     ([cause, own]): FailureCluster => ({
       cause,
       sources: unique(
@@ -73,7 +72,7 @@ export function clusterFailures(
       ).filter(Boolean),
       submissions: unique(own.map(({ submission }) => submission)),
       failures: own.length,
-      tests: [...groupBy(own, ({ lab, test }) => `${lab}/${test.scenario}`).values()]
+      tests: [...Map.groupBy(own, ({ lab, test }) => `${lab}/${test.scenario}`).values()]
         .map(testCluster)
         .sort((a, b) => b.submissions.length - a.submissions.length),
     }),

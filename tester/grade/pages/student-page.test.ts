@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { anyText } from "../../base/text/any-text.fixture";
 import { withOwnPaths } from "../own-paths";
 import { buildFormatContext, formatGrade } from "../formats/formats";
@@ -86,9 +86,9 @@ test("a rejected submission's page lists its problems", () => {
   expect(renderStudentPage(rejected, OPTIONS)).toContain("raft.ts(12,5): error TS2322");
 });
 
-test("nothing runs on the page, whatever a name or a message says, and nobody else is named", () => {
+test("nothing runs on the page, whatever a name or a message says, and nobody else is named", async () => {
   const texts = fc.oneof(fc.constantFrom(...ODD_NAMES), anyText());
-  fc.assert(
+  await fc.assert(
     fc.property(texts, texts, (name, message) => {
       const labs = GRADE.labs.map((lab) => ({
         ...lab,

@@ -5,16 +5,15 @@ import type { GradeMark, TestColumn, ClassData, SubmissionData } from "./class-d
 import type { FailureCluster } from "./failure-clusters";
 import { pageLink, visibleName } from "./markup";
 import { sheetOf } from "../sheet";
-import { groupBy } from "../../base/group-by";
 
 /** Returns every test that appears in a grade, grouped by lab part, in order of first appearance. */
 export function buildTestColumns(grades: readonly Grade[]): TestColumn[] {
-  const byLab = groupBy(
+  const byLab = Map.groupBy(
     grades.flatMap(({ labs }) => labs),
     ({ lab }) => lab,
   );
   return [...byLab].flatMap(([lab, labs]) =>
-    [...groupBy(testsOf({ labs }), ({ scenario }) => scenario).values()].map((results) => columnOf(lab, results)),
+    [...Map.groupBy(testsOf({ labs }), ({ scenario }) => scenario).values()].map((results) => columnOf(lab, results)),
   );
 }
 

@@ -1,5 +1,4 @@
 /** Reads the students of a gradebook that a platform exported. */
-import { groupBy } from "../../base/group-by";
 import { labNames } from "../../course/registry";
 import { participantNumberOf } from "../platforms/platform";
 import { normalizeHandle } from "./spellings";
@@ -44,7 +43,7 @@ export function openGradebook(exported: TableSource, options: GradebookRowOption
   if (hunt === undefined) new LabNames({ graded: parts, all: labNames() }).selectColumnsForGradedLabs(table);
   const student = name === undefined ? undefined : table.columnNamed(name);
   const listed = table.rows.flatMap((row) => parseEntry(table, row, student));
-  const entries = [...groupBy(listed, identityOf).values()].map((repeats) => ({
+  const entries = [...Map.groupBy(listed, identityOf).values()].map((repeats) => ({
     ...repeats[0],
     rows: repeats.flatMap(({ rows }) => rows),
   }));
@@ -81,7 +80,7 @@ function parseEntry(table: Table, row: Row, student: Column | undefined): Gradeb
 /** A value that only one student has in the chosen column is the name of that student's submission. */
 function withSubmissionNames(entries: readonly GradebookEntry[], table: Table, student: Column): GradebookEntry[] {
   const textOf = ({ rows }: GradebookEntry): string => table.text(rows[0], student);
-  const holders = groupBy(entries, (entry) => normalizeHandle(textOf(entry)));
+  const holders = Map.groupBy(entries, (entry) => normalizeHandle(textOf(entry)));
   return entries.map((entry) => {
     const text = textOf(entry);
     if (text === "" || holders.get(normalizeHandle(text))!.length > 1) return entry;

@@ -9,7 +9,6 @@ import { RowError, TableError } from "./table/sheet";
 import type { TableSource } from "./table/table";
 import { keepOutOfGit } from "../../base/private-files";
 import { teamKey } from "./table/person";
-import { groupBy } from "../../base/group-by";
 import { counted } from "../../base/text/counted";
 import { UsageError } from "../../base/usage-error";
 import { type Listener, type Notice, noteSummary, warnOfAll } from "../listener";
@@ -75,7 +74,7 @@ export function rosterFromDownload(
   options: RosterOptions,
 ): Roster | undefined {
   if (people === undefined) return undefined;
-  const teams = groupBy(people, ({ team = "" }) => teamKey(team));
+  const teams = Map.groupBy(people, ({ team = "" }) => teamKey(team));
   const rows = people.map(({ name, id, login, section = "", team = "", folder, dueMs }) => [
     name,
     id,

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { deflateRawSync } from "node:zlib";
 import { stringify } from "csv-stringify/sync";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { zipSync } from "fflate";
 import { build } from "node-xlsx";
 import { readSpreadsheet } from "./spreadsheet";
@@ -200,10 +200,10 @@ describe("limits hold for the whole file", () => {
   });
 });
 
-test("arbitrary cells are read back as written", () => {
+test("arbitrary cells are read back as written", async () => {
   const anyCell = fc.string({ unit: fc.constantFrom("a", "é", '"', "\n", ",", ";", "|"), minLength: 1 });
   const anyRows = fc.array(fc.tuple(anyCell, anyCell).map((cells) => cells.map((text) => `x${text}x`)));
-  fc.assert(
+  await fc.assert(
     fc.property(anyRows, fc.constantFrom(",", ";", "\t", "|"), fc.boolean(), (rows, delimiter, quoted) => {
       const text = stringify([["name", "id"], ...rows], { delimiter, bom: true, quoted });
       expect(rowsOf(new Table(text))).toEqual(rows);

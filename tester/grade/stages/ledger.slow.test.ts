@@ -1,6 +1,6 @@
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { kitRoot } from "../../base/kit-root";
 import { shareOf } from "../../dev/sample.fixture";
 import { folderWith } from "../folder/files.fixture";
@@ -52,8 +52,8 @@ function checkBooks(truth: Truth): void {
   if (owed.every(({ isClear }) => isClear)) expect(open).toEqual([]);
 }
 
-test("each student gets the newest attempt or a reason, and a clear download has no open entry", () => {
-  fc.assert(fc.property(anyTruth, checkBooks), { seed: 1, numRuns: shareOf(2_000, 50) });
+test("each student gets the newest attempt or a reason, and a clear download has no open entry", async () => {
+  await fc.assert(fc.property(anyTruth, checkBooks), { seed: 1, numRuns: shareOf(2_000, 50) });
 });
 
 const OLD = "export class Raft {} // old";

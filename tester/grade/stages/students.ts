@@ -1,5 +1,5 @@
 /** Completes the table of students once the submissions have their hashes, and before anything is tested. */
-import { indexBy } from "../../base/group-by";
+import { indexBy } from "../../base/index-by";
 import type { Grading } from "../class/resolve-options";
 import type { Provenance } from "../provenance";
 import { attributeGrades } from "../students/attribution";

@@ -19,7 +19,7 @@ import { type Student, studentKey, severalSubmissionsInWords } from "../student"
 import { Teams, type Ownership } from "./teams";
 import { timesOf, resolveTiming, type Timing } from "./timing";
 import { withLatenessAndWeights } from "../sheet";
-import { indexBy } from "../../base/group-by";
+import { indexBy } from "../../base/index-by";
 import { studentOf as listed } from "./table";
 import type { Attempt } from "./row";
 

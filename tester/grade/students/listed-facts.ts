@@ -2,7 +2,6 @@
  * A download's manifest may have each student's account number and own deadline. This adds them to the instructor's
  * roster.
  */
-import { groupBy } from "../../base/group-by";
 import type { ListedPerson } from "../platforms/platform";
 import type { Enrolled, RosterFacts } from "../roster/roster";
 import { Directory } from "./match/directory";
@@ -19,7 +18,7 @@ export function withListedFacts(roster: RosterFacts, people: readonly ListedPers
     const { name, id, login } = person;
     return { person, match: findSameStudent(directory, { name, id, login }) };
   });
-  const claims = groupBy(matches, ({ match: { owners } }) => (owners.length === 1 ? owners[0] : undefined));
+  const claims = Map.groupBy(matches, ({ match: { owners } }) => (owners.length === 1 ? owners[0] : undefined));
   const withFacts = (student: Enrolled): Enrolled => {
     const all = claims.get(student) ?? [];
     const best = all.length > 1 ? all.filter(({ match }) => isExact(match)) : all;

@@ -4,7 +4,7 @@
  *
  * A renamed folder or a changed team may be an accident, so only a `--match` takes a submission's grade from a student.
  */
-import { indexBy } from "../../base/group-by";
+import { indexBy } from "../../base/index-by";
 import { hasSetTotal, isHandGraded } from "../hand-graded";
 import { hasTotal, rowProblemsOf, submissionsOfOtherShards, type Grade, type GradesFile } from "../result";
 import type { Unclaimed } from "./match/unclaimed";

@@ -4,7 +4,6 @@
  * A column named "Group" often lists tutorials, where sharing would give an absent student a classmate's grade. So the
  * submissions decide what the column means, once for the whole class.
  */
-import { groupBy } from "../../base/group-by";
 import type { AuthorInfo } from "../intake/author-info";
 import { NOBODY } from "./match/match";
 import { matchSubmission } from "./match/owners";
@@ -36,7 +35,7 @@ export class Teams {
     handedIn: readonly NamedAuthor[],
   ) {
     const joined = roster?.students.filter(({ team }) => !isNoTeam(team));
-    this.members = joined === undefined ? new Map() : groupBy(joined, ({ team }) => teamKey(team));
+    this.members = joined === undefined ? new Map() : Map.groupBy(joined, ({ team }) => teamKey(team));
     this.areShared = roster?.grouping === "teams" || (roster?.grouping === "groups" && this.areGroupsTeams(handedIn));
   }
 
@@ -70,7 +69,7 @@ export class Teams {
     const groups = handedIn
       .flatMap((each) => this.teamsOf(this.matchOf(each).owners))
       .filter(({ length }) => length > 1);
-    const byGroup = [...groupBy(groups, ([{ team }]) => team).values()];
+    const byGroup = [...Map.groupBy(groups, ([{ team }]) => team).values()];
     const teams = byGroup.filter(([members, ...more]) => more.length === 0 && members.length <= TEAM_SIZE_MAX);
     return teams.length > byGroup.length / 2;
   }

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { anyText } from "../../base/text/any-text.fixture";
 import { EdnReader } from "./edn/reader";
 import { canonicalForm } from "./value";
@@ -108,8 +108,8 @@ function spellingOf(text: string): string {
   return canonicalForm(value);
 }
 
-test("two values have the same canonical form if and only if they are equal", () => {
-  fc.assert(
+test("two values have the same canonical form if and only if they are equal", async () => {
+  await fc.assert(
     fc.property(tree, tree, (a, b) => {
       expect(spellingOf(write(a, true))).toBe(spellingOf(write(a, false)));
       expect(spellingOf(write(a, true)) === spellingOf(write(b, false))).toBe(isSame(a, b));
@@ -117,7 +117,7 @@ test("two values have the same canonical form if and only if they are equal", ()
     { numRuns: shareOf(2_000, 4) },
   );
   // Use only leaves, so that many pairs are equal and many differ only in their type.
-  fc.assert(
+  await fc.assert(
     fc.property(leaf, leaf, (a, b) => {
       expect(spellingOf(write(a, true)) === spellingOf(write(b, false))).toBe(isSame(a, b));
     }),
@@ -125,14 +125,14 @@ test("two values have the same canonical form if and only if they are equal", ()
   );
 });
 
-test("a canonical form parses as EDN to the same value", () => {
-  fc.assert(
+test("a canonical form parses as EDN to the same value", async () => {
+  await fc.assert(
     fc.property(tree, (value) => {
       const spelling = spellingOf(write(value, false));
       expect(spellingOf(spelling)).toBe(spelling);
     }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(anyText(), (text) => {
       const spelling = canonicalForm({ kind: "text", text });
       expect(spellingOf(spelling)).toBe(spelling);

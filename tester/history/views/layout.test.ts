@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { PageOperation } from "./history-report";
 import { byName, layOut } from "./layout";
 
@@ -67,8 +67,8 @@ function makeHistory(turns: readonly number[]): PageOperation[] {
   return done;
 }
 
-test("linearization points appear in order, each on its own bar", () => {
-  fc.assert(
+test("linearization points appear in order, each on its own bar", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat({ max: 5 }), { maxLength: 80 }), (turns) => {
       const { bars } = layOut(makeHistory(turns), SCALE);
       const placed = bars.filter(({ operation }) => operation.place !== null);

@@ -2,7 +2,6 @@
  * Lays out the chart on the HTML page of `raftlab check-history`. Each client has a lane, each operation is a bar from
  * its invocation to its return, and a point marks where it takes effect.
  */
-import { groupBy } from "../../base/group-by";
 import type { PageOperation } from "./history-report";
 
 /** The chart's widths at zoom 1. */
@@ -72,7 +71,10 @@ function placePoints(bars: readonly Bar[], stepPx: number): void {
     .filter(({ operation }) => operation.place !== null)
     .sort((a, b) => a.operation.place! - b.operation.place!);
   let latestInvocationPx = 0;
-  const barsByPosition = groupBy(ordered, ({ leftPx }) => (latestInvocationPx = Math.max(latestInvocationPx, leftPx)));
+  const barsByPosition = Map.groupBy(
+    ordered,
+    ({ leftPx }) => (latestInvocationPx = Math.max(latestInvocationPx, leftPx)),
+  );
   for (const [leftPx, sharing] of barsByPosition) {
     sharing.forEach((bar, i) => (bar.pointPx = leftPx - bar.leftPx + (stepPx * (i + 1)) / (sharing.length + 1)));
   }
@@ -83,7 +85,7 @@ function assignRows(bars: readonly Bar[]): Pick<HistoryLayout, "lanes" | "rows">
   for (const { operation } of bars)
     if (operation.isSmallest || operation.isStuck) clientsInViolation.add(operation.client);
   const rank = (client: string) => (clientsInViolation.has(client) ? 0 : 1);
-  const clients = [...groupBy(bars, ({ operation }) => operation.client)];
+  const clients = [...Map.groupBy(bars, ({ operation }) => operation.client)];
   // The clients involved in the violation come first, so that they appear together.
   clients.sort(([a], [b]) => rank(a) - rank(b) || byName(a, b));
   const lanes: Lane[] = [];
@@ -118,7 +120,7 @@ export function layOut(operations: readonly PageOperation[], scale: Scale): Hist
     const rightPx = operation.to === null ? widthPx : at.get(operation.to)!;
     return { operation, leftPx, widthPx: rightPx - leftPx, row: 0 };
   });
-  for (const ofPart of groupBy(bars, ({ operation }) => operation.part).values()) placePoints(ofPart, scale.stepPx);
+  for (const ofPart of Map.groupBy(bars, ({ operation }) => operation.part).values()) placePoints(ofPart, scale.stepPx);
   const stuck = bars.filter(({ operation }) => operation.isStuck);
   const reached = bars.filter(({ pointPx }) => pointPx !== undefined).map((bar) => bar.leftPx + bar.pointPx!);
   const stopPx = stuck.length === 0 ? undefined : highest(reached) + scale.stepPx / 4;

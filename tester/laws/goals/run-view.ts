@@ -3,7 +3,6 @@
  * It never reads a message's contents, so the answers hold for any implementation.
  */
 import { countBefore } from "../../engine/trace/count-before";
-import { groupBy } from "../../base/group-by";
 import type { Mark } from "../../engine/cluster/marks";
 import { serverOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { isTurn, splitIntoTurns, type Turn } from "../../engine/trace/turns";
@@ -91,7 +90,7 @@ export class IndexedRun implements RunView {
   }
 
   private eventsOfNode(kind: TraceEvent["kind"], node: NodeId): TraceEvent[] {
-    const groups = this.byNode.get(kind) ?? groupBy(this.all(kind), serverOf);
+    const groups = this.byNode.get(kind) ?? Map.groupBy(this.all(kind), serverOf);
     this.byNode.set(kind, groups);
     return groups.get(node) ?? [];
   }

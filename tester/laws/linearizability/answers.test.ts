@@ -1,12 +1,12 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { shareOf } from "../../dev/sample.fixture";
 import { Answers, NOWHERE } from "./answers";
 import { Grams } from "./grams";
 
 const text = fc.string({ unit: fc.constantFrom("a", "b", "ab", "é"), maxLength: 8 });
 
-test("two walks reach the same node if and only if they spell the same prefix of an answer", () => {
-  fc.assert(
+test("two walks reach the same node if and only if they spell the same prefix of an answer", async () => {
+  await fc.assert(
     fc.property(
       fc.array(text, { minLength: 1, maxLength: 8 }),
       fc.array(fc.array(text, { maxLength: 3 })),

@@ -2,7 +2,6 @@
  * The clock of a live cluster, in place of the simulator's virtual one: real time, in microseconds since the start of a
  * run.
  */
-import { defer } from "../../base/deferred";
 import type { RunClock, Scheduled } from "../../engine/sim/simulator";
 
 /** Returns the machine's monotonic clock in µs. All processes on a machine share it. */
@@ -19,7 +18,7 @@ export class WallClock implements RunClock {
   private scheduled = 0;
   private readonly timers = new Map<Scheduled, NodeJS.Timeout>();
   private isStopped = false;
-  private readonly stopped = defer<void>();
+  private readonly stopped = Promise.withResolvers<void>();
 
   /** @param originUs the value of {@link steadyUs} at the start of the run */
   constructor(private readonly originUs: number) {}

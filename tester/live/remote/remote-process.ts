@@ -2,7 +2,6 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { connect, type Socket } from "node:net";
 import { join } from "node:path";
-import { defer } from "../../base/deferred";
 import { UsageError } from "../../base/usage-error";
 import type { Program } from "../../engine/runtime/program";
 import { kitIdentity } from "../../run/kit-identity";
@@ -36,7 +35,7 @@ export function copiedUntil(folder: string): number | undefined {
 
 export class RemoteProcess implements ServerProcess {
   pid: number | undefined;
-  private readonly ending = defer<string>();
+  private readonly ending = Promise.withResolvers<string>();
   readonly gone = this.ending.promise;
   private readonly folder: string;
   private readonly socket: Socket;

@@ -1,6 +1,6 @@
 /** A synchronous SHA-256 that replaces `node:crypto`. The browser's built-in one is asynchronous. */
-import { sha256 } from "@noble/hashes/sha2";
-import { bytesToHex } from "@noble/hashes/utils";
+import { sha256 } from "@noble/hashes/sha2.js";
+import { bytesToHex } from "@noble/hashes/utils.js";
 import { toBase64 } from "../../base/text/base64";
 
 export function createHash() {

@@ -1,10 +1,9 @@
 /** Writes coverage as an lcov tracefile, which editors and `genhtml` read. */
-import { groupBy } from "../../base/group-by";
 import type { SourceBranch } from "./source-branches";
 
 /** @param pathOf maps a file of the submission to the path that an editor uses for it */
 export function formatLcov(branches: readonly SourceBranch[], pathOf: (file: string) => string): string {
-  const files = groupBy(branches, ({ file }) => file);
+  const files = Map.groupBy(branches, ({ file }) => file);
   const records = [...files.keys()].sort().flatMap((file) => {
     const inFile = files.get(file)!;
     const functions = functionRecords(inFile.filter(({ kind }) => kind === "function"));

@@ -5,7 +5,6 @@
  * Such a run ends with an `unmet` event, whose `demand` names the progress that didn't come, and whose `servers` are
  * the nodes to blame.
  */
-import { groupBy } from "../../base/group-by";
 import { counted } from "../../base/text/counted";
 import { Links } from "../../engine/net/links";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
@@ -163,7 +162,7 @@ function repeatedLines(run: NarratedRun, sends: readonly EventOf<"send">[]): Nar
   const leaders = leadersAtEnd(run.events).map(({ server }) => server);
   const answerTo = (send: EventOf<"send">): EventOf<"answer"> | undefined => run.eventsOfCall("answer", send).at(0);
   const isRefused = (send: EventOf<"send">): boolean => run.reply(answerTo(send)).isSuccess === false;
-  const sendsByKind = groupBy(sends, (send) =>
+  const sendsByKind = Map.groupBy(sends, (send) =>
     [send.server, send.to, send.method, isRefused(send), !answerTo(send)].join(),
   );
   // A request says more if its receiver is healthy, and then if it is refused or goes to a leader.

@@ -4,7 +4,6 @@
  *
  * Faults aren't numbered steps, because a run has many that no longer matter.
  */
-import { groupBy } from "../../base/group-by";
 import { listed } from "../../base/text/shown";
 import { Links } from "../../engine/net/links";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
@@ -45,7 +44,7 @@ export class Faults {
     if (last === undefined) return undefined;
     const signs: Sign[] = [];
     const sentences: string[] = [];
-    for (const [change, affected] of groupBy(nodes, (node) => this.nodeChangeOf(node, from, to))) {
+    for (const [change, affected] of Map.groupBy(nodes, (node) => this.nodeChangeOf(node, from, to))) {
       if (change === undefined) continue;
       const [text, one, several] = NODE_CHANGES[change];
       signs.push(...affected.map((node): Sign => ({ node, look: "plain", text, after: 0 })));

@@ -5,7 +5,6 @@
  * An RPC is four events with the same `call` number: `send` and `deliver` for the request, and `answer` and `return`
  * for the reply. A `state` event records a server's term and whether it leads.
  */
-import { groupBy } from "../../base/group-by";
 import { listed } from "../../base/text/shown";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { RAFT_NUMBERS, type Numbers } from "../../engine/trace/numbers";
@@ -28,7 +27,7 @@ export class NarratedRun extends TraceIndex {
   /** The protocol's words for a term and an index. */
   readonly numbers: Numbers = pictureOf(this.run.protocol).numbers ?? RAFT_NUMBERS;
   readonly states = this.eventsOf("state");
-  private readonly byCall = groupBy(this.events, (event) => ("call" in event ? event.call : undefined));
+  private readonly byCall = Map.groupBy(this.events, (event) => ("call" in event ? event.call : undefined));
   private readonly late = new Set<TraceEvent>();
 
   /** @param slowUs a message that was overtaken is late only if it took this long */

@@ -9,7 +9,6 @@
  * `election` is "ask" for a vote request and "probe" for a pre-vote. `run.numbers` has the protocol's words for a term
  * and an index.
  */
-import { groupBy } from "../../base/group-by";
 import { abridge } from "../../base/text/abridge";
 import { counted } from "../../base/text/counted";
 import { listed } from "../../base/text/shown";
@@ -111,7 +110,7 @@ export class Narrator {
   private search(actions: readonly Action[]): string[] {
     const { run } = this;
     const ends = actions.map(({ cause }) => cause).filter((each) => each.kind === "return" || each.kind === "noreply");
-    const results = groupBy(ends, (end) => run.eventsOfCall("answer", end).at(0)?.reply);
+    const results = Map.groupBy(ends, (end) => run.eventsOfCall("answer", end).at(0)?.reply);
     const tries = [...results].map(([reply, all]) => {
       const receivers = run.names(all.map((end) => run.sendOf(end).to));
       return reply === undefined ? `${receivers} (no reply)` : `${receivers} (${formatBriefValue(reply)})`;
@@ -147,7 +146,7 @@ export class Narrator {
   private describeDelays(actions: readonly Action[]): string[] {
     const { run } = this;
     const sends = actions.flatMap((action) => delayedRequestsOf(run, action));
-    return [...groupBy(sends, ({ server }) => server)].map(([server, all]) => {
+    return [...Map.groupBy(sends, ({ server }) => server)].map(([server, all]) => {
       const to = run.names(all.map((send) => send.to));
       const [what, verb] = all.length > 1 ? ["Requests", "are"] : ["A request", "is"];
       return `${what} from ${run.name(server)} to ${to} ${verb} delayed`;

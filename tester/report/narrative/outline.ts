@@ -2,7 +2,6 @@
  * Turns the events that were chosen to explain a run into the numbered steps of its narrative. A step covers the
  * event's turn (one node's handling of one input), and the messages that triggered it.
  */
-import { groupBy } from "../../base/group-by";
 import { serverOf, type EventOf, type TraceEvent } from "../../engine/trace/event";
 import { formatResult } from "../../engine/trace/operations";
 import { isTrigger, partOf } from "../../engine/trace/turns";
@@ -44,7 +43,7 @@ export class Outline {
     private readonly textOverrides: ReadonlyMap<number, string | undefined> = new Map(),
   ) {
     this.keyEvents = new Set(events);
-    const turns = groupBy([...this.keyEvents], (event) => this.startOfTurn(event));
+    const turns = Map.groupBy([...this.keyEvents], (event) => this.startOfTurn(event));
     this.passages = [...turns]
       .sort(([a], [b]) => a.n - b.n)
       .map(([start, turnEvents]) => ({ start, event: turnEvents[0], ...this.buildPassage(start, turnEvents, turns) }));

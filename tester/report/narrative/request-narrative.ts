@@ -6,7 +6,6 @@
  * A `Try` is one arrival of an operation's request at a server, with the server's reply (`answer`) if it sent one. The
  * deciding try is the one that the steps are mainly about. A turn is a server's handling of one event (its `trigger`).
  */
-import { groupBy } from "../../base/group-by";
 import { listed } from "../../base/text/shown";
 import type { EventOf, TraceEvent } from "../../engine/trace/event";
 import type { Turn } from "../../engine/trace/turns";
@@ -92,7 +91,7 @@ export class RequestNarrative {
       ...applies.reverse(),
       ...others.flatMap(eventsOfTry),
     ]);
-    const turns = [...groupBy([...events], (event) => this.run.turnOf(event))];
+    const turns = [...Map.groupBy([...events], (event) => this.run.turnOf(event))];
     return turns.flatMap(([turn, turnEvents]) =>
       turn ? { turn, events: turnEvents, text: this.describeTurn(turn, deciding, relevantTries) } : [],
     );
@@ -107,7 +106,7 @@ export class RequestNarrative {
       attempt.operation.tries.some(
         ({ isAtLeader, arrival }) => isAtLeader && arrival.server === server && arrival.n < n,
       );
-    return [...groupBy(applies, ({ index }) => index).values()].map((same) => same.find(hadRequest) ?? same[0]);
+    return [...Map.groupBy(applies, ({ index }) => index).values()].map((same) => same.find(hadRequest) ?? same[0]);
   }
 
   /**

@@ -5,7 +5,6 @@
  * The violation says which law failed. The diagnosis has the rules of the protocol that were `broken`, observed
  * `facts`, and its own list of key events (`story`). An event's `n` is its index in the trace.
  */
-import { groupBy } from "../../base/group-by";
 import { serverOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { parseVoterChange } from "../../engine/trace/voters";
 import type { Diagnosis } from "../../explain/diagnosis";
@@ -60,7 +59,7 @@ export function selectFillerEvents(run: NarratedRun, { diagnosis, end, cause = e
     Math.abs(event.n - cause.n) + (serverOf(event) === serverOf(cause) ? 0 : end.n);
   const progress = run.events.slice(0, cause.n).filter((event) => isProgress(event, serverOf(cause)));
   const latestByKindAndServer = [
-    ...groupBy(progress.reverse(), (event) => `${event.kind} ${serverOf(event)}`).values(),
+    ...Map.groupBy(progress.reverse(), (event) => `${event.kind} ${serverOf(event)}`).values(),
   ];
   const all = [
     ...keyEvents.sort((a, b) => distance(a) - distance(b)),

@@ -1,7 +1,6 @@
 /** The distribution of a program's failovers, in the short form that a student's folder and a grade store. */
 import * as z from "zod";
 import { sumBy } from "../../base/sum";
-import { groupBy } from "../../base/group-by";
 import { medianOf } from "../../base/median";
 import { count } from "../../engine/trace/bounded";
 import { countMisses, type FailoverSample } from "../../engine/trace/failover-sample";
@@ -49,7 +48,7 @@ function poolSamples(samples: readonly FailoverSample[]): Curve {
 /** Returns one curve for each kind of links on which these runs have played failovers. */
 export function curvesOf(runs: readonly { failovers?: FailoverSample | undefined }[]): Curve[] {
   const samples = runs.flatMap(({ failovers }) => (failovers?.timesMs.length ? [failovers] : []));
-  return [...groupBy(samples, ({ links }) => links).values()].map(poolSamples);
+  return [...Map.groupBy(samples, ({ links }) => links).values()].map(poolSamples);
 }
 
 /** Returns a program's timers. Ordinary links show them more exactly than slow ones. */

@@ -1,6 +1,5 @@
 /** Sums up a lab part's passing runs: what a commit costs, and the value that came nearest to each limit. */
 import * as z from "zod";
-import { groupBy } from "../../base/group-by";
 import { medianOf } from "../../base/median";
 import { BUDGETS } from "../../engine/cluster/budget";
 import { LimitUses } from "../../engine/cluster/limit-uses";
@@ -67,7 +66,7 @@ export function summarizePart(all: readonly MeasuredRun[]): PartFigures {
   );
   return {
     runs: runs.length,
-    costs: [...groupBy(costs, ({ op, servers }) => `${op} ${servers}`).values()]
+    costs: [...Map.groupBy(costs, ({ op, servers }) => `${op} ${servers}`).values()]
       .filter(({ length }) => length >= SAMPLES_MIN)
       .map(summarizeCosts)
       .sort((a, b) => a.servers - b.servers),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { sumBy } from "../../base/sum";
 import { FAILED_RESULT } from "../../run/result.fixture";
 import { scoreLab } from "../lab-scores";
@@ -14,7 +14,7 @@ test("a term with rounding in it isn't named after a law, and a failed audit doe
   expect(describeLosses(scoreLab("2a", tests), tests)).toEqual(["1 failed: -5", "deductions: -10"]);
 });
 
-test("the losses and the score add up to the maximum", () => {
+test("the losses and the score add up to the maximum", async () => {
   const result = fc.record({
     verdict: fc.constantFrom("fail", "unknown", "not-started"),
     earned: fc.constantFrom(0, 3.75, 10),
@@ -25,5 +25,5 @@ test("the losses and the score add up to the maximum", () => {
     const score = scoreLab("2a", tests);
     expect(score.earned + sumBy(describeLosses(score, tests), (term) => Number(term.split(": -")[1]))).toBeCloseTo(100);
   });
-  fc.assert(property);
+  await fc.assert(property);
 });

@@ -1,5 +1,5 @@
 /** Checks that a lab part's report fits on one screen, however long its texts are. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { shown } from "../../base/text/shown";
 import { runReportOf } from "../../explain/run-report";
 import type { ExplainedResult } from "../../explain/explain";
@@ -50,7 +50,7 @@ function failureOf({ a, b, c, d, lines, frames, isHint }: SampleTexts): Explaine
   return { ...resultWith([run], { title: b, scenario: "failing", verdict: "fail", earned: 0 }), runReport };
 }
 
-test("a failure takes at most 24 rows, with passed tests, warnings and long paths", () => {
+test("a failure takes at most 24 rows, with passed tests, warnings and long paths", async () => {
   const property = fc.property(texts, many, path, path, (text, warnings, impl, page) => {
     const passed = Array.from({ length: 40 }, () => ({ ...PASSED_RESULT, points: 1, earned: 1, runReport: undefined }));
     const results = [...passed, failureOf(text), failureOf(text)];
@@ -69,7 +69,7 @@ test("a failure takes at most 24 rows, with passed tests, warnings and long path
     expect(rowsOf(screen)).toBeLessThanOrEqual(FAILURE_ROWS_MAX);
     expect(screen).toMatch(/^Lab 2A, step 2 of 4: .*\nFAILED[^]*\nLab 2A: \d+ tests passed.*\nReplay: .*\n$/);
   });
-  fc.assert(property, { numRuns: shareOf(60, 3) });
+  await fc.assert(property, { numRuns: shareOf(60, 3) });
 });
 
 const SHORT_FAILURE = failureOf({ a: "a", b: "b", c: "c", d: "d", lines: [], frames: [], isHint: false });
@@ -118,7 +118,7 @@ test.each([true, false])("a counterexample is offered only if the cause is a gue
   expect(screen.includes("Counterexample: npx raftlab shrink 2a/")).toBe(isHint);
 });
 
-test("the cause is always shown, and no sentence is cut", () => {
+test("the cause is always shown, and no sentence is cut", async () => {
   const sentence = fc.nat(50).map((count) => `Begin${" word".repeat(count)} end.`);
   const facts = fc.array(sentence, { minLength: 1, maxLength: 6 }).map((all) => all.join(" "));
   const property = fc.property(sentence, facts, fc.boolean(), (c, fact, isHint) => {
@@ -128,7 +128,7 @@ test("the cause is always shown, and no sentence is cut", () => {
     expect(screen.match(/Begin/g)).toHaveLength(screen.match(/end\./g)!.length);
     expect(rowsOf(screen)).toBeLessThanOrEqual(FAILURE_ROWS_MAX);
   });
-  fc.assert(property, { numRuns: shareOf(60, 3) });
+  await fc.assert(property, { numRuns: shareOf(60, 3) });
 });
 
 function passing(lab: string, count: number): ExplainedResult[] {
@@ -146,7 +146,7 @@ function printedSuite(results: ExplainedResult[], note?: string, options?: Parti
   }, options);
 }
 
-test("passing tests fill the rows left by the note and the summary, and the rest are counted", () => {
+test("passing tests fill the rows left by the note and the summary, and the rest are counted", async () => {
   const property = fc.property(fc.integer({ min: 1, max: 60 }), fc.option(path, { nil: undefined }), (count, note) => {
     const screen = printedSuite(passing("2b", count), note);
     const listed = screen.match(/^Passed {2}test \d+/gm)!.length;
@@ -155,7 +155,7 @@ test("passing tests fill the rows left by the note and the summary, and the rest
     expect(rowsOf(screen)).toBeLessThanOrEqual(ROWS_MAX);
     if (listed < count) expect(rowsOf(screen)).toBe(ROWS_MAX);
   });
-  fc.assert(property, { numRuns: shareOf(60, 3) });
+  await fc.assert(property, { numRuns: shareOf(60, 3) });
   expect(printedSuite(passing("2b", 60), undefined, { printsAll: true }).match(/^Passed {2}test/gm)).toHaveLength(60);
 });
 

@@ -12,7 +12,6 @@ import {
 } from "../../base/text/shown";
 import { shortToken } from "../run-commands";
 import { counted } from "../../base/text/counted";
-import { groupBy } from "../../base/group-by";
 import type { ScenarioResult } from "../../run/result";
 import { formatSeconds } from "../../engine/trace/event";
 import { filterEdits, parseEdits } from "../../engine/trace/edit";
@@ -117,7 +116,7 @@ function runLine({ lab, scenario, shown: run }: ExplainedResult): Shown {
 
 /** Lists the tests that didn't pass, one per line, grouped by reason. */
 export function groupedLines(results: readonly ExplainedResult[], paint: Paint, width = WIDTH): Shown[] {
-  return [...groupBy(results, describeReason)].flatMap(([reason, members]) => {
+  return [...Map.groupBy(results, describeReason)].flatMap(([reason, members]) => {
     const painter = members[0].verdict === "fail" ? paint.bad : paint.doubt;
     return [painter(fitToWidth(reason, width)), ...members.map(runLine)];
   });

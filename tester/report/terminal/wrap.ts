@@ -1,12 +1,14 @@
 /** Wraps and truncates text to the width of a terminal. */
-import stringWidth from "string-width";
 import { cutShown, HANGING, paragraph, type Shown } from "../../base/text/shown";
 
-/** Matches printable ASCII, where each character is one column wide. Measuring other text is much slower. */
-const PLAIN = /^[ -~]*$/;
+/** Matches printable ASCII and the kit's own signs, which are one column wide. Measuring other text is much slower. */
+const PLAIN = /^[ -~§…]*$/;
 
 export function columnsOf(text: string): number {
-  return PLAIN.test(text) ? text.length : stringWidth(text);
+  if (PLAIN.test(text)) return text.length;
+  // oxlint-disable-next-line typescript/no-require-imports -- it takes 40 ms to load, and most lines don't need it
+  const { default: stringWidth } = require("string-width") as typeof import("string-width");
+  return stringWidth(text);
 }
 
 /** Truncates a line to `width` columns, with an ellipsis if anything is cut off. */

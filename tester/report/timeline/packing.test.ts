@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { packTimeline, unpackTimeline } from "./packing";
 import { longRun } from "./long-run.fixture";
 import type { TimelineData } from "./timeline-data";
@@ -15,13 +15,13 @@ const dataOf = (changes: Partial<TimelineData>): TimelineData => ({
   ...changes,
 });
 
-test("packing and unpacking preserves arbitrary strings", () => {
+test("packing and unpacking preserves arbitrary strings", async () => {
   const text = fc.oneof(
     fc.string({ maxLength: 120 }),
     fc.string({ maxLength: 8 }).map((part) => part.repeat(20)),
   );
   const event = fc.record({ server: fc.nat(2), state: text, snapshot: fc.option(text, { nil: undefined }) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(event), fc.array(text), fc.nat(9), (saves, fields, omitted) => {
       const events = saves.map(({ snapshot, ...rest }, i) => ({
         n: omitted + i,

@@ -7,7 +7,6 @@
  * code, in a section for each function.
  */
 import { shouldThrowHiddenErrors } from "../../base/fault";
-import { groupBy } from "../../base/group-by";
 import { formatSeconds, serverOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Site } from "../../explain/locate/site";
 import type { LoggedTurn } from "../../explain/replay/logged-turns";
@@ -56,7 +55,7 @@ function codeOfStep(recording: Recording, step: NarrativeStep, site: Site | unde
   // The failure's line must be shown even if its node is at neither end of the message.
   if (siteTurn !== undefined && !messageEnds.some(({ turn }) => turn.server === siteTurn.server))
     messageEnds.push({ turn: siteTurn, event: events[site!.n] });
-  const codeEnds = [...groupBy(messageEnds, ({ turn }) => turn.server)]
+  const codeEnds = [...Map.groupBy(messageEnds, ({ turn }) => turn.server)]
     .map(([node, nodeEnds]) => codeOnNode(recording, nodeEnds, node === siteTurn?.server ? site : undefined))
     .filter(({ sections }) => sections.length > 0);
   // No code ran in the step itself, so the ends show the last code that ran before it.
@@ -129,7 +128,7 @@ function frameLineOf({ line, text, values, note }: EndLine): FrameLine {
 }
 
 function groupByFunction(lines: readonly EndLine[], time: string | undefined): CodeSection[] {
-  const functions = groupBy(withoutClutter(lines), ({ file, within }) => `${file}:${within.line}`);
+  const functions = Map.groupBy(withoutClutter(lines), ({ file, within }) => `${file}:${within.line}`);
   return [...functions.values()].map((functionLines) => {
     const [{ file, line, within }] = functionLines;
     return {

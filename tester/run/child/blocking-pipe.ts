@@ -1,6 +1,6 @@
 /**
  * The child process's end of the pipe to its parent. The calls block, since the child has nothing else to do. A socket
- * would require network permission in Node 25 and later.
+ * would require network permission.
  */
 import { readSync, writeSync } from "node:fs";
 import { StringDecoder } from "node:string_decoder";

@@ -12,7 +12,7 @@
  * A hung process is a problem of the machine. If a child has work but uses no CPU time for a minute, the parent kills
  * it and repeats the run. A second hang is an internal error, and not a failure.
  */
-import pLimit from "p-limit";
+import pLimit, { type LimitFunction } from "p-limit";
 import type { Program } from "../../engine/runtime/program";
 import { hasStalls, parseEdits } from "../../engine/trace/edit";
 import { kitRoot } from "../../base/kit-root";
@@ -92,7 +92,7 @@ function mergeWithEarlier(killed: RunReply, earlier: RunReply): RunReply {
 
 /** Runs one submission in up to `jobs` child processes, which are reused between runs. */
 export class Pool implements Runner {
-  private readonly limit: pLimit.Limit;
+  private readonly limit: LimitFunction;
   private readonly positions: Positions;
   private readonly idle: ChildRunner[] = [];
   private readonly all = new Set<ChildRunner>();
@@ -112,7 +112,7 @@ export class Pool implements Runner {
   /** @param jobs the number of parallel children, or another pool's limiter to share */
   constructor(
     private readonly program: Program,
-    jobs: number | pLimit.Limit,
+    jobs: number | LimitFunction,
     private readonly confinement: Confinement = defaultConfinement(),
     private readonly kit: string = kitRoot(),
     /** Holds idle children that should outlive this pool. */

@@ -1,5 +1,5 @@
 import "../../load-course";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Program } from "../../engine/runtime/program";
 import type { EarlyRun } from "./early-runs";
 import type { Chooser } from "./first-failure";
@@ -84,7 +84,7 @@ test("results don't depend on the order of the runs, except that a failure that 
   const run = fc.tuple(fc.constantFrom(...NAMES), fc.constantFrom(1, 2, 3)).map((each) => early(...each));
   const choices = fc.record({ jobs: fc.integer({ min: 1, max: 4 }), keepGoing: fc.boolean(), isFirst: fc.boolean() });
   await fc.assert(
-    fc.asyncProperty(fc.subarray(tokens), fc.array(run), choices, async (failing, runs, { isFirst, ...choice }) => {
+    fc.property(fc.subarray(tokens), fc.array(run), choices, async (failing, runs, { isFirst, ...choice }) => {
       const options: Partial<SuiteOptions> = { ...choice, endsAfter: ({ verdict }) => isFirst && verdict !== "pass" };
       const plain = await suiteOf(failing, options);
       const ordered = await suiteOf(failing, { ...options, early: runs });

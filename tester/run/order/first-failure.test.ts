@@ -2,7 +2,6 @@ import "../../load-course";
 import { GivenUp } from "../../base/fault";
 import type { Program } from "../../engine/runtime/program";
 import { chooseFirstToFix } from "../../explain/first-to-fix";
-import { defer } from "../../base/deferred";
 import type { RunRequest } from "../child/child-messages";
 import type { RunOutcome } from "../outcome";
 import { FAILED, outcomeWith, VIOLATION } from "../result.fixture";
@@ -169,7 +168,7 @@ test("walks start beside the last ordinary runs, and a test without extra runs i
 
 test("walks that flood neither delay a later test's failure nor count beside it", async () => {
   const endings = { "random-faults": "audit", heartbeats: "pass", failovers: "law" } as const;
-  const flood = defer<void>().promise;
+  const flood = Promise.withResolvers<void>().promise;
   expect(await suiteOnTwoWorkers(endings, (run) => run.endsWith("+audits") && flood)).toEqual(["pass", "pass", "fail"]);
   expect(made).toContain("random-faults+audits");
 });

@@ -10,7 +10,6 @@
  * A change to the code may break any lab step (a stage in the student's order of work). So the tests of earlier lab
  * steps always run again, although that delays a repeated failure.
  */
-import { defer } from "../../base/deferred";
 import { AUDITED_QUICK_SEEDS } from "../../course/tiers";
 import { isFailedFollowUp } from "../../score/run";
 import type { RunReply } from "../child/child-messages";
@@ -58,14 +57,14 @@ function isFailed({ isTwin }: Tally, { verdict, shown }: ScenarioResult): boolea
  * finish.
  */
 export class FirstFailure {
-  private readonly ending = defer<void>();
+  private readonly ending = Promise.withResolvers<void>();
   /** Resolves when a failure has been reported, or it is known that none will be. */
   readonly ended = this.ending.promise;
   isOver = false;
   /** The early runs and the tests that aren't yet known to have no failure, in order. */
   private readonly unresolved: (ScheduledEarlyRun | Tally)[];
   /** Resolves at the next change to the list above, or to `isOver`. */
-  private changed = defer<void>();
+  private changed = Promise.withResolvers<void>();
   private isChoosing = false;
   private isReporting = false;
 
@@ -107,7 +106,7 @@ export class FirstFailure {
 
   private wakeWaiting(): void {
     this.changed.resolve();
-    this.changed = defer();
+    this.changed = Promise.withResolvers();
   }
 
   /** Returns the first early run or test that fails. Returns undefined until everything before it has ended. */

@@ -6,7 +6,6 @@
  * `Tally` then has a twin: a second tally that plays the same seeds without extra runs. The twins only serve to find a
  * failure early, so the order affects no test's final result.
  */
-import { groupBy } from "../../base/group-by";
 import { scheduleEarlyRuns, type EarlyRun, type ScheduledEarlyRun } from "./early-runs";
 import type { Tally } from "./tally";
 
@@ -38,7 +37,7 @@ export function planOrdinaryRunsFirst(tallies: readonly Tally[], early: readonly
       const remembered = scheduleEarlyRuns(early, [tally]).map(({ position }) => position);
       return tally.createTwin((position) => isTier || position === 0 || remembered.includes(position));
     });
-  const parts = [...groupBy(tallies, ({ scenario }) => scenario.lab)];
+  const parts = [...Map.groupBy(tallies, ({ scenario }) => scenario.lab)];
   return parts.flatMap(([lab, partTallies], i): Round[] => [
     {
       early: i === 0 ? scheduleEarlyRuns(early, twins) : [],

@@ -3,7 +3,6 @@
  * the run, because the trace may be too large to send on.
  */
 import { counted } from "../../base/text/counted";
-import { groupBy } from "../../base/group-by";
 import { RUN_BUDGETS } from "../../engine/cluster/budget";
 import { brief } from "../../engine/trace/brief";
 import { nameOf, formatSeconds, type EventOf, type TraceEvent } from "../../engine/trace/event";
@@ -31,7 +30,7 @@ export function findStuckClerk(events: readonly TraceEvent[]): { text: string; n
   const slowUs = end.kind === "overrun" && !RUN_BUDGETS.includes(end.budget) ? Infinity : SLOW_US;
   const { servers } = events[0] as EventOf<"run">;
   const clerkEvents = events.filter((event) => "server" in event).filter(({ server }) => server >= servers);
-  const overdue = [...groupBy(clerkEvents, ({ server }) => server).values()].flatMap((own) => {
+  const overdue = [...Map.groupBy(clerkEvents, ({ server }) => server).values()].flatMap((own) => {
     const invoke = own.findLast(({ kind }) => kind === "invoke" || kind === "ok" || kind === "crash");
     // The clerk's last operation has completed, or the clerk has crashed.
     if (invoke?.kind !== "invoke") return [];

@@ -10,8 +10,6 @@
  * A passing run may be followed by audits and walks, which are extra runs with injected faults. A tally's "twin" plays
  * the same seeds without them, only to find a failure sooner.
  */
-import { defer } from "../../base/deferred";
-import { groupBy } from "../../base/group-by";
 import { sumBy } from "../../base/sum";
 import type { SeedSchedule, SeedCounts } from "../../course/tiers";
 import type { RunReply } from "../child/child-messages";
@@ -57,7 +55,7 @@ interface TallyOptions {
  */
 export function addSpareSeeds(tallies: readonly Tally[], eventWeight = 1): boolean {
   const scored = tallies.filter((tally) => tally.scenario.points > 0 && tally.sample.runs.length > 0);
-  const added = [...groupBy(scored, ({ scenario }) => scenario.lab).values()].flatMap((part) => {
+  const added = [...Map.groupBy(scored, ({ scenario }) => scenario.lab).values()].flatMap((part) => {
     const seedCounts = planSeedCounts(
       part.map(({ sample }) => sample),
       eventWeight,
@@ -74,7 +72,7 @@ export function totalOf(tallies: readonly Tally[]): number {
 
 /** Hands out seeds and collects their outcomes. The result doesn't depend on the order in which runs finish. */
 export class Tally {
-  private readonly ending = defer<void>();
+  private readonly ending = Promise.withResolvers<void>();
   readonly ended = this.ending.promise;
   /** Resolves `ended`. */
   end = this.ending.resolve;

@@ -85,7 +85,7 @@ export function typecheckCommand(kit: string, args: readonly string[], folder: s
 const COMPILE_THREADS = 160;
 
 export function compileCommand(kit: string, args: readonly string[], folder: string): ChildCommand {
-  // Pass esbuild the path of its binary, because the permission model of Node 22 and later blocks its search.
+  // Pass esbuild the path of its binary, because Node's permission model blocks its search.
   const starts = { path: `node_modules/${esbuildProgram()}`, variable: "ESBUILD_BINARY_PATH" };
   const reads = [
     builtPath("compile-child.js"),

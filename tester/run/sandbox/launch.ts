@@ -8,7 +8,7 @@ import { neededVariables } from "../../base/platform/system";
 import type { ChildCommand } from "./child-command";
 import { cachedAbilities } from "./cached-abilities";
 import { parentDeathSignal } from "./parent-death-signal";
-import { abilities, engineOptions, permissionOption } from "./node-abilities";
+import { abilities, engineOptions, PERMISSION_MODEL } from "./node-abilities";
 import { INNER_NODE, nodeFiles } from "./node-files";
 import type { Sandbox, Tools } from "./sandbox";
 
@@ -67,8 +67,7 @@ function environment({ starts }: ChildCommand, kit: string): NodeJS.ProcessEnv {
 
 /** Returns the options for Node's permission model, which allow reading only these paths. */
 function permissionOptions({ reads, folder, starts }: ChildCommand, kit: string): string[] {
-  const option = permissionOption(abilities());
-  if (option === undefined) return [];
+  if (!abilities().options.has(PERMISSION_MODEL)) return [];
   // Allowing a folder allows everything in it.
   const packages = reads.filter((path) => IN_PACKAGE.test(path) && path.endsWith("/"));
   const paths = [
@@ -77,7 +76,7 @@ function permissionOptions({ reads, folder, starts }: ChildCommand, kit: string)
   ];
   const readablePaths = folder === undefined ? paths : [...paths, folder];
   return [
-    option,
+    PERMISSION_MODEL,
     ...readablePaths.map((path) => `--allow-fs-read=${path}`),
     ...(starts === undefined ? [] : ["--allow-child-process"]),
   ];
@@ -97,7 +96,7 @@ const SANDBOXED_START = builtPath("sandboxed-start.js");
 function withSandboxCache(command: ChildCommand): ChildCommand {
   const files = [SANDBOXED_START, sandboxCacheOf(builtPath(command.script), command.heapMb)];
   const hasCacheFiles = files.every((path) => existsSync(join(command.kit, path)));
-  if (!hasCacheFiles || permissionOption(abilities()) === undefined) return command;
+  if (!hasCacheFiles || !abilities().options.has(PERMISSION_MODEL)) return command;
   return { ...command, reads: [...command.reads, ...files] };
 }
 

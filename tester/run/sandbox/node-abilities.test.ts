@@ -1,13 +1,6 @@
-import {
-  abilities,
-  probeAbilities,
-  engineOptions,
-  permissionOption,
-  missingGuarantees,
-  type NodeProbe,
-} from "./node-abilities";
+import { abilities, probeAbilities, engineOptions, missingGuarantees, type NodeProbe } from "./node-abilities";
 
-/** Simulates a Node that rejects these options and names only the first, as Node 20 does. */
+/** Simulates a Node that rejects these options and names only the first. */
 function nodeWithout(refused: string[], answer = [true, true]): NodeProbe {
   return (options) => {
     const bad = options.find((option) => refused.includes(option.split("=")[0]));
@@ -31,13 +24,8 @@ test("unsupported performance options are silently omitted", () => {
   expect(missingGuarantees(has)).toEqual([]);
 });
 
-test("the permission model is found under either name", () => {
-  expect(permissionOption(probeAbilities(nodeWithout([])))).toBe("--permission");
-  expect(permissionOption(probeAbilities(nodeWithout(["--permission"])))).toBe("--experimental-permission");
-});
-
 test.each([
-  [["--permission", "--experimental-permission"], /lacks the permission model, so raftlab can't guarantee/],
+  [["--permission"], /lacks the permission model, so raftlab can't guarantee/],
   [["--no-flush-bytecode"], /lacks --no-lazy or --no-flush-bytecode/],
   [["--disallow-code-generation-from-strings"], /can't generate more code/],
   [["--max-old-space-size"], /memory bomb/],

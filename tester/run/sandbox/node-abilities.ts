@@ -30,26 +30,16 @@ const FOR_WEBASSEMBLY = ["--wasm-tiering-budget=120000000", "--no-wasm-inlining"
 /**
  * Makes a function run five to ten times longer before V8 optimizes it. Hot functions are still optimized quickly.
  * Early optimization wastes a sixth of a run's CPU time on short-lived servers, and a fifth of the CPU time of the
- * TypeScript compiler, which checks one submission and exits. Node 20 supports the first option, and later versions
- * support the others.
+ * TypeScript compiler, which checks one submission and exits.
  */
-const OPTIMIZING_LATE = [
-  "--interrupt-budget=700000",
-  "--invocation-count-for-turbofan=15000",
-  "--invocation-count-for-osr=8000",
-];
+const OPTIMIZING_LATE = ["--invocation-count-for-turbofan=15000", "--invocation-count-for-osr=8000"];
 
 /**
  * The simulator and a shared context are used by all runs, so their functions should be optimized sooner than that.
- * Node 20 delays optimizing large functions. These options remove that delay, and make each optimization faster. The
- * last one keeps later versions' mid-tier compiler from spending much time on a fresh realm.
+ * The first option makes each optimization faster. The second keeps the mid-tier compiler from spending much time on a
+ * fresh realm.
  */
-const OPTIMIZING_THE_HOST = [
-  "--interrupt-budget=300000",
-  "--bytecode-size-allowance-per-tick=100000",
-  "--max-inlined-bytecode-size-cumulative=200",
-  "--invocation-count-for-maglev=1000",
-];
+const OPTIMIZING_THE_HOST = ["--max-inlined-bytecode-size-cumulative=200", "--invocation-count-for-maglev=1000"];
 
 /**
  * Compiles all functions before a run and keeps them compiled. Servers share compiled code, so with lazy compilation a
@@ -60,8 +50,7 @@ const COMPILED_AHEAD = ["--no-lazy", "--no-flush-bytecode"];
 /** The simulator never generates code from strings, so forbid it. Code that escapes a realm then can't do it either. */
 const NO_CODE_FROM_TEXT = "--disallow-code-generation-from-strings";
 
-/** The second name is the one used up to Node 22.12. */
-const PERMISSION_MODEL = ["--permission", "--experimental-permission"];
+export const PERMISSION_MODEL = "--permission";
 
 /** These options take a number of MB. */
 const HEAP_LIMIT = "--max-old-space-size";
@@ -77,6 +66,7 @@ const PROBED_OPTIONS = [
   EXPOSE_STACK_WRITER,
   `${HEAP_LIMIT}=64`,
   `${INITIAL_HEAP}=16`,
+  PERMISSION_MODEL,
 ];
 
 export interface NodeAbilities {
@@ -98,7 +88,7 @@ try { writers = ${STACK_WRITER_PROBE}; } catch {}
 process.stdout.write(JSON.stringify([writers, typeof process._tickCallback === "function"]));`;
 
 /** Everything that the probe tests, for use as a cache key. */
-export const PROBE_KEY = [...PROBED_OPTIONS, ...PERMISSION_MODEL, PROBE_SCRIPT].join(" ");
+export const PROBE_KEY = [...PROBED_OPTIONS, PROBE_SCRIPT].join(" ");
 
 const probeThisNode: NodeProbe = (options, script) => {
   const spawnOptions = {
@@ -125,10 +115,7 @@ function nameOf(option: string): string {
  *
  * @throws MachineError if Node doesn't start at all
  */
-export function probeAbilities(
-  probe: NodeProbe,
-  candidates: readonly string[] = [...PROBED_OPTIONS, PERMISSION_MODEL[0]],
-): NodeAbilities {
+export function probeAbilities(probe: NodeProbe, candidates: readonly string[] = PROBED_OPTIONS): NodeAbilities {
   const { stdout, stderr } = probe(candidates, PROBE_SCRIPT);
   if (stdout !== "") {
     const [choosesStackWriters, drainsMicrotasks] = JSON.parse(stdout) as [boolean, boolean];
@@ -138,8 +125,8 @@ export function probeAbilities(
   // Exposing Node's internals can crash the process without any message.
   const refused = named.length > 0 ? named : candidates.filter((option) => option === EXPOSE_STACK_WRITER);
   if (refused.length === 0) throw new MachineError(`${process.execPath} doesn't start as a child process here.`);
-  const renamed = refused.includes(PERMISSION_MODEL[0]) ? [PERMISSION_MODEL[1]] : [];
-  return probeAbilities(probe, [...candidates.filter((option) => !refused.includes(option)), ...renamed]);
+  const rest = candidates.filter((option) => !refused.includes(option));
+  return probeAbilities(probe, rest);
 }
 
 let found: NodeAbilities | undefined;
@@ -147,11 +134,6 @@ let found: NodeAbilities | undefined;
 export function abilities(): NodeAbilities {
   found ??= probeAbilities(probeThisNode);
   return found;
-}
-
-/** Returns the option that enables Node's permission model, or undefined if there is none. */
-export function permissionOption({ options }: NodeAbilities): string | undefined {
-  return PERMISSION_MODEL.find((option) => options.has(option));
 }
 
 /**
@@ -186,7 +168,7 @@ export function missingGuarantees(supported: NodeAbilities): string[] {
       "a way to control how stack traces are formatted",
       "a hostile submission can't forge its own results",
     ],
-    [permissionOption(supported) === undefined, "the permission model", "--sandbox process protects any files"],
+    [lacks([PERMISSION_MODEL]), "the permission model", "--sandbox process protects any files"],
     [lacks([NO_CODE_FROM_TEXT]), NO_CODE_FROM_TEXT, "code that escapes its isolation can't generate more code"],
     [lacks(COMPILED_AHEAD), COMPILED_AHEAD.join(" or "), "servers can't tell which functions others have called"],
     [lacks([HEAP_LIMIT]), HEAP_LIMIT, "a memory bomb is stopped before it exceeds --memory"],

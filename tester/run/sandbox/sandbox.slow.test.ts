@@ -143,7 +143,7 @@ const FORKS = `
   r.shell = can(() => { require("child_process").execSync("true"); });
   r.builtin = can(() => process.getBuiltinModule("child_process").spawnSync("true").error === undefined);
   r.bindingSync = can(() => !internal("spawn_sync").spawn(empty).error);`;
-/** Another way to start a process. Node 24 aborts if this call is permitted, because it expects different arguments. */
+/** Another way to start a process. Node aborts if this call is permitted, because it expects different arguments. */
 const BY_WRAP = `r.bindingWrap = can(() => new (internal("process_wrap").Process)().spawn(empty) === 0);`;
 
 test.each([{ kind: "process" }, ...(strict === undefined ? [] : [strict])] as const)(

@@ -7,7 +7,6 @@
  * executes them, `FirstFailure` picks the failure to show first, and `Reports` passes the results to the listener.
  * `SavedRuns` replays the runs that failed in earlier commands.
  */
-import { defer } from "../../base/deferred";
 import { KitError, KitGap } from "../../base/fault";
 import { describeMachineError } from "../../base/machine-error";
 import { courseRules, labPart, protocolOfLab } from "../../course/registry";
@@ -149,7 +148,7 @@ class RoleSuite {
   private readonly options: RoleJob;
   private readonly tallies: Tally[];
   private readonly rounds: Round[];
-  private readonly typechecked = defer<void>();
+  private readonly typechecked = Promise.withResolvers<void>();
   private started: StartedSuite | undefined;
   /** A run that is no longer needed may end after the suite, and must not draw a progress bar below the report. */
   private isOver = false;

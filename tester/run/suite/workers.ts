@@ -6,7 +6,6 @@
  * A `Tally` tracks one test's seeds. Its twin plays the same seeds without audits and walks, in an earlier round
  * (order/run-order.ts).
  */
-import { defer } from "../../base/deferred";
 import { getOrInsert } from "../../base/get-or-insert";
 import type { ScheduledEarlyRun } from "../order/early-runs";
 import type { RunReply } from "../child/child-messages";
@@ -87,7 +86,7 @@ export class Workers {
    */
   private async runRound(queueOf: (worker: number) => RunQueue, prepared: Promise<unknown> | undefined): Promise<void> {
     const { jobs } = this.options;
-    const emptied = defer<void>();
+    const emptied = Promise.withResolvers<void>();
     const start = (worker: number): Promise<void> =>
       this.runQueue(worker, queueOf(worker), emptied.promise).then(emptied.resolve);
     const initialWorkers = Array.from({ length: initialWorkerCount(jobs, this.work.rounds) }, (_, worker) =>

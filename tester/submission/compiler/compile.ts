@@ -251,7 +251,7 @@ function hintAboutOtherFile(file: string, sources: Sources): string {
 
 export const NESTED_TOO_DEEPLY = "The code is nested too deeply to be compiled.";
 
-/** Whether an error is a stack overflow. Matches Node's message, and also acorn's, which appears since Node 24. */
+/** Whether an error is a stack overflow. Matches Node's message, and also acorn's. */
 function isStackOverflow(error: unknown): boolean {
   return /call stack size exceeded|Not enough stack space/.test(String(error));
 }

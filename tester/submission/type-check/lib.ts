@@ -3,7 +3,7 @@ export const LANGUAGE = "ES2023";
 
 /**
  * The TypeScript library declarations that a submission may use, including the parts of ES2024 that every realm
- * provides (inside/es2024.ts).
+ * provides, also in a browser.
  *
  * Features that a realm lacks are omitted: shared memory and Atomics, weak references, and `Intl` (except the little
  * that ES5 declares).

@@ -7,7 +7,6 @@ import { isOwed, type Canary, type Column, type Matrix, type MutantRow, type Var
 import type { Played } from "./runner";
 import { KILLS_WANTED } from "./until";
 import { sumBy } from "../../../../tester/base/sum";
-import { groupBy } from "../../../../tester/base/group-by";
 
 export interface BankResults {
   mutants: readonly { mutant: Mutant; played: Played }[];
@@ -22,7 +21,7 @@ export type Conditions = Pick<Matrix, "kit" | "seeds" | "until" | "without" | "o
 /** Merges the results of one program's parts, which must be in seed order. */
 export function joined(parts: readonly Played[]): Played {
   const all = parts.flatMap((part) => part.cells);
-  const cells = [...groupBy(all, nameOfCell).values()].map((same) => same.reduce(bothCells));
+  const cells = [...Map.groupBy(all, nameOfCell).values()].map((same) => same.reduce(bothCells));
   const whole: Played = { cells, kills: 0, runs: 0, cpuMs: 0 };
   for (const { first, kills, runs, cpuMs } of parts) {
     whole.first ??= first && { ...first, runs: whole.runs + first.runs, cpuMs: whole.cpuMs + first.cpuMs };

@@ -1,5 +1,4 @@
 /** Tests that a grade catches every buggy program in the bank. */
-import { groupBy } from "../../../../tester/base/group-by";
 import { sampleOf } from "../../../../tester/dev/sample.fixture";
 import { correctEntries } from "./goals";
 import { chooseEntries, mapEntries } from "./graded-runs";
@@ -12,7 +11,7 @@ const LONG_ONE_IN = 8;
 
 const catchers = storedCatchers();
 
-test.each([...groupBy(buggyEntries(), ({ tests }) => tests[0].lab)])(
+test.each([...Map.groupBy(buggyEntries(), ({ tests }) => tests[0].lab)])(
   "a grade catches the bugs of %s",
   async (_, all) => {
     const survivors = await mapEntries(sampleOf(all, ONE_IN, LONG_ONE_IN), 1, async (entry, run) =>

@@ -1,5 +1,4 @@
 /** Tests one lab part for `make watch`, and prints the failure to work on as soon as it is known. */
-import { defer } from "../../../base/deferred";
 import { line, type Shown } from "../../../base/text/shown";
 import type { ListedScenario } from "../../../course/choose-tests";
 import { AFTER_STEPS, sortByOrderOfWork, labStepOfTest } from "../../../course/order-of-work";
@@ -75,7 +74,7 @@ function runCheck(
   { warm, signal, suites }: CheckContext,
 ): Promise<PartStatus> {
   const { impl, protocol } = suiteOptions;
-  const firstShown = defer<PartStatus>();
+  const firstShown = Promise.withResolvers<PartStatus>();
   const onFirstFailure = (first: ExplainedResult): void => {
     // A key may end the suite before it stores its results.
     if (report.savedRunFailure === undefined) saveLatestResults({ impl, scenarios: [first] });

@@ -57,7 +57,7 @@ const VIEWS: readonly (NewView | undefined)[] = [
   Float64Array,
   BigInt64Array,
   BigUint64Array,
-  (globalThis as { Float16Array?: NewView }).Float16Array, // only in newer Node versions
+  (globalThis as { Float16Array?: NewView }).Float16Array, // some browsers lack it
 ];
 
 /**

@@ -1,6 +1,4 @@
-/**
- * These tests pass on every Node version. Node 20 uses the kit's polyfills, and later versions use their own built-ins.
- */
+/** Tests that a realm has the parts of ES2024 that a submission may use. */
 import { ofKind, serverWith, worthOf } from "../lone-server.fixture";
 
 test("Promise.withResolvers makes a promise that its functions settle", async () => {

@@ -20,7 +20,7 @@ interface IteratorHelpers {
  * Returns values that lead to built-ins which no global leads to, such as prototypes and a stack's accessors.
  *
  * A new version of Node may add such a prototype, which must then be listed here. A test finds them by calling every
- * built-in function, also on the newest Node.
+ * built-in function.
  */
 function captureUnlisted(): unknown[] {
   const helpers = (globalThis as { Iterator?: IteratorHelpers }).Iterator;

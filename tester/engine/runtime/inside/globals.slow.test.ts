@@ -118,7 +118,6 @@ test("the global object has only the language's built-ins and the listed globals
     "unescape",
     "isFinite",
     "isNaN",
-    // These built-ins exist only in newer Node versions.
     "Iterator",
     "Float16Array",
     "SuppressedError",

@@ -11,7 +11,6 @@ import { installClone } from "./clone";
 import { installConsole } from "./console";
 import { installDate } from "./date/date";
 import { installRandom } from "./random";
-import { installEs2024 } from "./es2024";
 import { installLocale } from "./locale";
 import { installStacks } from "./stack";
 import { installTextEncoding } from "./text-encoding";
@@ -61,7 +60,6 @@ function installBuffers(): void {
 
 export function installGlobals(): void {
   installStacks();
-  installEs2024();
   installLocale(); // must run before Date is replaced and Intl is removed
   installDate();
   installRandom();

@@ -1,7 +1,8 @@
 /** Evaluates the same expressions in a realm and in Node itself, to compare the globals that the kit implements. */
 import { execFileSync } from "node:child_process";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { ofKind, serverWith } from "../lone-server.fixture";
+import { draw } from "../../../dev/draw.fixture";
 
 /** Describes an expression's value with its types, holes and shared references, or names the error that it throws. */
 const OUTCOME = `function shape(value, seen) {
@@ -80,7 +81,7 @@ const ABORT_STEP = fc.constantFrom(
 );
 
 const SAME: Record<string, string[]> = {
-  AbortController: fc.sample(fc.array(ABORT_STEP, { minLength: 4 }), { numRuns: 200, seed: 1 }).map(
+  AbortController: draw(fc.array(ABORT_STEP, { minLength: 4 }), { numRuns: 200, seed: 1 }).map(
     (steps) => `(() => {
       const c = new AbortController(), s = c.signal, seen = [];
       function f(event) { seen.push(event.type, event.target === this, s.aborted); }
@@ -89,7 +90,7 @@ const SAME: Record<string, string[]> = {
       return [seen, s.aborted];
     })()`,
   ),
-  structuredClone: [...VALUES, ...fc.sample(anyValue, { numRuns: 200, seed: 1 }).map(fc.stringify)].map(
+  structuredClone: [...VALUES, ...draw(anyValue, { numRuns: 200, seed: 1 }).map(fc.stringify)].map(
     (value) => `structuredClone(${value})`,
   ),
   Date: [

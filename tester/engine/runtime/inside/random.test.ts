@@ -1,5 +1,5 @@
-import { chacha8 } from "@noble/ciphers/chacha";
-import { hexToBytes } from "@noble/hashes/utils";
+import { chacha8 } from "@noble/ciphers/chacha.js";
+import { hexToBytes } from "@noble/hashes/utils.js";
 import { Randomness, type Entropy } from "../../sim/random";
 import { worthOf } from "../lone-server.fixture";
 

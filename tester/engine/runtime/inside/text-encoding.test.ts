@@ -1,11 +1,12 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { anyText } from "../../../base/text/any-text.fixture";
 import { worthOf } from "../lone-server.fixture";
+import { draw } from "../../../dev/draw.fixture";
 
 test("UTF-8 agrees with Node's, lone surrogates and broken bytes included", async () => {
-  const texts = fc.sample(anyText({ maxLength: 20 }), { numRuns: 200, seed: 1 });
+  const texts = draw(anyText({ maxLength: 20 }), { numRuns: 200, seed: 1 });
   texts.push("\ud800", "a\udc00b", "\ud83d\ude00", "\ufeffx", "");
-  const bytes = fc.sample(fc.uint8Array({ maxLength: 12 }), { numRuns: 400, seed: 2 }).map((each) => [...each]);
+  const bytes = draw(fc.uint8Array({ maxLength: 12 }), { numRuns: 400, seed: 2 }).map((each) => [...each]);
   bytes.push(
     [0xe2, 0x82],
     [0xf0, 0x9f, 0x98],

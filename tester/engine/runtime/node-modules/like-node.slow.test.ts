@@ -1,7 +1,8 @@
 /** Runs the same program in a realm, in QuickJS and in Node itself, to compare the modules that the kit implements. */
 import { execFileSync } from "node:child_process";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { endOfEvent } from "../../../base/platform/end-of-event";
+import { draw } from "../../../dev/draw.fixture";
 import { loadInQuickJS } from "../../../run/quickjs";
 import { Randomness } from "../../sim/random";
 import { ofKind, programOf, raftWith, throwsIn } from "../lone-server.fixture";
@@ -70,9 +71,9 @@ const CASES = [
   ...["{ message: /a/ }", "{ name: 'x' }", "new Error('a')", "new Error('b')"].map(
     (expected) => `await assert.rejects(Promise.reject(new Error("a")), ${expected})`,
   ),
-  ...fc
-    .sample(fc.array(EMITTER_STEP, { minLength: 5 }), { numRuns: 40, seed: 1 })
-    .map((steps) => `${steps.join("; ")}; await timers.setImmediate()`),
+  ...draw(fc.array(EMITTER_STEP, { minLength: 5 }), { numRuns: 40, seed: 1 }).map(
+    (steps) => `${steps.join("; ")}; await timers.setImmediate()`,
+  ),
   "const all = on(e, 'a'); e.emit('a', 1); e.emit('a', 2); for await (const x of all) { see(x); break } see(e.eventNames())",
   "const all = on(e, 'a'); e.emit('a', 1); e.emit('error', new RangeError()); for await (const x of all) see(x)",
   "setTimeout(() => (e.emit('a', 1), stop.abort(7))); for await (const x of on(e, 'a', { signal })) see(x)",

@@ -3,7 +3,6 @@
  * formats for messages and saved state, so the diagnosis has to infer them, and may be wrong: a field that looks like
  * `lastLogIndex` may hold the log's length.
  */
-import { groupBy } from "../../../base/group-by";
 
 /** One comparison of a value that we read with what the run shows by other means. */
 export interface Check {
@@ -27,7 +26,7 @@ export function check(situation: string, isFit: boolean): Check {
  * the field.
  */
 export function isConfirmed(checks: readonly Check[]): boolean {
-  return [...groupBy(checks, ({ situation }) => situation).values()].every((inSituation) => {
+  return [...Map.groupBy(checks, ({ situation }) => situation).values()].every((inSituation) => {
     const count = (expected: Check["result"]): number => inSituation.filter(({ result }) => result === expected).length;
     return count("recovered") === 0 && (count("acted on") > 0 || count("fits") > count("differs"));
   });

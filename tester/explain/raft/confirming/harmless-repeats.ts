@@ -2,7 +2,6 @@
  * Filters out likely false findings of the Raft diagnosis. If a detector keeps firing in the healthy part of a run, it
  * has probably misread the program's own formats.
  */
-import { groupBy } from "../../../base/group-by";
 import { isTrigger } from "../../../engine/trace/turns";
 import type { NodeId, TraceEvent } from "../../../engine/trace/event";
 import type { Violation } from "../../../laws/violation";
@@ -19,7 +18,7 @@ export function withoutHarmlessRepeats(
 ): RaftFinding[] {
   const healthyUntil = lastHealthyEvents(events.slice(0, violation.n));
   const inHealthyPart = found.filter(({ servers, n }) => n < (healthyUntil.get(servers[0]) ?? 0));
-  const byRule = groupBy(inHealthyPart, ({ rule }) => rule);
+  const byRule = Map.groupBy(inHealthyPart, ({ rule }) => rule);
   const isHarmlessRepeat = ({ rule }: RaftFinding): boolean =>
     new Set(byRule.get(rule)?.map(({ atUs }) => atUs)).size > 1;
   const confirmed = new Set(found.filter((each) => isAtViolation(each, events, violation)).map(({ rule }) => rule));

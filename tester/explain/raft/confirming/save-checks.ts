@@ -7,7 +7,6 @@
  * saw for itself, whatever the student's formats. A check that "differs" becomes "recovered" if the program still finds
  * the right value, so we misread it, or "acted on" if the program uses the wrong value too, so the mistake is its own.
  */
-import { groupBy } from "../../../base/group-by";
 import type { EventOf, TraceEvent } from "../../../engine/trace/event";
 import type { ParsedRun } from "../parsing/parsed-run";
 import { termOfEntry, type SavedState } from "../saved-state";
@@ -19,7 +18,7 @@ import type { Check } from "./check";
 export function compactionChecks(parsed: ParsedRun): { checks: Check[]; states: Set<string> } {
   // A run without snapshots has nothing to check.
   const events = parsed.evidence.isBeforeSnapshots(parsed.events.length) ? [] : parsed.events;
-  const byServer = groupBy(events, (event) => ("server" in event ? event.server : undefined));
+  const byServer = Map.groupBy(events, (event) => ("server" in event ? event.server : undefined));
   const disks = [...byServer.values()].map((own) => new DiskHistory(own, parsed));
   return { checks: disks.flatMap(({ checks }) => checks), states: new Set(disks.flatMap(({ states }) => states)) };
 }

@@ -9,7 +9,6 @@ import type { ObservedNode, ObservedCall } from "../observed-node";
 import { ms, REPEATS_MIN, fact, IN_LAST_2_S, type Ending } from "./ending";
 import { pendingTimers } from "../../trace-index";
 import { voteFacts } from "./votes";
-import { groupBy } from "../../../base/group-by";
 
 /**
  * Collects the facts, the most telling first. `ending` is a view of the run up to its failure: `rpcs` are the calls
@@ -53,7 +52,7 @@ function findRepeatedTerm(ending: Ending, recent: readonly ObservedCall[]): Fact
   for (const { id } of ending.up) {
     const own = recent.filter(({ send, mayBePreVote }) => send.server === id && !mayBePreVote);
     // One round may ask the peers one after another.
-    const rounds = Math.max(0, ...Array.from(groupBy(own, ({ send }) => send.to).values(), ({ length }) => length));
+    const rounds = Math.max(0, ...Array.from(Map.groupBy(own, ({ send }) => send.to).values(), ({ length }) => length));
     if (rounds < REPEATS_MIN || own.some(({ request }) => request!.term !== own[0].request!.term)) continue;
     return fact(
       "same-term",

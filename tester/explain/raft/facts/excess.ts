@@ -3,7 +3,6 @@
  * log.
  */
 import { counted } from "../../../base/text/counted";
-import { groupBy } from "../../../base/group-by";
 import { methodName } from "../../../engine/trace/event";
 import type { Fact } from "../../diagnosis";
 import { endOf } from "../message";
@@ -27,7 +26,7 @@ function countedCalls(ending: Ending): readonly ObservedCall[] {
 /** Describes the recent traffic of the method and the link with the most counted requests. */
 export function trafficFacts(ending: Ending): Fact[] {
   const recent = countedCalls(ending).filter(({ send }) => ending.isRecent(send));
-  const links = groupBy(recent, ({ send }) => `${send.server} ${send.to} ${send.method}`);
+  const links = Map.groupBy(recent, ({ send }) => `${send.server} ${send.to} ${send.method}`);
   const [busiest = []] = [...links.values()].sort((a, b) => b.length - a.length);
   if (busiest.length < REPEATS_MIN) return [];
   const { server, to, method } = busiest[0].send;

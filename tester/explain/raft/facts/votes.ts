@@ -2,7 +2,6 @@
  * For the report on a Raft cluster that has no leader, says what became of the vote requests: unanswered, refused,
  * granted but ignored, or split among candidates.
  */
-import { groupBy } from "../../../base/group-by";
 import { listed } from "../../../base/text/shown";
 import type { Fact } from "../../diagnosis";
 import { isBehind, describePosition, type LogEnd } from "../message";
@@ -65,7 +64,7 @@ function findIgnoredVotes(ending: Ending, answered: readonly ObservedCall[]): Fa
     return state?.term === call.request!.term && ending.world.server(call.send.server).incarnation === call.incarnation;
   };
   const grants = answered.filter((call) => call.reply!.isSuccess && !call.mayBePreVote && isInTime(call));
-  for (const calls of groupBy(grants, ({ send, request }) => `${send.server} ${request!.term}`).values()) {
+  for (const calls of Map.groupBy(grants, ({ send, request }) => `${send.server} ${request!.term}`).values()) {
     const [{ send, request }] = calls;
     const voters = [...new Set(calls.map((call) => call.send.to))].filter((id) => id !== send.server);
     if (
@@ -101,7 +100,7 @@ function haveCandidatesCollided(calls: readonly ObservedCall[]): boolean {
 }
 
 function byTerm(calls: readonly ObservedCall[]): ObservedCall[][] {
-  return [...groupBy(calls, ({ request }) => request!.term).values()];
+  return [...Map.groupBy(calls, ({ request }) => request!.term).values()];
 }
 
 /** Reports that candidates collided in all recent terms. */

@@ -11,7 +11,6 @@ import { isInteger, scalarsIn, varies } from "./json";
 import { endOf, type RaftRequest } from "../message";
 import type { Messages } from "./messages";
 import { rewriteAsReplies, isEmptyReply } from "./one-way";
-import { groupBy } from "../../../base/group-by";
 
 /** A message from a follower to its leader that may be an acknowledgment. */
 interface PossibleAcknowledgement {
@@ -45,7 +44,7 @@ export function withAcknowledgements(
   if (candidates.size === 0) return events;
   const commits = collectCommits(events, candidates);
   const requestByAcknowledgement = new Map<number, number>();
-  for (const sameForm of groupBy(candidates.values(), ({ form }) => form).values()) {
+  for (const sameForm of Map.groupBy(candidates.values(), ({ form }) => form).values()) {
     const path = findIndexPath(sameForm, commits);
     if (path === undefined) continue;
     for (const { call, numbers, ends, last } of sameForm) {

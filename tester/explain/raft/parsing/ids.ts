@@ -2,7 +2,6 @@
  * Translates the server IDs in a student's Raft messages and saved votes to the tester's node numbers, for the
  * diagnosis.
  */
-import { groupBy } from "../../../base/group-by";
 import type { NodeId } from "../../../engine/trace/event";
 import { mostCommon } from "./json";
 
@@ -19,7 +18,7 @@ export class Ids {
 
   /** @param claims an (ID, node) pair for each time that a server identified itself */
   constructor(claims: readonly (readonly [id: unknown, node: NodeId])[]) {
-    for (const [key, uses] of groupBy(claims, ([id]) => JSON.stringify(id)))
+    for (const [key, uses] of Map.groupBy(claims, ([id]) => JSON.stringify(id)))
       this.nodes.set(key, mostCommon(uses.map(([, node]) => node))!.value);
     this.areNumbers = claims.length > 0 && claims.every(([id]) => typeof id === "number");
   }

@@ -2,7 +2,6 @@
  * Classifies a student's messages by form, so that the diagnosis can infer one layout for each form. A form is the
  * method, plus the kind if one method carries several, as in `{ type: "vote", … }`.
  */
-import { groupBy } from "../../../base/group-by";
 import type { EventOf, TraceEvent } from "../../../engine/trace/event";
 import { isInteger, nameAt, scalarsIn, valueAt } from "./json";
 
@@ -28,7 +27,7 @@ export class MessageForms {
   constructor(sends: readonly { send: EventOf<"send">; root: unknown }[], events: readonly TraceEvent[]) {
     // A short snapshot can look like a word, but it doesn't name a kind of message.
     const snapshots = new Set<unknown>(events.flatMap((event) => ("snapshot" in event ? (event.snapshot ?? []) : [])));
-    for (const [method, own] of groupBy(sends, ({ send }) => send.method)) {
+    for (const [method, own] of Map.groupBy(sends, ({ send }) => send.method)) {
       const holdsSnapshot = (path: string): boolean => own.some(({ root }) => snapshots.has(valueAt(root, path)));
       this.paths.set(method, findKindPaths(own, holdsSnapshot));
     }

@@ -8,7 +8,6 @@
  * apply new commands. If a Raft encodes the entries in its requests, they seem to have none, and "Broken first" may be
  * false.
  */
-import { groupBy } from "../../../base/group-by";
 import { parseJson } from "../../../engine/trace/json-text";
 import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
 import type { LogEnd, RaftRequest, ObservedEntry } from "../message";
@@ -42,7 +41,7 @@ export class Messages {
   ) {
     const samples = collectSamples(events, servers, read);
     const forms = new MessageForms(samples, events);
-    const byForm = groupBy(samples, ({ send, root }) => forms.formOf(send.method, root));
+    const byForm = Map.groupBy(samples, ({ send, root }) => forms.formOf(send.method, root));
     for (const [form, own] of byForm) {
       for (const { send } of own) this.forms.set(send.call, form);
       if (own.some(({ send }) => evidence.at(send.n).isLeader)) this.formsOfLeaders.add(form);

@@ -15,7 +15,6 @@ import { mostCommon, isInteger, scalarsIn, isId, varies } from "./json";
 import type { Messages } from "./messages";
 import { REFUSAL_NAME, FIELD_NAMES, findPathByName } from "./request-reader";
 import { findProvenAnswers } from "./proven-answers";
-import { groupBy } from "../../../base/group-by";
 import { sumBy } from "../../../base/sum";
 
 /** Matches words that mean no. We rely on it only after another value of the same field is proven to mean yes. */
@@ -86,7 +85,7 @@ export class Replies {
       const requestFields = { requestTerm: request.term, end: endOf(request), candidate: stageSubmission(request) };
       return [{ call, server, scalars, isYes, term, termBefore, ...requestFields }];
     });
-    const byForm = groupBy(replies, ({ call }) => requests.formOf(call)!);
+    const byForm = Map.groupBy(replies, ({ call }) => requests.formOf(call)!);
     const shapes = [...byForm].map(([form, observed]) => ({ form, observed, shape: inferShape(observed) }));
     for (const { form, observed, shape } of shapes) {
       // Replies to another form of request may have revealed the meaning of the same field.
@@ -323,7 +322,7 @@ type VerdictField = NonNullable<ReplyShape["verdict"]> & { explained: number; ye
 
 /** Infers what the values at a path mean. Returns undefined if they don't distinguish yes from no. */
 function inferVerdictAt(path: string, all: readonly ObservedReply[]): VerdictField | undefined {
-  const repliesByValue = groupBy(all, ({ scalars }) => JSON.stringify(scalars.get(path)) ?? "");
+  const repliesByValue = Map.groupBy(all, ({ scalars }) => JSON.stringify(scalars.get(path)) ?? "");
   if (repliesByValue.size > VALUES_MAX) return undefined;
   let explained = 0;
   const values = new Map<string, boolean>();

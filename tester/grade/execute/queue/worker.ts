@@ -3,7 +3,7 @@
  * queue.
  */
 import type { Job } from "bullmq";
-import pLimit from "p-limit";
+import pLimit, { type LimitFunction } from "p-limit";
 import { once } from "node:events";
 import { inScratchFolder } from "../../../base/platform/scratch-folder";
 import { MachineError } from "../../../base/fault";
@@ -98,7 +98,7 @@ class JobRunner {
   /** The jobs in progress. If Redis loses a job and the grader adds it again, a worker can receive it twice. */
   private readonly inProgress = new Map<string, Promise<FinishedPart | undefined>>();
   /** One concurrency limit for all queues. */
-  private readonly limit: pLimit.Limit;
+  private readonly limit: LimitFunction;
 
   constructor(private readonly context: WorkerContext) {
     this.limit = pLimit(context.atOnce);

@@ -3,7 +3,6 @@
  * 0.8 or earlier, which has none.
  */
 import * as z from "zod";
-import { groupBy } from "../../../base/group-by";
 import { hasTotal, type Grade, type GradesFile } from "../../result";
 import type { GradebookEntry } from "../../roster/gradebook-rows";
 import type { ConfirmedMatches } from "../../students/match/confirmed";
@@ -55,7 +54,7 @@ export function withStudentTable(file: GradesFile, roster: readonly Person[] = [
   if (listed.length === 0) return file;
   const known = new Map(roster.map((person) => [textOf(person), asPerson(person)]));
   const keys = new Set<string>();
-  const rows = [...groupBy(listed, ({ student }) => textOf(student)).values()].map((own): StudentRow => {
+  const rows = [...Map.groupBy(listed, ({ student }) => textOf(student)).values()].map((own): StudentRow => {
     const [{ student }] = own;
     // A duplicate key is left empty, so that `withKeys` assigns a unique one.
     const key = keys.has(studentKey(student)) ? "" : studentKey(student);
@@ -74,7 +73,7 @@ export function convertOlderGrades(
 ): GradesFile {
   const cells = new Map([...written].map(([{ person }, cell]) => [person, cell]));
   const listed = new Set([...cells.keys()].flatMap(oldKeysOf));
-  const byRow = groupBy(placements, ({ row }) => row);
+  const byRow = Map.groupBy(placements, ({ row }) => row);
   const unlisted = [...byRow].filter(([row]) => !listed.has(row)).map(([, [first]]) => entryFor(first));
   const entries = [...written.keys(), ...unlisted];
   if (entries.length === 0) return withStudentTable(file, roster);

@@ -1,7 +1,6 @@
 /** Redoes the sum of a student's page from its visible text alone, as a student with a calculator would. */
 import assert from "node:assert";
 import { parse } from "csv-parse/sync";
-import fc from "fast-check";
 import { sumBy } from "../../../base/sum";
 import { gradesCsv } from "../../formats/grades-csv";
 import { withoutHiddenTests } from "../../hidden";
@@ -11,8 +10,9 @@ import { renderStudentPage } from "../student-page";
 import { anyScoredGrade } from "./scored-grades.fixture";
 import { visibleLines } from "./visible-text.fixture";
 import { shareOf } from "../../../dev/sample.fixture";
+import { draw } from "../../../dev/draw.fixture";
 
-const GRADES = fc.sample(anyScoredGrade, { numRuns: shareOf(1_000, 4), seed: 76 });
+const GRADES = draw(anyScoredGrade, { numRuns: shareOf(1_000, 4), seed: 76 });
 
 /** A printed product may be this far from the exact one, because the points are rounded so that they add up. */
 const CENT = 0.0101;

@@ -1,7 +1,6 @@
 /**
  * Groups the points that a submission lost by their cause, for the student's page. No lost point belongs to two losses.
  */
-import { groupBy } from "../../../base/group-by";
 import { sumBy } from "../../../base/sum";
 import { isHandGraded } from "../../hand-graded";
 import { type LabGrade, type TestGrade, isPending } from "../../result";
@@ -44,7 +43,7 @@ function groupLossesInLab(lab: LabGrade, part: LabSheet): Loss[] {
     deduction,
     by: deduction.tests.flatMap((name) => failed.filter(({ scenario }) => scenario === name)),
   }));
-  return [...groupBy(failed, keyOf).values()].map((tests): FailedTests => {
+  return [...Map.groupBy(failed, keyOf).values()].map((tests): FailedTests => {
     const caused = causes.filter(({ by: causingTests }) => causingTests.some((test) => tests.includes(test)));
     const countedHere = caused.filter(({ by: causingTests }) => tests.includes(causingTests[0]));
     const lost =
@@ -67,7 +66,9 @@ function keyOf({ failure, note, scenario, verdict }: TestGrade): string {
 
 function untestedLabs(labs: readonly LabGrade[], parts: readonly LabSheet[]): UntestedLabs[] {
   const untested = labs.filter((lab) => (lab.status === "rejected" || lab.status === "not-run") && !isHandGraded(lab));
-  const byReason = groupBy(untested, ({ status, because, problems }) => JSON.stringify([status, because, problems]));
+  const byReason = Map.groupBy(untested, ({ status, because, problems }) =>
+    JSON.stringify([status, because, problems]),
+  );
   return [...byReason.values()].map((same) => ({
     kind: "labs",
     cost: sumBy(same, (lab) => parts[labs.indexOf(lab)].weighted.points),

@@ -4,7 +4,6 @@
  * exception is the reason why the kit can't test their code, which they can often fix.
  */
 import { few } from "../../../base/text/few";
-import { groupBy } from "../../../base/group-by";
 import { escape, isolate } from "../../../report/markup";
 import type { OpenKind } from "../../candidate/staged-submission";
 import {
@@ -87,7 +86,7 @@ export function noGradeSection(grade: Grade, reader: { isInstructor: boolean }):
     ...(late ? [{ why: escape(late.why), next: ENTERS_TIME }] : []),
     ...(rowProblemsOf(grade).length > 0 ? [hasOutdatedTotal(grade) ? OUTDATED_TOTAL : UNUSABLE_ROW] : []),
   ];
-  const paragraphs = [...groupBy(causes, ({ next }) => next)].flatMap(([next, same]) => [
+  const paragraphs = [...Map.groupBy(causes, ({ next }) => next)].flatMap(([next, same]) => [
     ...same.map(({ why }) => `<p>${why}</p>`),
     `<p><b>What happens next:</b> ${next}</p>`,
   ]);
@@ -100,7 +99,7 @@ function faultCauses(labs: readonly LabGrade[]): Cause[] {
   if (open?.objection !== undefined) return [{ why: isolate(open.objection), next: CORRECT_UPLOAD }];
   if (open !== undefined) return [open.openKind === undefined ? UNKNOWN_OPEN_CAUSE : OPEN_CAUSES[open.openKind]];
   const faults = labs.filter(({ status }) => status === "fault");
-  return [...groupBy(faults, ({ isUnsupported }) => isUnsupported).values()].map((same) => {
+  return [...Map.groupBy(faults, ({ isUnsupported }) => isUnsupported).values()].map((same) => {
     const names = escape(labsInWords(same));
     return same[0].isUnsupported
       ? {
@@ -120,7 +119,7 @@ function noVerdictCauses(labs: readonly LabGrade[]): Cause[] {
   const all = labs.flatMap((lab) =>
     lab.tests.filter(isPending).map(({ title, reason }) => ({ name: `“${title}” (${labsInWords([lab])})`, reason })),
   );
-  return [...groupBy(all, ({ reason }) => reason)].map(([reason, same]) => {
+  return [...Map.groupBy(all, ({ reason }) => reason)].map(([reason, same]) => {
     const names = same.map(({ name }) => escape(name));
     const [subject, verb] = same.length === 1 ? ["The test", "has"] : ["The tests", "have"];
     const because = reason === undefined ? "" : ` ${isolate(asSentence(reason))}`;

@@ -1,5 +1,5 @@
 /** For tests: generates final grades that use every step of the score sheet, with the notes that the grader stores. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describeLateness } from "../../../score/corrections";
 import { roundPoints } from "../../../score/round-points";
 import { scoreLab } from "../../execute/unit";

@@ -1,6 +1,5 @@
 /** The class report's section on the students who need the instructor's attention, and why. */
 import { displayStatusOf } from "../../hand-graded";
-import { groupBy } from "../../../base/group-by";
 import { escape, isolate, table } from "../../../report/markup";
 import { isRounding } from "../../../score/scale";
 import { dependsOnMachine } from "../../execute/repetition";
@@ -110,7 +109,7 @@ export function attentionSection(
 ): string {
   const totals = splitByMember(grades).map((grade) => ({ grade, earned: sheetOf(grade).earned }));
   const lowestFirst = totals.sort((a, b) => a.earned - b.earned).map(({ grade }) => grade);
-  const byConcern = groupBy(lowestFirst, (grade) => CONCERNS.find(({ applies }) => applies(grade, facts)));
+  const byConcern = Map.groupBy(lowestFirst, (grade) => CONCERNS.find(({ applies }) => applies(grade, facts)));
   const rows = CONCERNS.flatMap((concern) => rowOf(concern, (byConcern.get(concern) ?? []).map(nameWithPoints)));
   const missing = rowOf(
     { title: "No submission", advice: 'On the roster, but submitted nothing. <a href="#absent">Details</a>' },

@@ -4,7 +4,6 @@
  */
 import { displayStatusOf } from "../../hand-graded";
 import { counted } from "../../../base/text/counted";
-import { groupBy } from "../../../base/group-by";
 import { escape, isolate, table } from "../../../report/markup";
 import { problemLine } from "../../../report/problems";
 import { dependsOnMachine } from "../../execute/repetition";
@@ -45,7 +44,7 @@ function withStatus(status: LabGrade["status"] | "unsupported" | "open") {
     const own = labs.filter(
       (each) => (each.isOpen ? "open" : each.isUnsupported ? "unsupported" : displayStatusOf(each)) === status,
     );
-    return [...groupBy(own, reasonOf)].map(([because, same]) => [same.map(({ lab }) => lab).join(" "), because]);
+    return [...Map.groupBy(own, reasonOf)].map(([because, same]) => [same.map(({ lab }) => lab).join(" "), because]);
   };
 }
 
@@ -118,7 +117,7 @@ function rowOf(misses: readonly MissedGoal[]): string {
 }
 
 export function goalsSection(grades: readonly Grade[]): string {
-  const groups = [...groupBy(grades.flatMap(missedGoalsOf), ({ test, goal }) => `${test} ${goal}`).values()];
+  const groups = [...Map.groupBy(grades.flatMap(missedGoalsOf), ({ test, goal }) => `${test} ${goal}`).values()];
   if (groups.length === 0) return "";
   const rows = groups.sort((a, b) => b.length - a.length).map(rowOf);
   return section(

@@ -9,7 +9,6 @@ import { hasAllPoints, sheetOf } from "../../sheet";
 import { cell, headCells, numberCell, scrollable, sortHead, tableRow } from "./section";
 import { describeAdjustment } from "../../../score/corrections";
 import { plainSpellingsOf } from "../../../base/text/plain-spellings";
-import { groupBy } from "../../../base/group-by";
 import { labelOf } from "../../students/match/match";
 import { recipientsOf, splitByMember } from "../../students/own-grade";
 
@@ -41,7 +40,7 @@ export function submissionsSection(stored: readonly Grade[]): string {
 
 function filterOptions(grades: readonly Grade[]): string {
   const kinds = grades.flatMap((grade) => ["all", ...kindsOf(grade)]);
-  return [...groupBy(kinds, String)]
+  return [...Map.groupBy(kinds, String)]
     .map(([kind, same]) => `<option value="${kind}">${kind} (${same.length})</option>`)
     .join("");
 }

@@ -1,5 +1,4 @@
 /** Parses the names in a download from Blackboard, which dates each attempt. The dates have no time zone. */
-import { groupBy } from "../../../base/group-by";
 import { sharedPrefix } from "../../submission-names";
 import type { Upload } from "../platform";
 
@@ -40,8 +39,8 @@ function distinct(names: readonly BlackboardName[], part: "owner" | "word"): str
 function filterBlackboardNames(all: readonly BlackboardName[]): BlackboardName[] {
   const owners = distinct(all, "owner");
   const assignment = sharedPrefix(owners);
-  const byOwner = groupBy(all, ({ owner }) => owner);
-  const byWord = groupBy(all, ({ word }) => word);
+  const byOwner = Map.groupBy(all, ({ owner }) => owner);
+  const byWord = Map.groupBy(all, ({ word }) => word);
   const wordsOfSeveralOwners = new Set(
     [...byWord].filter(([, own]) => distinct(own, "owner").length > 1).map(([word]) => word),
   );

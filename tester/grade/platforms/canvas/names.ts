@@ -2,7 +2,6 @@
  * Parses the file names that Canvas gives to submissions. It also checks that they really are Canvas's, because a
  * course's own names, such as `lab_2_7001_ada.zip`, can fit the same pattern.
  */
-import { groupBy } from "../../../base/group-by";
 import { archiveEnding, withoutArchiveEnding } from "../../../submission/file-name";
 import { isAssignmentName } from "../../submission-names";
 import type { Classmates, Upload } from "../platform";
@@ -101,7 +100,7 @@ function isWholeClass(uploads: readonly Upload[], classmates: Classmates | undef
 /** Canvas marks late and anonymous uploads unmistakably. Otherwise, the majority of the names decides. */
 function isFromCanvas(uploads: readonly Upload[], classmates: Classmates | undefined): boolean {
   if (uploads.some(({ isLate, owner }) => isLate || owner.startsWith("anon_"))) return true;
-  const nonCanvasGroups = [...groupBy(uploads, ({ owner }) => owner).values()].filter((own) =>
+  const nonCanvasGroups = [...Map.groupBy(uploads, ({ owner }) => owner).values()].filter((own) =>
     isWholeClass(own, classmates),
   );
   return 2 * nonCanvasGroups.flat().length <= uploads.length;

@@ -2,7 +2,6 @@
  * Turns Classroom 50's exports of scores into a roster (its wiki, "Score exports"). The web page's has a row for each
  * repository, and that of `gh teacher download` has one for each attempt of each student.
  */
-import { groupBy } from "../../../base/group-by";
 import { normalizeHandle } from "../../roster/spellings";
 import { keyOf } from "../../roster/table/columns";
 import type { Cell, Row, TableSheet } from "../../roster/table/sheet";
@@ -53,7 +52,7 @@ export function scoresAsRoster(table: PlatformTable): TableSheet | undefined {
   // attempt first.
   const byTime = attempts.reverse().sort((a, b) => a.timeMs - b.timeMs);
   const newest = new Map(byTime.map((each) => [normalizeHandle(each.login) || each.row, each]));
-  const teams = groupBy([...newest.values()], ({ work }) => work);
+  const teams = Map.groupBy([...newest.values()], ({ work }) => work);
   const rows = [...teams.values()].flatMap((members) => {
     const logins = members.map(({ login }) => login).sort();
     return members.map(({ row, login, isFirst, repository }) => {

@@ -2,7 +2,7 @@
 import { dirname, join } from "node:path";
 import * as z from "zod";
 import { listFolder } from "../../../base/disk";
-import { groupBy, indexBy } from "../../../base/group-by";
+import { indexBy } from "../../../base/index-by";
 import { FileError } from "../../../base/platform/text-file";
 import { tryParseJson } from "../../../base/text/json";
 
@@ -112,7 +112,7 @@ export type Origin = z.infer<typeof originSchema>;
 function withFolders(before: Origin, now: ClassFile): Origin {
   if (before.students.some(({ team }) => team !== undefined)) return before;
   const saved = indexBy(before.students, "version");
-  const submissions = [...groupBy(now.submissions, ({ version }) => version)].flatMap(([version, same]) =>
+  const submissions = [...Map.groupBy(now.submissions, ({ version }) => version)].flatMap(([version, same]) =>
     same.length === 1 && saved.has(version) ? same : [],
   );
   const students = before.students.map((student) => {

@@ -5,7 +5,6 @@
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { isFolder, listFolder } from "../../../base/disk";
-import { groupBy } from "../../../base/group-by";
 import { isDocument } from "../../../submission/file-name";
 import { VERSION_SUFFIX } from "../canvas/names";
 import type { Assignment, ListedSubmission, Manifest, Platform } from "../platform";
@@ -37,7 +36,7 @@ export const DOWNLOADED: Platform = {
 function readClassFile(text: string, file: string, last?: Assignment): Manifest {
   const contents = withTeamsKept(parseClassFile(text, file), originSchema.safeParse(last).data);
   const { students, title } = contents;
-  const authors = groupBy(students, ({ folder }) => folder);
+  const authors = Map.groupBy(students, ({ folder }) => folder);
   const submissions = new Map(
     contents.submissions.flatMap((each) => listAttempts(each, authors.get(each.folder) ?? [], dirname(file))),
   );

@@ -1,5 +1,4 @@
 /** A row of adjustments that a folder has already applied keeps the meaning that it had then. */
-import { groupBy } from "../../../base/group-by";
 import type { Adjustment } from "../../../score/corrections";
 import type { Grade } from "../../result";
 import { keyOf } from "../../roster/table/columns";
@@ -65,7 +64,7 @@ function withTeamMeaning(rows: readonly Adjustment[], grades: readonly Grade[]):
   const shared = rows.filter(({ member }) => member === undefined);
   for (const row of shared) takeFrom(older, row);
   const kept = new Set<Adjustment>();
-  const own = [...groupBy(rows, ({ member }) => member)].flatMap(([member, hers]) => {
+  const own = [...Map.groupBy(rows, ({ member }) => member)].flatMap(([member, hers]) => {
     const left = [...older];
     return hers.filter((row) => {
       const applied = member && takeFrom(left, row);

@@ -3,7 +3,6 @@
  * or login.
  */
 import { isAscii } from "../../../base/text/ascii";
-import { groupBy } from "../../../base/group-by";
 import type { Grade, GradesFile, LedgerRow } from "../../result";
 import { Directory, type KnownStudent } from "../match/directory";
 import { fullLabelsOf, headcountOf } from "../match/match";
@@ -62,7 +61,7 @@ export class ClassList {
     for (const student of [...absent, ...others]) this.byStudent.set(student, []);
     for (const entry of entries)
       for (const student of entry.students) this.byStudent.set(student, [...this.entriesOf(student), entry]);
-    this.bySubmission = groupBy(entries, ({ submission }) => normalizeHandle(submission));
+    this.bySubmission = Map.groupBy(entries, ({ submission }) => normalizeHandle(submission));
     this.directory = new Directory([...this.byStudent.keys()]);
   }
 

@@ -4,7 +4,7 @@
  * in the folder that is neither an input nor an output.
  */
 import { counted } from "../../../base/text/counted";
-import { groupBy, indexBy } from "../../../base/group-by";
+import { indexBy } from "../../../base/index-by";
 import { isFile, listFolder } from "../../../base/disk";
 import { realPath } from "../../../base/real-path";
 import { UsageError } from "../../../base/usage-error";
@@ -226,7 +226,7 @@ export function reportUnusedAdjustments(
   const byName = indexBy(grades, "submission");
   const problems = problemsWithoutGrade(adjustments, grades);
   for (const { text } of problems) listener.result(`${text} That row has no effect.`);
-  for (const [reason, names] of groupBy([...adjustments.keys()], (name) =>
+  for (const [reason, names] of Map.groupBy([...adjustments.keys()], (name) =>
     whyUnused(name, adjustments.get(name)!, byName.get(name)),
   ))
     if (reason !== undefined)

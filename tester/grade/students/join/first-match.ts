@@ -1,5 +1,5 @@
 /** Matches stored grades to a gradebook's students, once, for a folder that has no table of students. */
-import { indexBy } from "../../../base/group-by";
+import { indexBy } from "../../../base/index-by";
 import type { AuthorInfo } from "../../intake/author-info";
 import { sharedPrefix } from "../../submission-names";
 import { parseUploadNames } from "../../intake/read-names";

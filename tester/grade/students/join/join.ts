@@ -2,7 +2,7 @@
  * Builds the table of students, with one row for each person. It decides which rows of the roster, the gradebook and
  * the folder's earlier table are the same student, and carries over her key, submissions and published points.
  */
-import { groupBy, indexBy } from "../../../base/group-by";
+import { indexBy } from "../../../base/index-by";
 import type { GradebookEntry } from "../../roster/gradebook-rows";
 import { fullLabelOf } from "../match/match";
 import { normalizeHandle } from "../../roster/spellings";
@@ -167,7 +167,7 @@ export function pairRows(now: readonly StudentRow[], before: readonly StudentRow
   for (const view of views) pairs.add(RULES.overTime, [now, view], [before, view]);
   // The rules can't tell apart namesakes without an id or a login, but such a row may simply be unchanged.
   const textOf = (row: StudentRow): string => signatureOf(personOf(row));
-  const unpaired = groupBy(
+  const unpaired = Map.groupBy(
     before.filter((row) => !pairs.leftOf.has(row)),
     textOf,
   );

@@ -5,7 +5,6 @@
 import type { AuthorInfo } from "../../intake/author-info";
 import { confirmedOwners, matchSubmission } from "../match/owners";
 import { isSameName, mayBeSamePerson } from "../../roster/spellings";
-import { groupBy } from "../../../base/group-by";
 import type { ClassTable, ClassMember } from "../enrollment";
 import type { Link } from "./join";
 
@@ -25,7 +24,7 @@ export function inferLinks(
   { directory, students }: ClassTable,
   namesFit: (one: string, other: string) => boolean = mayBeSamePerson,
 ): Link[] {
-  const earlier = groupBy(students, ({ row }) => row.published?.submission ?? row.submissions.at(0)?.name);
+  const earlier = Map.groupBy(students, ({ row }) => row.published?.submission ?? row.submissions.at(0)?.name);
   return submissions.flatMap((each) => {
     const named = each.confirmed ? confirmedOwners(directory, each.confirmed) : [];
     const gradebookOnly = [...new Set(named.filter(isOnlyIn("gradebook")))];

@@ -8,7 +8,6 @@
  * user number is a platform's permanent number for a student, as in Canvas. A participant number holds for one
  * assignment only, as in Moodle.
  */
-import { groupBy } from "../../../base/group-by";
 import { isAssignmentName, TEAM_SEPARATOR } from "../../submission-names";
 import type { AuthorInfo } from "../../intake/author-info";
 import { accountIn } from "../../platforms/platforms";
@@ -113,7 +112,7 @@ export function possibleTeamsAmong(directory: Directory<KnownStudent>, names: re
     const word = suffixes.find((end) => directory.byHandle(end).length + directory.team(end).length > 0) ?? "";
     return { name, word, isTeam: directory.team(word).length > 0, isStudent: directory.byHandle(word).length > 0 };
   });
-  const forms = [...groupBy(readings, ({ word }) => /\D/.test(word)).values()];
+  const forms = [...Map.groupBy(readings, ({ word }) => /\D/.test(word)).values()];
   const unclear = forms.filter(
     (all) =>
       all.every(({ isTeam, isStudent }) => isTeam || !isStudent) ||

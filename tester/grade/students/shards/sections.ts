@@ -2,7 +2,7 @@
  * Lets `raftlab merge` combine course sections that were graded separately, each with its own roster. It checks that
  * they share no student, and rewrites them as shards: gradings that list the whole class, but grade only a part.
  */
-import { groupBy, indexBy } from "../../../base/group-by";
+import { indexBy } from "../../../base/index-by";
 import { shownLine } from "../../../base/text/shown";
 import { UsageError } from "../../../base/usage-error";
 import type { ShardGrades } from "../../merge";
@@ -84,7 +84,7 @@ function checkRosters(sections: readonly ShardGrades[]): void {
 /** Returns the groups whose members were graded on different files, and so are no teams. */
 function findTutorialGroups(section: ShardGrades): string[] {
   const filesOf = ({ submissions }: StudentRow): string => submissions.map(({ hash }) => hash).join();
-  const groups = groupBy(rosterOf(section), ({ roster }) => teamKey(roster!.team));
+  const groups = Map.groupBy(rosterOf(section), ({ roster }) => teamKey(roster!.team));
   return [...groups].filter(([, rows]) => new Set(rows.map(filesOf)).size > 1).map(([name]) => name);
 }
 
@@ -98,7 +98,7 @@ function checkTeams(sections: readonly ShardGrades[]): void {
   for (const { row, team } of all)
     if (row.submissions.some(({ matchedBy }) => matchedBy === "teammate")) tutorials.delete(teamKey(team));
   const members = all.filter(({ team }) => !isNoTeam(team) && !tutorials.has(teamKey(team)));
-  for (const [first, ...others] of groupBy(members, ({ team }) => teamKey(team)).values()) {
+  for (const [first, ...others] of Map.groupBy(members, ({ team }) => teamKey(team)).values()) {
     const other = others.find(({ section }) => section !== first.section);
     if (other === undefined) continue;
     const who = [first, other].map(({ row, section }) => `${labelOfRow(row)} in ${section.folder}`).join(" and ");

@@ -1,6 +1,6 @@
 /** For tests: a model of a term in which nobody makes a mistake. It knows each grade by the manual's rules. */
 import { stringify } from "csv-stringify/sync";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { earnedIn, PER_SEED, programEarning, SEEDS } from "./commands.fixture";
 
 const EVENTS = [

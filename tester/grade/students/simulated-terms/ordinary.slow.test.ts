@@ -2,7 +2,7 @@
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "csv-parse/sync";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { shareOf } from "../../../dev/sample.fixture";
 import { folderWith, put } from "../../folder/files.fixture";
 import { grade, TESTS } from "./commands.fixture";
@@ -61,5 +61,5 @@ async function play(term: OrdinaryTerm): Promise<void> {
 const TERMS = Number(process.env.TERMS || shareOf(2_000, 100));
 
 test(`in ${TERMS} terms without a slip, nothing stops, every cell is right, and every change is listed once`, async () => {
-  await fc.assert(fc.asyncProperty(anyOrdinaryTerm, play), { numRuns: TERMS, seed: Number(process.env.SEED || 127) });
+  await fc.assert(fc.property(anyOrdinaryTerm, play), { numRuns: TERMS, seed: Number(process.env.SEED || 127) });
 }, 7_200_000);

@@ -2,7 +2,7 @@
 import { renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { stringify } from "csv-stringify/sync";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { put } from "../../folder/files.fixture";
 import { PER_SEED, programEarning } from "./commands.fixture";
 

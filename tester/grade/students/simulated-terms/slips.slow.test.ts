@@ -5,7 +5,7 @@
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "csv-parse/sync";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { shareOf } from "../../../dev/sample.fixture";
 import { folderWith, put } from "../../folder/files.fixture";
 import { grade, TESTS, type Outcome } from "./commands.fixture";
@@ -115,7 +115,7 @@ function isLineOf(login: string, line: string): boolean {
 const TERMS = Number(process.env.TERMS || shareOf(2_000, 100));
 
 test(`in ${TERMS} terms with slips, each command stops, or lists every student whose cell it changes`, async () => {
-  const property = fc.asyncProperty(anyTerm, (term) => new Course(term).play());
+  const property = fc.property(anyTerm, (term) => new Course(term).play());
   await fc.assert(property, { numRuns: TERMS, seed: Number(process.env.SEED || 112) });
   // A command that always stopped, or never changed a cell, would be safe but useless.
   expect(counts.stops / counts.commands).toBeLessThan(0.25);

@@ -5,10 +5,11 @@
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "csv-parse/sync";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { shareOf } from "../../../dev/sample.fixture";
 import { folderWith, put } from "../../folder/files.fixture";
 import { grade, programEarning, TESTS } from "./commands.fixture";
+import { draw } from "../../../dev/draw.fixture";
 
 const COMMANDS = 10;
 const STUDENTS = shareOf(1_000, 25);
@@ -36,7 +37,7 @@ const anyStudent = fc.record({
   shares: fc.shuffledSubarray([0.2, 0.4, 0.6, 0.8], { minLength: DAYS.length }),
   inputs: fc.array(fc.tuple(anyLag, anyLag), { minLength: COMMANDS, maxLength: COMMANDS }).map(inputsFrom),
 });
-const CLASS = fc.sample(anyStudent, { numRuns: STUDENTS, seed: 112 }).map((each, i) => ({ ...each, id: 1_000 + i }));
+const CLASS = draw(anyStudent, { numRuns: STUDENTS, seed: 112 }).map((each, i) => ({ ...each, id: 1_000 + i }));
 
 const PLATFORMS = {
   Moodle: {

@@ -2,7 +2,6 @@
  * The timeline page's model of a run: its events, its turns (a node's handling of one event), its messages and
  * operations, and the lookups between them.
  */
-import { groupBy } from "../../../base/group-by";
 import type { ObservedState } from "../../../explain/server-state";
 import type { StateFact } from "../../../explain/picture";
 import { EventDescriber } from "../../../engine/trace/event-describer";
@@ -118,7 +117,7 @@ export class PageRun {
   /** Counts the messages of a fold, starting with the most frequent: `200 × heartbeat t1, 100 × refused t1`. */
   summarizeMessagesIn({ first, last }: Fold): string {
     const sent = this.messagesIn(first, last).filter((each) => this.turnsOf(each)[0] >= first);
-    return [...groupBy(sent, (message) => this.label(message))]
+    return [...Map.groupBy(sent, (message) => this.label(message))]
       .sort(([, a], [, b]) => b.length - a.length)
       .map(([label, { length }]) => `${length} × ${label}`)
       .join(", ");

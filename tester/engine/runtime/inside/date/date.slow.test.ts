@@ -1,8 +1,9 @@
 import { execFileSync } from "node:child_process";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { evaluateInChild } from "../../child-realm.fixture";
 import { LoneServer, programOf, raftWith, worthOf } from "../../lone-server.fixture";
 import { parseDate } from "./date-text";
+import { draw } from "../../../../dev/draw.fixture";
 
 test("time begins at 2020-01-01T00:00Z and is whole milliseconds", async () => {
   expect(await worthOf("[Date.now(), new Date().toISOString(), typeof Date()]")).toEqual([
@@ -57,7 +58,7 @@ test("date strings in any format are parsed as V8 parses them in UTC", async () 
   const texts = fc
     .array(fc.constantFrom(...pieces.split("|")), { minLength: 1, maxLength: 5 })
     .map((all) => all.join(""));
-  const sample = fc.sample(texts, { seed: 1, numRuns: 2_000 });
+  const sample = draw(texts, { seed: 1, numRuns: 2_000 });
   const code = `${JSON.stringify(sample)}.map((text) => String(Date.parse(text)))`;
   const inUtc = execFileSync(process.execPath, ["-p", `JSON.stringify(${code})`], {
     env: { TZ: "UTC" },

@@ -1,5 +1,4 @@
 /** Finds RequestVote handlers that never return, or that return nothing. */
-import { groupBy } from "../../../../base/group-by";
 import { methodName, type NodeId } from "../../../../engine/trace/event";
 import type { ObservedCall } from "../../observed-node";
 import type { World } from "../../world";
@@ -16,7 +15,7 @@ export class SilentHandlers extends Detector {
     if (world.isOneWay) return;
     const sent = new Set([...world.calls.values()].map(({ send }) => sendKey(send.server, send.to, send.atUs)));
     const voteCalls = [...world.calls.values()].filter(({ request, delivery }) => request?.kind === "vote" && delivery);
-    const byHandler = groupBy(voteCalls, ({ send }) => `${send.to} ${send.method}`);
+    const byHandler = Map.groupBy(voteCalls, ({ send }) => `${send.to} ${send.method}`);
     for (const calls of byHandler.values()) this.check(calls, sent, world.events.at(-1)!.atUs);
   }
 

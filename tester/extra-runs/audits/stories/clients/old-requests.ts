@@ -3,7 +3,6 @@
  *
  * A service opts in with `outlastsFaults`, which is the default if it has a `walk`.
  */
-import { groupBy } from "../../../../base/group-by";
 import type { Message } from "../../../../engine/net/message";
 import { isCopy } from "../../../scripting/deliveries";
 import { goal, HEARTBEAT_MS, ROUND_TRIP_MS, type ScriptContext, type Story } from "../../../scripting/kit";
@@ -82,7 +81,7 @@ function isForLeader({ cluster }: ScriptContext, { from, to }: Message): boolean
 async function redeliver(context: ScriptContext, count: number): Promise<void> {
   const all = context.past.requests().filter((request) => isForLeader(context, request));
   const distinct = new Map(all.map((request) => [`${request.to} ${request.method} ${request.text}`, request]));
-  const methods = [...groupBy([...distinct.values()], ({ method }) => method).values()];
+  const methods = [...Map.groupBy([...distinct.values()], ({ method }) => method).values()];
   const chosen = methods.flatMap((sameMethod) => sameMethod.slice(-Math.ceil(count / methods.length)));
   chosen.sort((a, b) => b.call - a.call);
   if (chosen.length > 0) await context.cluster.deliverAgain(chosen, { thenWaitMs: 1 });
