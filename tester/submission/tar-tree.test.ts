@@ -18,11 +18,22 @@ function treeOf(...parts: Uint8Array[]): TarTree {
   });
 }
 
+/** Returns a pax header whose fields hold these bytes, which needn't be UTF-8. */
+function pax(fields: Record<string, string>): Buffer {
+  const lines = Object.entries(fields).map(([key, value]) => ` ${key}=${value}\n`);
+  const body = lines.map((line) => `${line.length + 2}${line}`).join("");
+  return record("@", Buffer.from(body, "latin1"), { type: "ExtendedHeader" });
+}
+
+const BINARY_ATTRIBUTE = { "SCHILY.xattr.com.apple.provenance": "\x01\x02\0\xc3\xff\n\x80" };
 const LONG = `my lab ${"x".repeat(95)}`;
 
 test.each([
   ["ustar", LONG, [record(`${LONG}/raft.ts`, "code")]],
   ["pax", LONG, [new Pax({ path: `${LONG}/raft.ts` }).encode(), record("cut", "code")]],
+  ["pax in Latin-1", "jürgen", [pax({ path: "jürgen/raft.ts" }), record("cut", "code")]],
+  ["pax from macOS", "jürgen", [pax({ ...BINARY_ATTRIBUTE, path: "j\xc3\xbcrgen/raft.ts" }), record("cut", "code")]],
+  ["an attribute alone", "lab", [pax(BINARY_ATTRIBUTE), record("lab/raft.ts", "code")]],
   [
     "GNU in Latin-1",
     "jürgen",
@@ -88,6 +99,8 @@ test.each([
   ["damaged", [record("raft.ts").fill("x", 0, 1)]],
   ["damaged", [PACKED.subarray(0, -4)]],
   ["damaged", [PACKED.subarray(0, -8), Buffer.alloc(4), PACKED.subarray(-4)]],
+  ["damaged", [record("@", "99 path=raft.ts\n", { type: "ExtendedHeader" }), record("cut", "code")]],
+  ["damaged", [pax({ size: "many" }), record("raft.ts", "code")]],
   ["limit of 1 GiB", Array<Buffer>(1_025).fill(PACKED_MIB)],
 ])("refuses a tarball: %s (%#)", (cause, parts) => {
   expect(() => treeOf(...parts)).toThrow(cause);

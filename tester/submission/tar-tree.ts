@@ -80,9 +80,10 @@ export class TarTree implements Tree {
   }
 }
 
-function parseHeader(block: Buffer): Header {
+/** Calls one of the library's parsers, which throw plain errors. */
+function parseOrRefuse<Parsed>(parse: () => Parsed): Parsed {
   try {
-    return new Header(block);
+    return parse();
   } catch {
     throw makeDamageError();
   }
@@ -122,7 +123,7 @@ function readBody(tar: TarStream, size: number): Body {
 function* readRecords(tar: TarStream): Generator<TarRecord> {
   for (let count = 0, retainedBytes = 0; count === 0 || !tar.isAtEnd(); count++) {
     const header = tar.read(BLOCK_BYTES);
-    const { nullBlock, cksumValid, type, path = "", linkpath = "", size = 0 } = parseHeader(header);
+    const { nullBlock, cksumValid, type, path = "", linkpath = "", size = 0 } = parseOrRefuse(() => new Header(header));
     if (nullBlock) break;
     if (count === HEADERS_MAX) throw makeLimitError(`${HEADERS_MAX} entries`);
     if (!cksumValid || !(size >= 0)) throw makeDamageError();
@@ -135,9 +136,12 @@ function* readRecords(tar: TarStream): Generator<TarRecord> {
   tar.skip(Infinity);
 }
 
-/** Returns a name in a pax record. The library skips a name that isn't UTF-8. */
+/** Returns a name in a pax record. One that isn't UTF-8 is decoded again, apart from the record's binary attributes. */
 function paxNameIn(body: Buffer, key: keyof Names): string | undefined {
-  return Pax.parse(body.toString())[key] ?? new RegExp(`^\\d+ ${key}=(.*)$`, "m").exec(decodeField(body))?.[1];
+  const asUtf8 = parseOrRefuse(() => Pax.parseBytes(body))[key];
+  if (!asUtf8?.includes("\ufffd")) return asUtf8;
+  const bytes = new RegExp(`^\\d+ ${key}=(.*)$`, "m").exec(body.toString("latin1"))?.[1];
+  return bytes === undefined ? asUtf8 : decodeField(Buffer.from(bytes, "latin1"));
 }
 
 /** Returns the long or accented names that a record gives to the next entry, or undefined if it is an entry itself. */
