@@ -11,7 +11,7 @@ import { findStrictSandbox } from "../../../tester/run/sandbox/self-test";
 import { sampleOf, shareOf } from "../../../tester/dev/sample.fixture";
 import { testIf } from "../../../tester/dev/skip.fixture";
 
-const folder = mkdtempSync(join(tmpdir(), "nodes-"));
+const folder = mkdtempSync(join(tmpdir(), "same-grades-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 cpSync(join(kitRoot(), "solutions-private", "reference"), join(folder, "class", "right"), { recursive: true });
 cpSync(join(kitRoot(), "starter", "raft.ts"), join(folder, "class", "unfinished", "raft.ts"));

@@ -9,7 +9,6 @@ import { golden } from "./golden-file.fixture";
 import { escapeDeep } from "../../base/text/displayed";
 import { itemsOf, oneLine } from "./item";
 import { formatJunit } from "./junit";
-import { draw } from "../../dev/draw.fixture";
 
 /** Set JUNIT_XSD to validate against another schema, such as Jenkins's junit-10.xsd. */
 const SCHEMA = process.env.JUNIT_XSD ?? join(__dirname, "junit.xsd");
@@ -41,9 +40,8 @@ test("junit.xml", async () => {
 });
 
 test("the output for any class matches the schema", async () => {
-  const texts = draw(fc.array(anyGrade, { maxLength: 3 }), { numRuns: 50, seed: 1 }).map((grades) =>
-    formatJunit(grades),
-  );
+  const classes = await fc.sample(fc.array(anyGrade, { maxLength: 3 }), { numRuns: 50 });
+  const texts = classes.map((grades) => formatJunit(grades));
   expect(await errorsIn(texts)).toEqual([]);
 });
 

@@ -18,7 +18,7 @@ export interface Day {
 /** English comes first. The month names of the other languages are loaded only when needed. */
 const LANGUAGES = "en de fr es it pt nl sv da nb fi pl cs ca ru uk tr fr-CA cy haw mi ar ur hi th".split(" ");
 
-/** Month names that Brightspace writes and that only some versions of Node know. */
+/** Month names that Brightspace writes and that Node doesn't know. */
 const OTHER_MONTHS: Readonly<Partial<Record<string, readonly string[]>>> = {
   mi: `Kohitātea Huitanguru Poutūterangi Paengawhāwhā Haratua Pipiri Hōngongoi Hereturikōkā Mahuru Whiringa-ā-nuku
     Whiringa-ā-rangi Hakihea`.split(/\s+/),

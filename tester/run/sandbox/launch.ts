@@ -43,7 +43,7 @@ function resolveKitPaths(kit: string, path: string): string[] {
 }
 
 /**
- * Returns the missing manifests that Node tries to read before it finds a package. Since version 22, that takes a
+ * Returns the missing manifests that Node tries to read before it finds a package. That takes a
  * permission. yarn and pnpm leave such a nearer node_modules, without the package.
  */
 function findMissingManifests(from: string, path: string): string[] {
