@@ -42,11 +42,11 @@ function kitWith(code: string): string {
     join(kit, builtPath("child.js")),
     `const fs = require("fs");
      if (process.argv[2] === "self-test") process.exit();
-     const parent = new (require("net").Socket)({ fd: 3 });
+     const parent = { write: (data) => fs.writeSync(3, data) };
      const say = (message) => parent.write(JSON.stringify(message) + "\\n");
      const can = (what) => { try { return what() ?? true; } catch (error) { return false; } };
      let text = "";
-     parent.on("data", (chunk) => {
+     fs.createReadStream("", { fd: 3 }).on("data", (chunk) => {
        text += chunk;
        if (text.split("\\n").length > 2) { text = ""; ${code} }
      });`,
@@ -174,6 +174,18 @@ const MACHINE = `
     socket.on("error", () => resolve(false));
   });`;
 
+test("the process sandbox blocks the network", async () => {
+  const server = createServer().listen(0, "127.0.0.1");
+  await new Promise((resolve) => server.once("listening", resolve));
+  const code = MACHINE.replace("PORT", String((server.address() as { port: number }).port));
+  try {
+    expect(await outputOf(code, { kind: "none" })).toMatchObject({ network: true });
+    expect(await outputOf(code, { kind: "process" })).toMatchObject({ network: false });
+  } finally {
+    server.close();
+  }
+});
+
 testStrict("strict: nobody, in a world of its own, without network or other processes", async () => {
   const server = createServer().listen(0, "127.0.0.1");
   await new Promise((resolve) => server.once("listening", resolve));
@@ -239,7 +251,7 @@ test("unknown fields in a reply are dropped", async () => {
 });
 
 test("an endless message is rejected as too long", async () => {
-  const code = `const more = () => { while (parent.write(Buffer.alloc(1_000_000, 120))); parent.once("drain", more); }; more();`;
+  const code = "for (;;) parent.write(Buffer.alloc(1_000_000, 120));";
   expect(await ask(code, { kind: "process" })).toMatchObject({
     kind: "died",
     how: "it sent a message that is too long",
