@@ -38,7 +38,7 @@ export const BUNDLING = {
   },
 } as const satisfies Record<OutputRuntime, BuildOptions>;
 
-const NEEDS_NODE = "tester/build/needs-node.cjs";
+const NEEDS_NODE = "tester/base/platform/needs-node.cjs";
 
 /** Replaces a built file atomically, because a running test may read or execute it at any time. */
 function replaceFile({ path, contents }: OutputFile): void {

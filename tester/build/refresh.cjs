@@ -1,5 +1,5 @@
 /** Brings a checkout's build up to date, for make, npm's scripts, jest and `npx raftlab`. */
-require("./needs-node.cjs");
+require("../base/platform/needs-node.cjs");
 const { existsSync } = require("node:fs");
 const { join } = require("node:path");
 const { isStale } = require("./build-stamp.cjs");

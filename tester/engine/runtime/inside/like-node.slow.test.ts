@@ -20,7 +20,7 @@ function outcome(expression) {
 
 /** Returns what each expression prints, followed by its outcome. */
 async function inBoth(expressions: string[]): Promise<Record<"realm" | "node", string[][]>> {
-  const code = expressions.map((each) => `console.log(JSON.stringify(outcome(() => (${each}))), "¶");`).join("\n");
+  const code = expressions.map((each) => `console.log("%s ¶", JSON.stringify(outcome(() => (${each}))));`).join("\n");
   const server = await serverWith(`requestVote() { ${code} }`, {}, OUTCOME);
   const lines = ofKind(await server.request("Raft.requestVote"), "log").map(([, text]) => `${text}\n`);
   const input = `"use strict"; console = new console.Console(process.stdout); ${OUTCOME} ${code}`;
@@ -67,7 +67,8 @@ const VALUES = [
   "new (class extends Map {})([[1, 2]])",
 ];
 
-const DATE_METHODS = Object.getOwnPropertyNames(Date.prototype).filter((name) => name !== "constructor");
+/** A realm has no `Temporal`. */
+const DATE_METHODS = Object.getOwnPropertyNames(Date.prototype).filter((name) => !/constructor|Temporal/.test(name));
 
 const ABORT_STEP = fc.constantFrom(
   ...["f", "g"].flatMap((name) => [`s.addEventListener("abort", ${name})`, `s.removeEventListener("abort", ${name})`]),

@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { kitRoot } from "../base/kit-root";
+import { kitRoot } from "../kit-root";
 
 const oldest = Number(/\d+/.exec(JSON.parse(readFileSync(join(kitRoot(), "package.json"), "utf8")).engines.node));
 
