@@ -15,7 +15,7 @@ export default scenario(
     goals: ["re-election"],
     servers: 3,
     network: slowLinks,
-    faults: ["pause", "partition"],
+    faults: ["pause", "partition", "delay"],
     judgesRate: true,
   },
   ({ demands }) => demands.failovers(200),
