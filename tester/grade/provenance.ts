@@ -139,6 +139,7 @@ function kitAspect(one: GraderKit, other: GraderKit): Aspect {
 }
 
 function findDifferences(one: Provenance, other: Provenance): [what: string, first: unknown, second: unknown][] {
+  const isOneVersion = one.kit.version === other.kit.version;
   const aspects: Aspect[] = [
     kitAspect(one.kit, other.kit),
     ["a different major version of Node", ({ kit }) => kit.nodeMajor],
@@ -157,7 +158,8 @@ function findDifferences(one: Provenance, other: Provenance): [what: string, fir
     ["a different number of seeds", perLab("seeds")],
     ["a different bug hunt", ({ hunt }) => hunt ?? "none"],
     ["a different rule for late submissions", ({ late }) => lateInWords(late)],
-    ["different settings in raftlab.config.ts", ({ settings }) => hashOfSettings(settings)],
+    // The settings include the kit's defaults, so between versions they differ without any edit.
+    ["different settings in raftlab.config.ts", ({ settings }) => isOneVersion && hashOfSettings(settings)],
     ["different tests or seeds", ({ labs }) => labs.map(({ hash }) => hash.slice(0, 12)).join(", ")],
   ];
   const differing = aspects.filter(([, valueOf]) => valueOf(one) !== valueOf(other));

@@ -36,3 +36,11 @@ test("a different Node version regrades everyone, despite --only", () => {
     "That changes the tests for everyone, so all submissions are regraded despite --only.",
   ]);
 });
+
+test("the settings are named as a reason only within one version, whose defaults they include", () => {
+  const reasonsWith = (version: string) =>
+    reasonsToRegrade(BEFORE, { ...PROVENANCE, settings: { bound: 2 }, kit: { ...PROVENANCE.kit, version } }, {}).join();
+  expect(reasonsWith(PROVENANCE.kit.version)).toContain("different settings");
+  expect(reasonsWith("next")).toContain("a different version of raftlab");
+  expect(reasonsWith("next")).not.toContain("settings");
+});
