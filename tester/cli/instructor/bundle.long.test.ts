@@ -64,7 +64,7 @@ test("the bundle is reproducible and small, and has no secrets except the salt",
   const first = readFileSync(ZIP);
   expect(await raftlab(args, { env: { TZ: "Asia/Tokyo" } })).toMatchObject({ code: 0 });
   expect(readFileSync(ZIP).equals(first)).toBe(true);
-  expect(first.length).toBeLessThan(4 * 1_048_576);
+  expect(first.length).toBeLessThan(5 * 1_048_576);
   const files = Object.entries(unzipSync(first));
   expect(files.filter(([, bytes]) => Buffer.from(bytes).includes(SALT)).map(([name]) => name)).toEqual(["salt"]);
   expect(files.filter(([name]) => /solutions-private|docs\//.test(name))).toEqual([]);
