@@ -15,7 +15,7 @@ function loadAs(major: number, file: string) {
 test.each(["tester/build/refresh.cjs", ".raftlab/cli.js", ".raftlab/api.js"])("%s stops an older Node", (file) => {
   expect(loadAs(oldest - 1, file)).toEqual({
     status: 3,
-    stderr: `raftlab: Install Node ${oldest} or later. This is Node ${oldest - 1}.1.0.\n`,
+    stderr: `raftlab: Install Node ${oldest} or later, from nodejs.org. This is Node ${oldest - 1}.1.0.\n`,
   });
 });
 

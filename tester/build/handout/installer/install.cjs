@@ -1,8 +1,9 @@
 /** Installs what a handout lacks: its packages, the link to this folder, and the tester. `make packages` runs it. */
+// A handout has copies of tester/base/platform/needs-node.cjs and tester/build/packages.cjs in this folder.
+require("./needs-node.cjs");
 const { existsSync, readFileSync } = require("node:fs");
 const { join } = require("node:path");
 const { lockFolder, withLock } = require("./lock.cjs");
-// A handout has a copy of tester/build/packages.cjs in this folder.
 const { hasAllPackages, npm } = require("./packages.cjs");
 const { attempt } = require("./stop.cjs");
 const unpack = require("./unpack.cjs");
