@@ -7,13 +7,7 @@ import { mistakesIn, PROGRAMS } from "./mistakes";
 import { scoreFrames } from "./score";
 
 /** The mistakes that the first seeds miss, so they have no screen. Every other one must fail. */
-const MISSED = [
-  "classes/commit-not-capped-by-new-entries",
-  "classes/replicators-not-stopped",
-  "go-mutex/election-keeps-timer",
-  "go-timers/commits-old-terms",
-  "reducer/campaign-does-not-reset-ticks",
-];
+const MISSED = ["classes/commit-not-capped-by-new-entries", "go-timers/commits-old-terms"];
 
 const programs = readdirSync(PROGRAMS).filter((name) => HAS_GO || !name.startsWith("go-"));
 test.each(programs.flatMap((name) => mistakesIn(join(PROGRAMS, name))))(
