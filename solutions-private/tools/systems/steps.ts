@@ -26,7 +26,7 @@ const TOKEN = "2a/re-election/1";
 function copyOfReference(folder: string, comment = ""): string {
   const reference = join(kitRoot(), "solutions-private", "reference");
   mkdirSync(folder, { recursive: true });
-  // Copy file by file, because Node 22's cpSync garbles non-ASCII folder names on Windows.
+  // Copy file by file, because `cpSync` has garbled non-ASCII folder names on Windows.
   for (const name of readdirSync(reference)) {
     const text = `${readFileSync(join(reference, name), "utf8")}// ${comment}\n`;
     writeFileSync(join(folder, name), text.replace(/\r?\n/g, "\r\n"));

@@ -234,7 +234,7 @@ function gatherTimelines(
   if (provenance !== undefined) removeStaleTimelines(timelines, out);
 }
 
-/** Copies a file or a folder. It avoids `cpSync`, which garbles non-ASCII folder names on Windows in Node 22. */
+/** Copies a file or a folder. It avoids `cpSync`, which has garbled non-ASCII folder names on Windows. */
 function copyAll(from: string, to: string): void {
   if (!lstatSync(from).isDirectory()) return writeWholeFile(to, readFileSync(from));
   mkdirSync(to, { recursive: true });
