@@ -63,10 +63,9 @@ export async function bundleInMemory(
   const plugins = [...(extraOptions.plugins ?? []), withLabs(kit, parts)];
   const licenses = names.includes(LICENSES) ? new Licenses(kit) : undefined;
   if (licenses !== undefined) plugins.push(licenses.plugin);
-  const byRunner = Map.groupBy(names, (name) => OUTPUTS[name].runner);
   const built = (Object.keys(BUNDLING) as OutputRuntime[]).map(async (runner) => {
-    const own = byRunner.get(runner);
-    if (own === undefined) return [];
+    const own = names.filter((name) => OUTPUTS[name].runner === runner);
+    if (own.length === 0) return [];
     const entryPoints = own.map((name) => ({ in: OUTPUTS[name].entry, out: name.replace(/\.\w+$/, "") }));
     const places = { entryPoints, absWorkingDir: kit, outdir: BUILT };
     // The other files are embedded in pages and realms, where a link to a map would lead nowhere.
