@@ -14,6 +14,6 @@ module.exports = {
   projects: base.projects?.filter((project) => typeof project !== "string"),
   maxWorkers: "100%",
   testSequencer: "<rootDir>/tester/dev/sequencer.cjs",
-  // This restarts workers. Each suite leaves modules behind, so a worker would otherwise grow without limit.
+  // This restarts a worker that has grown over many suites.
   workerIdleMemoryLimit: "400MB",
 };

@@ -35,9 +35,8 @@ const FOR_WEBASSEMBLY = ["--wasm-tiering-budget=120000000", "--no-wasm-inlining"
 const OPTIMIZING_LATE = ["--invocation-count-for-turbofan=15000", "--invocation-count-for-osr=8000"];
 
 /**
- * The simulator and a shared context are used by all runs, so their functions should be optimized sooner than that.
- * The first option makes each optimization faster. The second keeps the mid-tier compiler from spending much time on a
- * fresh realm.
+ * For the children that execute runs. The first option makes each optimization faster. The second keeps the mid-tier
+ * compiler from spending much time on a fresh realm.
  */
 const OPTIMIZING_THE_HOST = ["--max-inlined-bytecode-size-cumulative=200", "--invocation-count-for-maglev=1000"];
 
