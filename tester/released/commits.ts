@@ -12,4 +12,5 @@ export const COMMITS = {
   "0.10": "a07efb6b5",
   "0.11": "6c4d9fbc9",
   "0.12": "891ec89bb",
+  "0.13": "2c27683fd",
 };
