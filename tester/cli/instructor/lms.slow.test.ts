@@ -23,7 +23,9 @@ const RAFTLAB_SALT = newSalt();
 const CLI = join(kitRoot(), builtPath("cli.js"));
 
 const page = readFileSync(join(kitRoot(), "docs/instructors/start.md"), "utf8");
-const [download, grade, upload] = parseShellBlocks(page).filter(({ notRun }) => notRun?.includes("lms.slow.test.ts"));
+const [signIn, download, grade, upload] = parseShellBlocks(page).filter(({ notRun }) =>
+  notRun?.includes("lms.slow.test.ts"),
+);
 const course = scratchFolders()();
 const canvas = new CanvasStandIn(TOKEN);
 let printed = "";
@@ -74,7 +76,7 @@ beforeAll(async () => {
 afterAll(() => canvas.stop());
 
 test("the grader needs no roster, deadline or match, and no network", async () => {
-  const fetched = await run(download.commands, `${TOKEN}\n`);
+  const fetched = await run([...signIn.commands, ...download.commands], `${TOKEN}\n`);
   expect(fetched).toMatchObject({ code: 0 });
   clearLogs(canvas);
   const graded = await withToken(grade.commands);

@@ -7,10 +7,7 @@ import { findUntestedCommands, matchesShownOutput, parseShellBlocks } from "./sh
 const read = (page: string): string => readFileSync(join(kitRoot(), page), "utf8");
 
 test("parses commands, their output, and skip reasons", () => {
-  const page = [
-    "```sh\nmake x   # says x\nmake y\n```\n\n```text\nx\n```",
-    "<!-- not run: slow -->\n\n```sh\nmake z\n```",
-  ];
+  const page = ["```sh\nmake x\nmake y\n```\n\n```text\nx\n```", "<!-- not run: slow -->\n\n```sh\nmake z\n```"];
   expect(parseShellBlocks(page.join("\n\nThen:\n\n"))).toEqual([
     { commands: ["make x", "make y"], output: "x\n" },
     { commands: ["make z"], notRun: "slow" },

@@ -3,7 +3,7 @@
  * blocks, so that tests can run the commands and compare the output.
  */
 export interface ShellBlock {
-  /** One command per line, without comments. */
+  /** One command per line. */
   commands: string[];
   /**
    * The text block after the commands. `…` matches any text within a line. Alone on a line, it matches any number of
@@ -22,10 +22,7 @@ export function parseShellBlocks(page: string): ShellBlock[] {
     "gm",
   );
   return [...page.matchAll(block)].map(([, notRun, text, output]) => ({
-    commands: text
-      .trimEnd()
-      .split("\n")
-      .map((line) => line.replace(/ +# .*/, "")),
+    commands: text.trimEnd().split("\n"),
     output,
     notRun,
   }));
