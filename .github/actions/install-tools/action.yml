@@ -13,10 +13,10 @@ runs:
         go-version-file: .go-version
         # The kit has no Go module at its root, and depends on none.
         cache: false
-    - name: Install the strict sandbox and Redis
+    - name: Install the strict sandbox, Redis and zsh
       shell: bash
       # Ubuntu lets programs make namespaces of their own only where it's told to.
       run: |
         sudo apt-get update
-        sudo apt-get install --yes bubblewrap redis-server
+        sudo apt-get install --yes bubblewrap redis-server zsh
         sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
