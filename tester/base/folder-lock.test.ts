@@ -58,3 +58,27 @@ test("a folder at the lock file's path is reported as a machine error", () => {
   mkdirSync(file);
   expect(() => FolderLock.take(file)).toThrow(/EISDIR/);
 });
+
+describe("with the library as it behaves on another system", () => {
+  type TryLock = (descriptor: number, offset?: number, length?: number) => boolean;
+  const library = jest.requireActual<{ tryLock: TryLock }>("fs-native-extensions");
+  const { tryLock } = library;
+  const fail = (code: string): never => {
+    throw Object.assign(new Error(code), { code });
+  };
+  afterEach(() => jest.restoreAllMocks());
+
+  test.each<[string, TryLock]>([
+    [
+      "macOS refuses a range",
+      (descriptor, offset, length) => (offset || length ? fail("EINVAL") : tryLock(descriptor)),
+    ],
+    ["Windows throws if the lock is held", (descriptor) => tryLock(descriptor) || fail("EBUSY")],
+  ])("%s, and the lock has one holder", (_what, standIn) => {
+    jest.spyOn(library, "tryLock").mockImplementation(standIn);
+    const lock = FolderLock.take(file);
+    expect(lock.notice).toBeUndefined();
+    expect(() => FolderLock.take(file)).toThrow(UsageError);
+    lock.release();
+  });
+});

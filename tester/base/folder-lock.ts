@@ -16,10 +16,6 @@ const holderSchema = z.object({
 });
 
 /**
- * The offset of the locked byte. It is past the file's contents, because Windows doesn't allow reading a locked range.
- */
-const LOCK_OFFSET = 2 ** 30;
-/**
  * The maximum number of attempts to lock. An attempt fails if the previous holder removes the file just after we open
  * it.
  */
@@ -27,6 +23,9 @@ const TRIES_MAX = 100;
 /**
  * An operating system lock on a folder. Only one process can hold it, and it is released even if that process
  * crashes. The file's contents only tell users who the holder is.
+ *
+ * It covers the whole file, because macOS can't lock a part of one. So on Windows, where no other process can read a
+ * locked file, the holder stays unnamed.
  *
  * We don't use proper-lockfile. It replaces a stale lock in two steps, so two processes can hold it, and a killed
  * command blocks the next for seconds.
@@ -73,12 +72,12 @@ export class FolderLock {
 function tryLock(descriptor: number): boolean | string {
   try {
     // oxlint-disable-next-line typescript/no-require-imports -- native code, loaded where it is needed
-    const { tryLock } = require("fs-native-extensions") as {
-      tryLock(fd: number, offset: number, length: number): boolean;
-    };
-    return tryLock(descriptor, LOCK_OFFSET, 1);
+    const { tryLock } = require("fs-native-extensions") as { tryLock(fd: number): boolean };
+    return tryLock(descriptor);
   } catch (error) {
     const { code = "no such library" } = error as { code?: string };
+    // On Windows, this is how the library says that the lock is held.
+    if (code === "EBUSY") return false;
     return `The output folder can't be locked on this machine (${code}). Make sure that no other command writes to it.`;
   }
 }
@@ -100,7 +99,7 @@ function writeHolder(descriptor: number): void {
 }
 
 function describeHolder(file: string): string {
-  // The file may be empty, incomplete or in another format.
+  // The file may be unreadable, empty, incomplete or in another format.
   const holder = holderSchema.safeParse(tryParseJson(ignoreMachineErrors(() => readFileSync(file, "utf8")) ?? "")).data;
   const who =
     holder === undefined
