@@ -1,15 +1,5 @@
 /** Writes a command's output files into a folder, and never overwrites a file that the user has changed. */
-import {
-  existsSync,
-  lstatSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmdirSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from "node:fs";
+import { existsSync, lstatSync, readdirSync, readFileSync, rmdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { few } from "./text/few";
 import { isFile } from "./disk";
@@ -21,6 +11,7 @@ import { sha256 } from "./platform/sha256";
 import { makeFolder } from "./make-folder";
 import { writeUserPath } from "./user-path";
 import { UsageError } from "./usage-error";
+import { rename } from "./platform/rename.cjs";
 
 /** File contents, keyed by relative path with forward slashes. */
 export type FolderContents = ReadonlyMap<string, Buffer>;
@@ -192,7 +183,7 @@ class Update {
   private putInPlace(path: string, place = path): void {
     const file = join(this.folder, place);
     makeFolder(dirname(file));
-    withFile(file, () => renameSync(join(this.folder, DRAFTS, path), file));
+    withFile(file, () => rename(join(this.folder, DRAFTS, path), file));
   }
 }
 

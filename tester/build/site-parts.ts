@@ -7,7 +7,7 @@
  * 0.5 MB, but takes a dozen patterns that depend on its build. brotli needs a decoder in the page, and its best
  * compression is too slow for each install from git.
  */
-import { existsSync, readFileSync, renameSync, rmSync } from "node:fs";
+import { existsSync, readFileSync, rmSync } from "node:fs";
 import { basename, join, relative } from "node:path";
 import { gzipSync } from "node:zlib";
 import type { Plugin } from "esbuild";
@@ -17,6 +17,7 @@ import { readText, readTextOrEmpty } from "../base/read-text";
 import { sha256 } from "../base/platform/sha256";
 import { UsageError } from "../base/usage-error";
 import { writeWholeFile } from "../base/whole-file";
+import { rename } from "../base/platform/rename.cjs";
 import { bundleInMemory, bundlePackage } from "./bundling";
 import { listPackedFiles } from "./installed/packed-files";
 import { LICENSES, Licenses } from "./licenses";
@@ -113,7 +114,7 @@ async function buildUnlessFresh(kit: string, esbuildWasm: string | undefined): P
   // Another command may have built the assets in the meantime, and may be reading them.
   if (isFresh()) return rmSync(draft, { recursive: true });
   rmSync(folder, { recursive: true, force: true });
-  renameSync(draft, folder);
+  rename(draft, folder);
 }
 
 /**

@@ -7,7 +7,7 @@
  * or half a submission for a whole one. A lock keeps a second download out.
  */
 import { randomUUID } from "node:crypto";
-import { existsSync, readFileSync, renameSync, rmSync } from "node:fs";
+import { existsSync, readFileSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { isFolder, listFolder } from "../base/disk";
 import { FolderLock } from "../base/folder-lock";
@@ -18,6 +18,7 @@ import { formatJsonFile } from "../base/text/json";
 import { writeUserPath } from "../base/user-path";
 import { UsageError } from "../base/usage-error";
 import { writeWholeFile } from "../base/whole-file";
+import { rename } from "../base/platform/rename.cjs";
 import {
   CLASS_FILE,
   parseClassFile,
@@ -110,7 +111,7 @@ async function updateFolder(
 
 function move(out: string, from: string, to: string): void {
   makeFolder(dirname(join(out, to)));
-  withFile(join(out, to), () => renameSync(join(out, from), join(out, to)));
+  withFile(join(out, to), () => rename(join(out, from), join(out, to)));
 }
 
 function put(out: string, path: string, content: string | Uint8Array): void {

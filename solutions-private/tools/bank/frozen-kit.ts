@@ -1,10 +1,11 @@
 /** Copies the built kit for long measurements, so that a rebuild doesn't affect them. */
-import { cpSync, existsSync, mkdirSync, renameSync, rmSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { BUILT, builtPath } from "../../../tester/base/outputs";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { readBuiltFile, RUN_FILES } from "../../../tester/run/kit-identity";
 import { sha256 } from "../../../tester/base/platform/sha256";
+import { rename } from "../../../tester/base/platform/rename.cjs";
 
 /** The folder for the journals and kit copies that are reused between commands. */
 export const MATRIX_FOLDER = join(kitRoot(), BUILT, "matrix");
@@ -20,7 +21,7 @@ export function frozenKit(): string {
   for (const file of RUN_FILES) cpSync(join(kitRoot(), builtPath(file)), join(draft, builtPath(file)));
   cpSync(join(kitRoot(), "package.json"), join(draft, "package.json"));
   try {
-    renameSync(draft, folder);
+    rename(draft, folder);
   } catch {
     // Another command created the same copy first.
     rmSync(draft, { recursive: true });

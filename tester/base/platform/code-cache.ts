@@ -3,12 +3,13 @@
  * built-in cache is written at exit, which is too late for a process that runs a submission.
  */
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import Module, { createRequire } from "node:module";
 import { dirname, normalize } from "node:path";
 import { deserialize, serialize } from "node:v8";
 import { Script } from "node:vm";
 import { COURSE_KITS } from "../kit-root";
+import { rename } from "./rename.cjs";
 
 /**
  * The compiled code of one module. The digest detects a changed source, since V8 itself checks only the source's
@@ -89,7 +90,7 @@ export class CodeCache {
     try {
       mkdirSync(dirname(this.file), { recursive: true });
       writeFileSync(draft, Buffer.concat([digestOf(body), body]), { mode: 0o644 });
-      renameSync(draft, this.file);
+      rename(draft, this.file, { patienceMs: 0 });
     } catch {
       if (existsSync(draft)) rmSync(draft);
     }

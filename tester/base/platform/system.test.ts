@@ -21,12 +21,21 @@ inGit("Windows and macOS can check out every file", () => {
   expect(new Set(paths.map((path) => path.toLowerCase())).size).toBe(paths.length);
 });
 
-inGit("one file of the product asks which system it runs on", () => {
+/** Returns the product's source files that have this pattern. */
+function findInProduct(pattern: RegExp): string[] {
   const product = listTracked().filter(
-    (path) => /^(tester|labs)\/.*\.ts$/.test(path) && !/\.(test|fixture)\.ts$/.test(path),
+    (path) => /^(tester|labs)\/.*\.(ts|cjs)$/.test(path) && !/\.(test|fixture)\.|^tester\/released\//.test(path),
   );
-  const asking = product.filter((path) =>
-    /process\.platform|\bplatform\(\)/.test(readFileSync(join(root, path), "utf8")),
-  );
-  expect(asking).toEqual(["tester/base/platform/system.ts"]);
+  return product.filter((path) => pattern.test(readFileSync(join(root, path), "utf8")));
+}
+
+inGit("one file of the product asks which system it runs on, and so do those that an installer runs", () => {
+  expect(findInProduct(/process\.platform|\bplatform\(\)/)).toEqual([
+    "tester/base/platform/rename.cjs",
+    "tester/base/platform/system.ts",
+  ]);
+});
+
+inGit("one file of the product renames, because Windows needs retries", () => {
+  expect(findInProduct(/\brenameSync\b|\brename\b.*"node:fs/)).toEqual(["tester/base/platform/rename.cjs"]);
 });

@@ -1,4 +1,4 @@
-/** The differences between Linux, macOS and Windows. No other non-test file checks the operating system. */
+/** The differences between Linux, macOS and Windows. No other TypeScript source checks the operating system. */
 
 export interface System {
   name: "Linux" | "macOS" | "Windows";

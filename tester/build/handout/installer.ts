@@ -27,6 +27,7 @@ const UPDATER = [
 /** The scripts that lie next to each other in the package. */
 const SCRIPTS = [
   "tester/base/platform/needs-node.cjs",
+  "tester/base/platform/rename.cjs",
   "tester/build/packages.cjs",
   ...[...UPDATER, "install", "jest-preset", "lock", "stop", "unpack"].map((name) => `${FOLDER}/${name}.cjs`),
 ];

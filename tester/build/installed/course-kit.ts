@@ -8,7 +8,7 @@
  * its own files (../precomputed.ts), so a course bundles only labs/, and parses, hashes and type-checks only its own.
  */
 import { spawnSync } from "node:child_process";
-import { existsSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
 import { builtPath, COURSE_NOTES } from "../../base/outputs";
@@ -19,6 +19,7 @@ import { readJson } from "../../base/read-text";
 import { shownLine } from "../../base/text/shown";
 import { systemCode } from "../../base/machine-error";
 import { UsageError } from "../../base/usage-error";
+import { rename } from "../../base/platform/rename.cjs";
 import { Overlay } from "./overlay";
 import { describeStrays } from "./stray-files";
 
@@ -61,7 +62,7 @@ function removeUnused(kits: string): void {
     // Rename the kit first, so that no command finds a half-deleted one.
     const gone = join(kits, `gone.${HOST}.${process.pid}.draft`);
     try {
-      renameSync(join(kits, name), gone);
+      rename(join(kits, name), gone, { patienceMs: 0 });
       rmSync(gone, { recursive: true, force: true });
     } catch {
       // Another command removed it first, or Windows is holding a file open. The next build tries again.
@@ -108,7 +109,7 @@ function buildKitIfMissing(kit: string, course: string, overlay: Overlay): strin
   try {
     overlay.writeTo(draft);
     runBuild(kit, [draft, course, ...overlay.labSources()]);
-    renameSync(draft, folder);
+    rename(draft, folder);
   } catch (error) {
     // Another command may have built the same kit in the meantime.
     if (!existsSync(folder)) throw error;

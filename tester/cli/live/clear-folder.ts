@@ -1,7 +1,8 @@
 /** Clears a live cluster's data folder, and says what becomes of the recording in it. */
-import { existsSync, renameSync, rmSync } from "node:fs";
+import { existsSync, rmSync } from "node:fs";
 import { relative } from "node:path";
 import { line, shownLine } from "../../base/text/shown";
+import { rename } from "../../base/platform/rename.cjs";
 import { recordsIn } from "../../live/record/merged-record";
 import { say } from "../say";
 
@@ -16,7 +17,7 @@ export function clearFolder(data: string, { keepsRecording }: { keepsRecording: 
 function moveAside(data: string): void {
   const previous = `${data}-previous`;
   rmSync(previous, { recursive: true, force: true });
-  renameSync(data, previous);
+  rename(data, previous);
   say(line`The last run's recording is kept until the next one replaces it. To save it:`);
   say(line`  npx raftlab live record live.jsonl --data ${shownLine(relative(process.cwd(), previous))}`);
 }

@@ -6,12 +6,13 @@
  */
 import { execFile } from "node:child_process";
 import { randomUUID } from "node:crypto";
-import { existsSync, readdirSync, readFileSync, realpathSync, renameSync, rmSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, realpathSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { BUILT } from "../../base/outputs";
 import { kitRoot, projectRoot } from "../../base/kit-root";
 import { MachineError } from "../../base/fault";
+import { rename } from "../../base/platform/rename.cjs";
 import { checksumOf } from "../../submission/compiler/checksum";
 import { MINOR_MIN } from "../constraints";
 import { recordedVersion } from "../recorded-version";
@@ -210,7 +211,7 @@ async function buildAdapter(goToolchain: Toolchain): Promise<string> {
   );
   // Another process may have finished first, and Windows can't replace a running program.
   if (existsSync(program)) rmSync(draft);
-  else renameSync(draft, program);
+  else rename(draft, program);
   return program;
 }
 

@@ -2,7 +2,7 @@
  * Opens a grades folder, the output folder of `raftlab grade`: loads what earlier commands saved there, takes the lock,
  * and protects the old copies of the submissions until the new grades are written.
  */
-import { existsSync, lstatSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from "node:fs";
+import { existsSync, lstatSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { type RememberedOptions, MEMORY_FILE, readMemoryFile, formatMemoryFile } from "./memory-file";
 import { inferSavedOptions } from "./upgrade/inferred-options";
@@ -26,6 +26,7 @@ import { keepOutOfGit, makePrivateFolder } from "../../base/private-files";
 import { withFile } from "../../base/machine-error";
 import { writeUserPath } from "../../base/user-path";
 import { writeWholeFile } from "../../base/whole-file";
+import { rename } from "../../base/platform/rename.cjs";
 import { readGradesFile, hasGrades } from "./grades-file";
 import { type Listener, noteLines, warning } from "../listener";
 import { OptionError } from "../options";
@@ -146,14 +147,14 @@ export class SubmissionCopies {
     this.setAsidePath = `${this.path}.before`;
     if (existsSync(this.setAsidePath)) rmSync(this.path, { recursive: true, force: true });
     else if (existsSync(this.path) && lstatSync(this.path).isDirectory())
-      withFile(this.path, () => renameSync(this.path, this.setAsidePath));
+      withFile(this.path, () => rename(this.path, this.setAsidePath));
   }
 
   /** Restores the old copies, unless {@link settle} has been called. */
   restore(): void {
     if (!existsSync(this.setAsidePath)) return;
     rmSync(this.path, { recursive: true, force: true });
-    renameSync(this.setAsidePath, this.path);
+    rename(this.setAsidePath, this.path);
   }
 
   /**
@@ -168,7 +169,7 @@ export class SubmissionCopies {
       const now = join(this.path, name);
       if (isContainedIn(old, now)) continue;
       if (existsSync(now) || isOfSubmission(name)) backup.move(old, `${COPIES_FOLDER}/${name}`);
-      else renameSync(old, now);
+      else rename(old, now);
     }
     rmSync(this.setAsidePath, { recursive: true });
   }

@@ -14,7 +14,6 @@ import {
   rmdirSync,
   rmSync,
   copyFileSync,
-  renameSync,
   writeFileSync,
 } from "node:fs";
 import { dirname, join, resolve } from "node:path";
@@ -24,6 +23,7 @@ import { formatJsonFile, tryParseJson } from "../../base/text/json";
 import { makeFolder } from "../../base/make-folder";
 import { sha256 } from "../../base/platform/sha256";
 import { ignoreMachineErrors, withFile } from "../../base/machine-error";
+import { rename } from "../../base/platform/rename.cjs";
 import { MEMORY_FILE } from "./memory-file";
 import { folderName, olderFolderName } from "../candidate/folder-name";
 import type { GradesFile } from "../result";
@@ -45,7 +45,7 @@ export class Backup {
   /** Moves a file or a folder into the backup, under `path`. */
   move(from: string, path: string): void {
     const place = this.prepareDestination(path);
-    withFile(place, () => renameSync(from, place));
+    withFile(place, () => rename(from, place));
   }
 
   private prepareDestination(path: string): string {
@@ -155,7 +155,7 @@ export class Outputs {
   /** Renames the draft to the output's name. If that is a link or a device, it stays and is written to instead. */
   private commitDraft(path: string, text: string | Uint8Array): void {
     const file = join(this.folder, path);
-    if (lstatSync(file, { throwIfNoEntry: false })?.isFile() ?? true) return renameSync(file + DRAFT, file);
+    if (lstatSync(file, { throwIfNoEntry: false })?.isFile() ?? true) return rename(file + DRAFT, file);
     this.remove(path + DRAFT);
     withFile(file, () => writeFileSync(file, text));
   }

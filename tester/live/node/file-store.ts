@@ -1,6 +1,7 @@
 /** The file operations that an atomic write needs, on a real disk or on one that loses unsynced data. */
-import { closeSync, fdatasyncSync, fsyncSync, openSync, renameSync, writeFileSync } from "node:fs";
+import { closeSync, fdatasyncSync, fsyncSync, openSync, writeFileSync } from "node:fs";
 import { system } from "../../base/platform/system";
+import { rename } from "../../base/platform/rename.cjs";
 
 export interface FileStore {
   write(file: string, text: string): void;
@@ -23,7 +24,7 @@ function openAndSync(path: string, flags: string, sync: (descriptor: number) => 
 export const realStore: FileStore = {
   write: (file, text) => writeFileSync(file, text),
   sync: (file) => openAndSync(file, "r+", fdatasyncSync),
-  rename: renameSync,
+  rename,
   syncFolder(folder) {
     // Windows can't open a folder to sync it, but it makes renames durable without a sync.
     if (system.syncsFolders) openAndSync(folder, "r", fsyncSync);

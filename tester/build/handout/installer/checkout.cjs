@@ -5,11 +5,12 @@
  * work. Here, git writes them all elsewhere first, and then they are renamed. If those few milliseconds are
  * interrupted, each file is either old or new, and the next update does the rest.
  */
-const { lstatSync, mkdirSync, readdirSync, renameSync, rmdirSync, rmSync, writeFileSync } = require("node:fs");
+const { lstatSync, mkdirSync, readdirSync, rmdirSync, rmSync, writeFileSync } = require("node:fs");
 const { dirname, join, posix } = require("node:path");
 const { exists, inTheWay } = require("./commits.cjs");
 const { SUMS } = require("./files.cjs");
 const { git, gitEntries, gitWith, HANDOUT, inScratchFolder } = require("./git.cjs");
+const { rename } = require("./rename.cjs");
 const { Stop } = require("./stop.cjs");
 
 /** @param {string} from @param {string} to @param {string} kinds git's letters, such as D @returns {string[]} paths */
@@ -48,7 +49,7 @@ function putInPlace(drafts, path) {
   const file = join(HANDOUT, path);
   if (isFolder(path)) rmdirSync(file);
   mkdirSync(dirname(file), { recursive: true });
-  renameSync(join(drafts, path), file);
+  rename(join(drafts, path), file);
 }
 
 /**

@@ -1,5 +1,5 @@
 /** Installs what a handout lacks: its packages, the link to this folder, and the tester. `make packages` runs it. */
-// A handout has copies of tester/base/platform/needs-node.cjs and tester/build/packages.cjs in this folder.
+// In a handout, this folder also has the scripts that ../installer.ts copies from elsewhere.
 require("./needs-node.cjs");
 const { existsSync, readFileSync } = require("node:fs");
 const { join } = require("node:path");

@@ -5,17 +5,9 @@
  * npm links to this folder, and doesn't install the tarball itself. So the tarball's checksum is in no lock file, and
  * npm's cache can't supply an older tester. Every command, jest and npm's hooks run this first.
  */
-const {
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} = require("node:fs");
+const { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } = require("node:fs");
 const { dirname, join } = require("node:path");
+const { rename } = require("./rename.cjs");
 
 /** Lists the unpacked files, and identifies their tarball by its trailer. */
 const RECORD = join(__dirname, "unpacked.json");
@@ -67,7 +59,7 @@ function writeWhole(file, data) {
   mkdirSync(dirname(file), { recursive: true });
   try {
     writeFileSync(draft, data);
-    renameSync(draft, file);
+    rename(draft, file);
   } finally {
     rmSync(draft, { force: true });
   }
