@@ -1,6 +1,6 @@
 /**
  * Says which feature works in which lab part and language, and generates the manual's table of that.
- * features.slow.test.ts tries every cell, including the gaps.
+ * features.long.test.ts tries every cell, including the gaps.
  */
 import { labNames } from "../../tester/course/registry";
 import { formatTable } from "../../tester/dev/docs/generated";

@@ -11,7 +11,7 @@ import { compileIn } from "../../tester/run/gate/compile-in-child";
 import { runOnce, type Run } from "../../tester/run/run-once";
 import { changedReference, GO_REFERENCE, HAS_GO, writeEdition, writeForm } from "./forms.fixture";
 import { WRONG_FORMS, type GoChange } from "./wrong-forms";
-import { shareOf } from "../../tester/dev/sample.fixture";
+import { sampled, shareOf } from "../../tester/dev/sample.fixture";
 import { testIf } from "../../tester/dev/skip.fixture";
 
 const withGo = testIf(HAS_GO, "no Go");
@@ -153,7 +153,7 @@ withGo("a candidate may hold its lock while waiting for votes, and Start may blo
   expect(violation?.what).toBeUndefined();
 });
 
-withGo.each([
+sampled(withGo, 2).each([
   ["lower-case-field", "2a/initial-election", /The field voteGranted of raft\.RequestVoteReply is lost/],
   [
     "locks-twice",

@@ -3,7 +3,7 @@
  * process that has already executed other runs. CI repeats only a sample.
  */
 import { kitRoot } from "../../tester/base/kit-root";
-import { sampleOf, IS_LONG } from "../../tester/dev/sample.fixture";
+import { IS_LONG, sampled, sampleOf } from "../../tester/dev/sample.fixture";
 import { labNames, labPart, protocolOfLab, scenariosOf } from "../../tester/course/registry";
 import { roleInterface } from "../../tester/course/roles";
 import { typecheck } from "../../tester/submission/type-check/typecheck";
@@ -24,7 +24,7 @@ afterAll(() => children.forEach((each) => each.close()));
 /** Lab parts with the same role share a program. */
 const checked = new Set<string>();
 
-test.each(labNames())("lab %s", async (lab) => {
+sampled(test, 5).each(labNames())("lab %s", async (lab) => {
   const impl = referenceOf(lab);
   const { role } = labPart(lab);
   const protocol = protocolOfLab(lab);

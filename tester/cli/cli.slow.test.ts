@@ -6,6 +6,7 @@ import { labNames } from "../course/registry";
 import { resultsSchema } from "../report/results-schema";
 import { ToyFolders, toyRaft } from "../run/toy.fixture";
 import { raftlab } from "./command.fixture";
+import { sampled } from "../dev/sample.fixture";
 
 const folders = new ToyFolders();
 const impl = folders.add(toyRaft(`console.log("I am", me);`));
@@ -15,7 +16,7 @@ afterAll(() => {
   rmSync(scratch, { recursive: true });
 });
 
-test.each([
+sampled(test, 3).each([
   [["test", "9z"], `raftlab: There is no lab "9z". The labs are ${labNames().join(", ")}.\n`],
   [
     ["test", "2a/initial-elektion"],

@@ -7,6 +7,7 @@ import { ToyFolders, toyRaft } from "../run/toy.fixture";
 import { FROM_INSIDE, leastIndent, findControlSequences } from "../base/text/nasty.fixture";
 import { HANGING } from "../base/text/shown";
 import { raftlab, runNode, type Printed } from "./command.fixture";
+import { sampled } from "../dev/sample.fixture";
 
 const folders = new ToyFolders();
 const scratch = mkdtempSync(join(tmpdir(), "inside-"));
@@ -31,7 +32,7 @@ function expectHarmless({ stdout, stderr }: Pick<Printed, "stdout" | "stderr">):
   }
 }
 
-test.each([
+sampled(test, 3).each([
   [["test", "2a/initial-election", "--seed", "1", "--impl", SPOOF, "--verbose", "--no-shrink"]],
   [["replay", "2a/initial-election/1", "--impl", SPOOF, "--log"]],
   [["export", "2a/initial-election/1", "--impl", SPOOF, "--to", "log"]],
@@ -65,7 +66,7 @@ test("student text is escaped by make test-2a and by jest's default reporter", a
   expectHarmless(await runNode([...jest, "--testPathPatterns", "labs/2a/"], { env: { IMPL: ODD } }));
 });
 
-test.each([
+sampled(test, 5).each([
   [["test", `2a/${ODD}`]],
   [["test", `${ODD}`]],
   [["test", "2a", "--seeds", ODD]],

@@ -11,3 +11,9 @@ export function sampleOf<T>(all: readonly T[], oneIn: number, longOneIn = 1): T[
 export function shareOf(all: number, oneIn: number): number {
   return IS_LONG ? all : Math.ceil(all / oneIn);
 }
+
+/** Applies {@link sampleOf} to a table of tests: `sampled(test, 3).each([…])`. */
+export function sampled(declare: Pick<jest.It, "each">, oneIn: number): Pick<jest.It, "each"> {
+  const each = (table: readonly unknown[]) => declare.each(sampleOf(table, oneIn));
+  return { each: each as jest.Each };
+}

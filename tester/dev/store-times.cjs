@@ -1,7 +1,7 @@
 /** `node store-times.cjs RESULTS...` updates the stored times from files that `jest --json` wrote in this checkout. */
 const { existsSync, readFileSync, writeFileSync } = require("node:fs");
 const { join } = require("node:path");
-const { KIT, pathInKit, TIMES } = require("./suite-times.cjs");
+const { KIT, pathInKit, TIMES, TIMES_FILE } = require("./suite-times.cjs");
 
 /** @param {string} file @returns {[path: string, seconds: number][]} */
 function timesIn(file) {
@@ -16,4 +16,4 @@ function timesIn(file) {
 const times = new Map([...Object.entries(TIMES), ...process.argv.slice(2).flatMap(timesIn)]);
 const paths = [...times.keys()].filter((path) => existsSync(join(KIT, path))).sort();
 const table = Object.fromEntries(paths.map((path) => [path, times.get(path)]));
-writeFileSync(join(KIT, ".ci", "suite-times.json"), `${JSON.stringify(table, null, 2)}\n`);
+writeFileSync(TIMES_FILE, `${JSON.stringify(table, null, 2)}\n`);

@@ -6,11 +6,15 @@ const { join, relative } = require("node:path");
 
 const KIT = join(__dirname, "..", "..");
 
+/** A long run has its own table, because a suite that samples its cases takes longer there. */
+const IS_LONG = process.env.LONG_TESTS === "1";
+const TIMES_FILE = join(KIT, ".ci", IS_LONG ? "long-times.json" : "suite-times.json");
+
 /** @type {Record<string, number | undefined>} each suite's seconds, by its path in the kit */
-const TIMES = require("../../.ci/suite-times.json");
+const TIMES = require(TIMES_FILE);
 
 /** The time that is assumed for a new or moved suite. */
-const UNKNOWN_SECONDS = 3;
+const UNKNOWN_SECONDS = IS_LONG ? 100 : 3;
 
 /** @param {string} file @returns {string} its path in the kit, with forward slashes */
 function pathInKit(file) {
@@ -46,4 +50,4 @@ function splitEvenly(paths, count) {
   return shards.map((shard) => shard.paths);
 }
 
-module.exports = { KIT, longestFirst, pathInKit, splitEvenly, TIMES };
+module.exports = { IS_LONG, KIT, longestFirst, pathInKit, splitEvenly, TIMES, TIMES_FILE };

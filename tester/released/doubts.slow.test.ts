@@ -5,6 +5,7 @@ import { filesIn, folderWith } from "../grade/folder/files.fixture";
 import { readGradesFile } from "../grade/folder/grades-file";
 import { hasTotal, type GradesFile } from "../grade/result";
 import { sheetOf } from "../grade/sheet";
+import { sampled } from "../dev/sample.fixture";
 
 const { "class.json": CLASS, ...SAMPLE } = filesIn(join(__dirname, "files/0.9/with-doubts"));
 
@@ -21,7 +22,7 @@ test("the grades keep every field, and only the settled submission has a total",
   expect(totalsIn(out)).toEqual({ bob: 2 });
 });
 
-test.each([
+sampled(test, 2).each([
   ["applying the adjustments", () => []],
   ["a regrade", () => [folderWith(JSON.parse(CLASS) as Record<string, string>), "--salt", "a secret", "--jobs", "1"]],
 ])("%s releases and lists every total but the one that lacks a time", async (_, words) => {

@@ -7,6 +7,7 @@ import handout10 from "./files/0.10/handout.json";
 import handout11 from "./files/0.11/handout.json";
 import handout12 from "./files/0.12/handout.json";
 import handout13 from "./files/0.13/handout.json";
+import { sampled } from "../dev/sample.fixture";
 
 const HANDOUTS = [
   ["0.10", handout10, commandsBelow("Update an older handout", read(kitRoot(), "CHANGELOG.md"))],
@@ -15,7 +16,8 @@ const HANDOUTS = [
   ["0.13", handout13, "make update"],
 ] as const;
 
-test.each(HANDOUTS)(
+// CI upgrades only the newest.
+sampled(test, HANDOUTS.length).each(HANDOUTS.toReversed())(
   "a student with a handout of %s gets the next lab and its tester, and keeps her work",
   async (_, handout, update) => {
     const course = commit(folderWith(handout));

@@ -6,6 +6,7 @@ import { folderWith } from "../build/course-sources/course.fixture";
 import { raftlab } from "../cli/command.fixture";
 import { readGradesFile } from "../grade/folder/grades-file";
 import { kitIdentity } from "../run/kit-identity";
+import { sampled } from "../dev/sample.fixture";
 
 /** Leaves out the column `reason`, because a message may be reworded. */
 function rowsOf(file: string): object[] {
@@ -13,7 +14,10 @@ function rowsOf(file: string): object[] {
   return rows.map(({ reason: _, ...row }) => row);
 }
 
-test.each(["0.5", "0.6", "0.7", "0.8", "0.9", "0.10", "0.11", "0.12", "0.13"])(
+const VERSIONS = ["0.5", "0.6", "0.7", "0.8", "0.9", "0.10", "0.11", "0.12", "0.13"];
+
+// CI grades the oldest, which needs every conversion, and the newest.
+sampled(test, VERSIONS.length - 1).each(VERSIONS)(
   "a graded folder from version %s gives the same grades and the same ledger",
   async (version) => {
     const stored = join(__dirname, "files", version);

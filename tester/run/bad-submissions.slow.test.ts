@@ -48,7 +48,7 @@ const SUBMISSIONS: readonly (readonly [folder: string, fault: string])[] = [
   ["clock-and-dice-at-module-level", "clock and dice at module level are the simulator's, the same every time"],
 ];
 
-const SAMPLE = sampleOf(SUBMISSIONS, 3);
+const SAMPLE = sampleOf(SUBMISSIONS, 6);
 
 /** One per core on a small machine. */
 const AT_A_TIME = 2;

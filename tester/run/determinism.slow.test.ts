@@ -22,7 +22,7 @@ import {
 import { labPart } from "../course/registry";
 import { runOnce } from "./run-once";
 import { parseToken } from "../course/token";
-import { shareOf } from "../dev/sample.fixture";
+import { sampled, shareOf } from "../dev/sample.fixture";
 
 const ELSEWHERE: RunEnvironment = {
   environment: { TZ: "Asia/Kolkata", LC_ALL: "tr_TR.UTF-8", LANG: "tr_TR.UTF-8", LANGUAGE: "tr" },
@@ -63,7 +63,7 @@ async function traceInJest(impl: string, token: string): Promise<string> {
   return trace.jsonl();
 }
 
-describe.each(runSets.map((runSet) => [runSet.impl, runSet] as const))("%s", (impl, runSet) => {
+sampled(describe, 2).each(runSets.map((runSet) => [runSet.impl, runSet] as const))("%s", (impl, runSet) => {
   const token = `${runSet.scenarios.filter((name) => name.endsWith("/lossy-network")).at(-1)}/7`;
   let before: Hashes;
   beforeAll(async () => (before = await hashesOf(runSet)));

@@ -1,4 +1,4 @@
-// Statements that are hard to instrument. frames.slow.test.ts adds this file to the reference, and the file runs at each boot.
+// Statements that are hard to instrument. frames.long.test.ts adds this file to the reference, and the file runs at each boot.
 package raft
 
 import (

@@ -1,4 +1,4 @@
-// Package ids has many ways to make ids that are unique within one process. ids.slow.test.ts reads what it prints.
+// Package ids has many ways to make ids that are unique within one process. ids.long.test.ts reads what it prints.
 package ids
 
 import (

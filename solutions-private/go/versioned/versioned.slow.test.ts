@@ -5,11 +5,12 @@ import { RIGHT_FORMS } from "./right-forms";
 import { outcomeOf } from "./runs.fixture";
 import { WRONG_FORMS } from "./wrong-forms";
 import { testIf } from "../../../tester/dev/skip.fixture";
+import { sampled } from "../../../tester/dev/sample.fixture";
 
 const withGo = testIf(HAS_GO, "no Go");
 if (!HAS_GO) process.stdout.write("skipped: no Go\n");
 
-withGo.each([
+sampled(withGo, 2).each([
   [2026, "1a/lost-reply/1"],
   [2025, "1b/lost-reply-of-acquire/1"],
   [2025, "4a/leader-partition/1"],
@@ -20,7 +21,7 @@ withGo.each([
   expect([verdict, violation]).toEqual(["pass", undefined]);
 });
 
-withGo.each([
+sampled(withGo, 4).each([
   [2025, "store-is-emptied-after-the-restore", /S\d boots with the snapshot \{"value":\{"Rows":/],
   [2025, "put-says-maybe-at-the-first-loss", /put\("k".* → never arrived/],
   [2026, "snapshot-index-one-too-low", /boots with the snapshot/],
@@ -32,7 +33,7 @@ withGo.each([
   expect(violation?.evidence?.join("\n")).toMatch(cause);
 });
 
-withGo.each([
+sampled(withGo, 2).each([
   ["watcher-ends-all-submits", "4a/restart-submit/1"],
   ["clerk-queries-in-its-constructor", "5a/join/1"],
 ])("the correct form %s passes %s", async (name, token) => {
@@ -54,7 +55,7 @@ withGo("a controller may give up on a group after 6 s, because MIT's tests keep 
   expect((await outcomeOf(2025, "5b/groups-down/1", patient)).verdict).toBe("pass");
 });
 
-withGo.each([
+sampled(withGo, 5).each([
   [50, "return value, version, err", "pass"],
   [5, "return value, version, err", "fail"],
   [50, 'panic("too many tries")', "pass"],

@@ -6,6 +6,7 @@ import { runUnit } from "../../../tester/grade/execute/unit";
 import { WaitingChildren } from "../../../tester/grade/execute/waiting-children";
 import { UNCONFINED } from "../../../tester/run/sandbox/sandbox";
 import { buildProgram } from "../build";
+import { sampled } from "../../../tester/dev/sample.fixture";
 
 const atTop = (code: string) => ({ find: "export class Raft {", replace: `${code}\nexport class Raft {` });
 
@@ -48,7 +49,7 @@ async function gradeWith(code: string) {
   }
 }
 
-test.each([
+sampled(test, 2).each([
   ["fails on other seeds", 0.3],
   ["passes with another trace", 0],
 ])("a program that %s in shared realms gets exactly the result of fresh ones", async (_, chance) => {

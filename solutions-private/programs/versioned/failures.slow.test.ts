@@ -18,6 +18,7 @@ import type { Program } from "../../../tester/engine/runtime/program";
 import { buildProgram, writeProgram } from "../build";
 import { versionedBank } from "./bank";
 import { inFile } from "./program";
+import { sampled } from "../../../tester/dev/sample.fixture";
 
 const RAFT = join(kitRoot(), "solutions-private", "reference", "raft.ts");
 
@@ -34,7 +35,7 @@ test("a run that ends right after a get served without a log entry still passes"
   expect(await failureIn(await buildProgram(readsAtOnce, "sharded"), "5a/first-config")).toBe("");
 });
 
-test.each([
+sampled(test, 3).each([
   [
     "frozen-shard-is-read",
     "5a/frozen-shard",
@@ -79,7 +80,7 @@ test.each([
   expect(text).toMatch(/What the clients did \(an excerpt\):[^]*configuration \d/);
 });
 
-test.each([
+sampled(test, 3).each([
   ["shards-on-a-raft-that-forgets", "5a/shutdown"],
   ["shards-on-a-raft-without-second-elections", "5a/one-group"],
 ])("%s fails %s, and Raft is blamed", async (name, test) => {

@@ -15,6 +15,7 @@ import type { Change, Changed } from "../../programs/change";
 import { membersBank } from "../../programs/members/bank";
 import { PROOFS } from "../../programs/story-proofs";
 import { printStepListEdit } from "../../../tester/engine/trace/edit";
+import { sampled } from "../../../tester/dev/sample.fixture";
 
 const changed = (...changes: Change[]): Changed => ({ ...REFERENCE, changes });
 
@@ -96,7 +97,7 @@ const REVIVED_BY_A_MESSAGE = changed({
   replace: "const spread",
 });
 
-test.each([
+sampled(test, 5).each([
   ["v8.kilobytes100", "2b", /^same-command-same-index$/, PROOFS["large-commands"].program],
   ["v8.absence120", "2b", /^(calm|same-term)$/, backsOffTo(9_000)],
   ["v8.backlog600", "2b", /^agreement$/, PROOFS.backlog.program],
@@ -106,7 +107,7 @@ test.each([
   expect((await walk(source, lab, ending, 30))?.outcome.violation?.law).toMatch(law);
 });
 
-test.each([
+sampled(test, 2).each([
   ["v8.elections48", "2a", "traffic", "heartbeats", BEATS_EVER_FASTER],
   ["v8", "2b", "killed-is-silent", "silence", REVIVED_BY_A_MESSAGE],
   ["v8.delay60", "2b", "agreement", "slow-links", DROPS_SLOW_REPLIES],
@@ -143,7 +144,7 @@ test.each([
   expect(outcome.verdict).toBe("pass");
 });
 
-test.each([
+sampled(test, 4).each([
   ["raft", "unhurried", "3a/random-faults/8108032+g3.825093v9.elections48"],
   ["px", "reference", "3b/crashes-around-saves/1204494556030269+g3.370422v9.elections48"],
   ["px", "batching", "3b/crashes-around-saves/2008633460138499+g3.25285v9.elections48"],

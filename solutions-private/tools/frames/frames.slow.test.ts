@@ -4,8 +4,9 @@ import { HAS_GO } from "../../go/forms.fixture";
 import { findFirstFailure } from "./first-failure";
 import { mistakesIn, PROGRAMS } from "./mistakes";
 import { scoreFrames } from "./score";
+import { sampled } from "../../../tester/dev/sample.fixture";
 
-test.each([
+sampled(test, 4).each([
   ["reducer", "heartbeat-does-not-reset-ticks", "in heed"],
   ["reducer", "own-log-not-counted", "safe = 0"],
   ["reducer", "done-not-advanced", "this built the message"],

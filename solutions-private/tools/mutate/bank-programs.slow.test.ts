@@ -5,8 +5,9 @@ import { raftlab } from "../../../tester/cli/command.fixture";
 import { REFERENCE } from "../../programs/bank";
 import { allStyles } from "../../programs/styles/styles";
 import { expectItsRule, findingsIn } from "./bank-programs.fixture";
+import { sampled } from "../../../tester/dev/sample.fixture";
 
-test.each([
+sampled(test, 4).each([
   ["two-votes-a-term", "2a"],
   ["own-vote-not-saved", "2c/own-vote-outlives-crash"],
   ["half-elects", "2a/four-servers"],

@@ -1,7 +1,4 @@
-/**
- * Simulates an instructor's first week, in folders outside the repository. npm installs all packages from its cache.
- */
-import { spawnSync } from "node:child_process";
+/** Simulates an instructor's first week. */
 import {
   cpSync,
   existsSync,
@@ -20,43 +17,26 @@ import { strFromU8, unzipSync } from "fflate";
 import { kitRoot } from "../../base/kit-root";
 import { SITE } from "../../base/outputs";
 import { runNode } from "../../cli/command.fixture";
-import { parseShellBlocks } from "../../dev/docs/shell-block";
-import type { Provenance } from "../../grade/provenance";
-import type { Grade } from "../../grade/result";
 import { folderWith } from "../course-sources/course.fixture";
 import { listFiles } from "../course-sources/list-files";
-import { LAUNCHER } from "../lab-scripts";
-import { deriveLock } from "../lock-part";
-import { kitLock } from "../runtime-lock";
 import { prepareSiteParts } from "../site-parts";
+import {
+  expectFullPointsWithSalt,
+  lock,
+  PASSED,
+  readmeCommands,
+  readText,
+  reference,
+  runInstalled,
+  shell,
+  submissions,
+  top,
+  type WrittenGrades,
+} from "./course-folder.fixture";
 import { readManifest } from "./find-course";
 import { listPackedFiles } from "./packed-files";
 import { sumBy } from "../../base/sum";
-
-const top = folderWith({});
-const PASSED = { code: 0, stderr: expect.not.stringMatching(/^(raftlab|tester): /m) as unknown };
-const readText = (...path: string[]): string => readFileSync(join(...path), "utf8");
-
-function shell(cwd: string, command: string, more: NodeJS.ProcessEnv = {}): string {
-  const env = {
-    ...process.env,
-    RAFTLAB_SALT: undefined,
-    ...more,
-    NODE_OPTIONS: "--max-semi-space-size=64",
-    npm_config_offline: "true",
-    npm_config_audit: "false",
-    npm_config_loglevel: "error",
-    npm_config_fund: "false",
-  };
-  const { status, stdout, stderr } = spawnSync(command, { cwd, env, shell: true, encoding: "utf8" });
-  if (status !== 0) throw new Error(`${command} ended with ${status}:\n${stderr}`);
-  return stdout;
-}
-
-/** Runs the command that is installed in a folder. */
-function runInstalled(folder: string, args: string, cwd = folder) {
-  return runNode([join(folder, "node_modules/raftlab", LAUNCHER), ...args.split(" ")], { cwd });
-}
+import { sampleOf } from "../../dev/sample.fixture";
 
 /** Returns a page's first TypeScript block, whose first line names its file. */
 function exampleOf(page: string): { path: string; text: string } {
@@ -67,12 +47,6 @@ function exampleOf(page: string): { path: string; text: string } {
 const hidden = exampleOf("a-test.md");
 const law = exampleOf("a-law.md");
 const hiddenName = basename(hidden.path, ".ts");
-
-/** Without a lock file, npm would query a registry for the available versions. */
-function lock(): string {
-  const { dependencies, optionalDependencies } = readManifest(kitRoot());
-  return JSON.stringify(deriveLock({ dependencies: { ...dependencies, ...optionalDependencies } }, kitLock(kitRoot())));
-}
 
 /** Packs the kit, and returns the arguments for `npm install`. */
 function tarball(): string {
@@ -105,30 +79,12 @@ function takeOver(folder: string): void {
   latest = folder;
 }
 
-const submissions = folderWith({ "broken/raft.ts": "export class Raft {" });
-const reference = join(kitRoot(), "solutions-private", "reference");
-cpSync(join(kitRoot(), "starter", "raft.ts"), join(submissions, "unfinished", "raft.ts"));
-cpSync(join(reference, "raft.ts"), join(submissions, "right", "raft.ts"));
-
-interface WrittenGrades {
-  grades: Grade[];
-  provenance: Provenance;
-}
-
-const [, , { commands: readmeCommands }] = parseShellBlocks(readText(kitRoot(), "README.md"));
-
-function expectFullPointsWithSalt(course: string): void {
-  const { grades, provenance } = JSON.parse(readText(course, "grades", "grades.json")) as WrittenGrades;
-  expect(grades.find(({ submission }) => submission === "right")!.labs).toMatchObject([{ earned: 100, points: 100 }]);
-  expect(provenance.salt).toBeTruthy();
-  expect(existsSync(join(course, "grades", "report.html"))).toBe(true);
-}
-
 beforeAll(() => prepareSiteParts(kitRoot()));
 
 const kitHashes = new Set<string>();
 
-const SOURCES = [["tarball", tarball] as const, ["git", repository] as const];
+/** CI builds one package and one course. */
+const SOURCES = sampleOf([["tarball", tarball] as const, ["git", repository] as const], 2);
 const [LAST_SOURCE] = SOURCES.at(-1)!;
 
 describe.each(SOURCES)("with the package from %s", (source, specOf) => {
@@ -291,29 +247,3 @@ describe("in a course", () => {
     expect({ code, isGraded: existsSync(join(course, "none")) }).toEqual({ code: 1, isGraded: false });
   });
 });
-
-test("all of the README's commands for a course run as written", () => {
-  // The clone links to this checkout, and has a class where `make demo` leaves its own.
-  const home = folderWith({ "course/package-lock.json": lock() });
-  const clone = join(home, "raftlab");
-  cpSync(submissions, join(clone, ".raftlab/demo/class"), { recursive: true });
-  for (const folder of [".", ".raftlab"])
-    for (const name of readdirSync(join(kitRoot(), folder)))
-      if (!existsSync(join(clone, folder, name))) symlinkSync(join(kitRoot(), folder, name), join(clone, folder, name));
-  shell(clone, readmeCommands.join(" && "));
-  expect(existsSync(join(home, "labs", "labs/2a/README.md"))).toBe(true);
-  expectFullPointsWithSalt(join(home, "course"));
-}, 600_000);
-
-test("a course whose raftlab is a link to a checkout writes a handout, which doesn't name that checkout", async () => {
-  const manifest = JSON.stringify({ dependencies: { raftlab: "*" } });
-  const course = folderWith({ "package.json": manifest, "raftlab.config.ts": "export {};" });
-  cpSync(join(kitRoot(), "starter"), join(course, "starter"), { recursive: true });
-  mkdirSync(join(course, "node_modules"));
-  symlinkSync(kitRoot(), join(course, "node_modules", "raftlab"), "junction");
-  const out = join(top, "linked-handout");
-  expect(await runInstalled(course, `handout ${out}`)).toMatchObject(PASSED);
-  const tester = gunzipSync(readFileSync(join(out, `raftlab-${readManifest(kitRoot()).version}.tgz`))).toString();
-  expect(tester).toContain("\n// node_modules/zod/");
-  expect(tester.match(/\.\.\/[^"\n]*node_modules\/[^"\n]*/g)).toBeNull();
-}, 300_000);

@@ -17,7 +17,7 @@ import { badSubmission } from "../../run/bad-submissions.fixture";
 import { runNode } from "../command.fixture";
 
 const STUDENTS = shareOf(300, 15);
-const KILLS = shareOf(20, 5);
+const KILLS = shareOf(20, 10);
 /** The commands run from the checkout, which must not get a salt of its own. */
 const RAFTLAB_SALT = newSalt();
 const CLI = join(kitRoot(), builtPath("cli.js"));

@@ -272,7 +272,7 @@ async function checkRoutes(each: RouteCase): Promise<void> {
 }
 
 /** A course takes about half a second. `COURSES=2000` draws more of them. */
-const COURSES = Number(process.env.COURSES || shareOf(200, 20));
+const COURSES = Number(process.env.COURSES || shareOf(200, 40));
 
 test(`${COURSES} courses get the same percentage on every route, or no grade on any`, async () => {
   await fc.assert(fc.property(anyCase, checkRoutes), { numRuns: COURSES, seed: 76, endOnFailure: true });

@@ -7,9 +7,10 @@ import { kitRoot } from "../../base/kit-root";
 import { historySchema } from "../../history/views/json";
 import { raftlab } from "../command.fixture";
 import { file, judgedWithin, scratch } from "./check-history.fixture";
+import { sampled } from "../../dev/sample.fixture";
 
 const SAMPLES = "tester/history/read/samples";
-test.each([
+sampled(test, 3).each([
   ["c01-ok", 0],
   ["c01-bad", 1],
   ["c10-ok", 0],
@@ -109,7 +110,7 @@ test("only the first ten malformed lines are reported", async () => {
   expect(stderr).toContain(": 5 more lines can't be parsed.\n");
 });
 
-test.each([
+sampled(test, 3).each([
   [["--model", "queue"], 'raftlab: There is no model "queue". The models are auto, key-value, register.\n'],
   [["--budget", "0"], 'raftlab: "0" is not a budget. Use a number of steps, such as 50000000.\n'],
 ])("%j is rejected with a one-line error", async (args, stderr) => {

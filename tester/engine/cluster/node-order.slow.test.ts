@@ -16,6 +16,7 @@ import { anyProgram, INTERPRETER, type ProgramStep } from "./async-programs.fixt
 import { ClusterEngine } from "./cluster";
 import { forbiddenIn, type HistoryLine } from "./node-order.fixture";
 import { draw } from "../../dev/draw.fixture";
+import { shareOf } from "../../dev/sample.fixture";
 
 const IN_REALM = `handlers = [];
   requestVote(number) { this.handlers[number - 1](); }
@@ -100,7 +101,7 @@ test("generated programs show no order that Node forbids, even with pauses and e
     entries += history.length;
     expect(forbiddenIn(history)).toBeUndefined();
   });
-  await fc.assert(followsNode, { numRuns: 2_000, seed: 1 });
+  await fc.assert(followsNode, { numRuns: shareOf(2_000, 4), seed: 1 });
   expect(entries).toBeGreaterThan(50_000);
 });
 

@@ -4,7 +4,7 @@
  * only suggest what is in a server's memory, so the fields overrule them.
  *
  * Without fields, as in another language or in the message that a grade stores, a report's sentences rest on what was
- * saved, sent or answered. A slow suite (claims.slow.test.ts) compares the printed sentences with the fields, for every
+ * saved, sent or answered. A long suite (claims.long.test.ts) compares the printed sentences with the fields, for every
  * buggy Raft in the kit's bank of bugs.
  */
 import { countBefore } from "../../engine/trace/count-before";

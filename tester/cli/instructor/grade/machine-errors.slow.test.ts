@@ -23,6 +23,7 @@ import { filesIn, folderWith } from "../../../grade/folder/files.fixture";
 import { SmallDisk } from "./small-disk.fixture";
 import { onLinux } from "../../../base/platform/systems.fixture";
 import { testIf } from "../../../dev/skip.fixture";
+import { sampled } from "../../../dev/sample.fixture";
 
 const CLI = join(kitRoot(), builtPath("cli.js"));
 
@@ -68,7 +69,7 @@ function afterShell(command: string, args: readonly string[]): Printed {
 const TOKEN = "2a/lone-server/1";
 const FULL = /There is no space left on the disk for \/dev\/full: free some space, and run the command again\.$/;
 
-onLinux.each([
+sampled(onLinux, 4).each([
   ["test", "2a/lone-server", "--impl", impl, "--seeds", "1", "--no-shrink", "--json", "/dev/full"],
   ["replay", TOKEN, "--impl", impl, "--trace", "/dev/full"],
   ["replay", TOKEN, "--impl", impl, "--html", "/dev/full"],
@@ -106,7 +107,7 @@ onLinux("exceeding the file size limit (EFBIG) is reported", () => {
   expect(afterShell("true", gradeInto(out)).code).toBe(0);
 });
 
-test.each([
+sampled(test, 3).each([
   ["journal.jsonl", /journal\.jsonl is a folder, but must be a file: move it/],
   ["grades.csv", /grades\.csv is a folder, but must be a file: move it/],
   ["lock", /lock is a folder, but must be a file: move it/],
@@ -133,7 +134,7 @@ onLinux("an output folder that can't be created is reported", async () => {
   expectSentence(await raftlab(gradeInto("/proc/raftlab")), 1, /\/proc\/raftlab can't be written: ENOENT/);
 });
 
-test.each([
+sampled(test, 3).each([
   ["no JSON", "full marks"],
   ["another's JSON", '{"format":"raftlab/grades/1"}'],
   ["more points than there are", undefined],

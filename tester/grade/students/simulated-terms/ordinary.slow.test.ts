@@ -58,7 +58,7 @@ async function play(term: OrdinaryTerm): Promise<void> {
 }
 
 /** `TERMS=100` draws that many, and `SEED=2` other ones. */
-const TERMS = Number(process.env.TERMS || shareOf(2_000, 100));
+const TERMS = Number(process.env.TERMS || shareOf(2_000, 200));
 
 test(`in ${TERMS} terms without a slip, nothing stops, every cell is right, and every change is listed once`, async () => {
   await fc.assert(fc.property(anyOrdinaryTerm, play), { numRuns: TERMS, seed: Number(process.env.SEED || 127) });

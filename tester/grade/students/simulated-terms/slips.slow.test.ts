@@ -112,7 +112,7 @@ function isLineOf(login: string, line: string): boolean {
 }
 
 /** `TERMS=100` draws that many, and `SEED=2` other ones. */
-const TERMS = Number(process.env.TERMS || shareOf(2_000, 100));
+const TERMS = Number(process.env.TERMS || shareOf(2_000, 200));
 
 test(`in ${TERMS} terms with slips, each command stops, or lists every student whose cell it changes`, async () => {
   const property = fc.property(anyTerm, (term) => new Course(term).play());

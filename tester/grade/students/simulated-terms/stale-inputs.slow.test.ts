@@ -6,7 +6,7 @@ import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "csv-parse/sync";
 import * as fc from "fast-check";
-import { shareOf } from "../../../dev/sample.fixture";
+import { sampled, shareOf } from "../../../dev/sample.fixture";
 import { folderWith, put } from "../../folder/files.fixture";
 import { grade, programEarning, TESTS } from "./commands.fixture";
 import { draw } from "../../../dev/draw.fixture";
@@ -63,7 +63,7 @@ function cellsIn(csv: string): Map<number, number> {
   return new Map(rows.map((row) => [Number(row[0].replace(/\D/g, "")), Number(row[column])]));
 }
 
-describe.each(Object.entries(PLATFORMS))("on %s,", (_, { header, row, upload }) => {
+sampled(describe, 3).each(Object.entries(PLATFORMS))("on %s,", (_, { header, row, upload }) => {
   test.each([0, 10])("with a penalty of %i, the present inputs count, and all news is listed", async (latePenalty) => {
     const root = folderWith();
     const [folder, out, gradebook] = ["class", "out", "book.csv"].map((name) => join(root, name));

@@ -8,7 +8,6 @@ import { builtPath } from "../../../tester/base/outputs";
 import type { GradesFile } from "../../../tester/grade/result";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { findStrictSandbox } from "../../../tester/run/sandbox/self-test";
-import { sampleOf, shareOf } from "../../../tester/dev/sample.fixture";
 import { testIf } from "../../../tester/dev/skip.fixture";
 
 const folder = mkdtempSync(join(tmpdir(), "same-grades-"));
@@ -18,7 +17,7 @@ cpSync(join(kitRoot(), "starter", "raft.ts"), join(folder, "class", "unfinished"
 
 async function gradesWith(sandbox: string, system = ""): Promise<GradesFile["grades"]> {
   const out = mkdtempSync(join(folder, "grades-"));
-  const little = ["--labs", "2a/re-election", "--seeds", `${shareOf(2, 2)}`, "--jobs", "1", "--timelines", "none"];
+  const little = ["--labs", "2a/re-election", "--seeds", "2", "--jobs", "1", "--timelines", "none"];
   const args = [builtPath("cli.js"), "grade", join(folder, "class"), "--out", out, "--sandbox", sandbox, ...little];
   await promisify(execFile)(process.execPath, args, {
     cwd: kitRoot(),
@@ -48,6 +47,6 @@ testIf(hasStrict, "no strict sandbox")("the strict sandbox gives the same test r
   expect(testsIn(await gradesWith("strict"))).toEqual(expected);
 });
 
-test.each(sampleOf(["win32", "darwin"], 2))("the code paths for %s give the same test results", async (system) => {
+test.each(["win32", "darwin"])("the code paths for %s give the same test results", async (system) => {
   expect(testsIn(await gradesWith("auto", system))).toEqual(expected);
 });

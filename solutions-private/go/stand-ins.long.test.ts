@@ -2,7 +2,6 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { findScenario, labPart } from "../../tester/course/registry";
-import { sampleOf, shareOf } from "../../tester/dev/sample.fixture";
 import { loadProgram } from "../../tester/submission/load";
 import type { GoProgram } from "../../tester/go/wasm/program";
 import type { Program } from "../../tester/engine/runtime/program";
@@ -50,7 +49,7 @@ function expectChecks(count: number, printed: readonly string[]): void {
 }
 
 withGo("labgob copies random values of random types as gob does", async () => {
-  expect(await comparedWithGob(shareOf(20_000, 10))).toEqual([
+  expect(await comparedWithGob(20_000)).toEqual([
     expect.stringMatching(/^\d{4,} copied, \d{3,} refused by Encode, \d{3,} by Decode$/),
   ]);
 });
@@ -78,7 +77,7 @@ withGo("a 2020 program gets the 2020 edition's behavior", async () => {
 withGo("a 2020 program may have its own persister and its own way to deliver snapshots", async () => {
   const program = await built(writeEdition(2020, newFolder(), HOME_MADE_SNAPSHOTS), "3b");
   const ways = 9;
-  for (const way of sampleOf([...Array(ways).keys()], 2)) {
+  for (let way = 0; way < ways; way++) {
     const chosen = { ...program, go: { ...(program as GoProgram).go, environment: { WAY: String(way) } } };
     expect(await printedBy(chosen, "3b/snapshot-rpc")).toEqual([`snapshot ${way} of ${ways}`]);
   }

@@ -1,6 +1,5 @@
 import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
 import { findScenario } from "../../tester/course/registry";
-import { sampleOf } from "../../tester/dev/sample.fixture";
 import type { GoProgram } from "../../tester/go/wasm/program";
 import { brokenRules, diagnose } from "../../tester/explain/raft/diagnose";
 import { compileIn } from "../../tester/run/gate/compile-in-child";
@@ -22,7 +21,7 @@ async function run(environment: Record<string, string>): Promise<Run> {
   return runOnce(loadProgram(program), findScenario("2d", "crash-around-snapshot")!, 1, "");
 }
 
-testIf(HAS_GO, "no Go").each(sampleOf(STYLES, 3))("the style %s is never named as a mistake", async (STYLE) => {
+testIf(HAS_GO, "no Go").each(STYLES)("the style %s is never named as a mistake", async (STYLE) => {
   const correct = await run({ STYLE });
   expect([correct.outcome.verdict, brokenRules(correct.trace.events)]).toEqual(["pass", []]);
   const { outcome, trace } = await run({ STYLE, BUG: "all-applied" });

@@ -32,7 +32,7 @@ describe.each(resigning)("$name", (changed) => {
   const labs = labsOfProgram(changed);
   const tests = labs.flatMap(everyTestOf).map(({ lab, name }) => [lab, name]);
 
-  test.each(sampleOf(tests, 25, 3))("%s/%s", async (lab, name) => {
+  test.each(sampleOf(tests, 3, 3))("%s/%s", async (lab, name) => {
     expect(await accusations(changed, lab, name, 1)).toEqual([]);
   });
 });

@@ -7,7 +7,7 @@ import { correctEntries, countGoals, GOALS_TARGET } from "./goals";
 import { mapEntries } from "./graded-runs";
 
 // `npm run tools -- goals` takes all designs.
-test.each(sampleOf(correctEntries(), 30, 16))("the tests reach their goals with $name", async (design) => {
+test.each(sampleOf(correctEntries(), 16, 16))("the tests reach their goals with $name", async (design) => {
   const tests = design.tests.filter(({ goals = [] }) => goals.some((each) => typeof each !== "string"));
   const [{ goals, missed, problems }] = await mapEntries([{ ...design, tests }], 1, (entry, run) =>
     countGoals(entry, run, {}),

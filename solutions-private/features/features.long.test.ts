@@ -1,14 +1,10 @@
-/**
- * Tries each feature in each lab part and language, and compares that with the manual's table. CI tries one cell of
- * each feature, and a long run all of them.
- */
+/** Tries each feature in each lab part and language, and compares that with the manual's table. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { getOrInsert } from "../../tester/base/get-or-insert";
 import { raftlab } from "../../tester/cli/command.fixture";
 import { FEATURE_NAMES, gapOf, labsIn, LANGUAGES, ONLY_IN_TYPESCRIPT } from "./table";
-import { sampleOf } from "../../tester/dev/sample.fixture";
 import { GO_REFERENCE, HAS_GO } from "../go/forms.fixture";
 import { bugFor, BUGS, writeSubject, type Subject } from "./subjects";
 import { TRIALS } from "./trials";
@@ -25,14 +21,11 @@ const CELLS = LANGUAGES.flatMap((language) =>
   labsIn(language).flatMap((lab) => FEATURE_NAMES.map((feature) => ({ language, lab, feature }))),
 );
 
-/** Each step moves on by four rows and one column. */
-const SAMPLE = sampleOf(CELLS, 4 * FEATURE_NAMES.length + 1);
-
 test.each(LANGUAGES)("every lab part in %s has a bug to try", (language) => {
   expect(Object.keys(BUGS[language]).sort()).toEqual(labsIn(language));
 });
 
-test.each(SAMPLE.filter(({ language }) => HAS_GO || language !== "Go"))(
+test.each(CELLS.filter(({ language }) => HAS_GO || language !== "Go"))(
   "$feature in $lab in $language",
   async ({ language, lab, feature }) => {
     const bug = bugFor(feature, lab, language);
@@ -44,10 +37,7 @@ test.each(SAMPLE.filter(({ language }) => HAS_GO || language !== "Go"))(
   },
 );
 
-testIf(HAS_GO, "no Go").each(sampleOf(ONLY_IN_TYPESCRIPT, ONLY_IN_TYPESCRIPT.length))(
-  "Go has no Lab %s",
-  async (lab) => {
-    const { stdout, stderr } = await raftlab(["test", lab, "--impl", GO_REFERENCE]);
-    expect(stdout + stderr).toMatch(/\bGo\b[^]*so there is no grade/);
-  },
-);
+testIf(HAS_GO, "no Go").each(ONLY_IN_TYPESCRIPT)("Go has no Lab %s", async (lab) => {
+  const { stdout, stderr } = await raftlab(["test", lab, "--impl", GO_REFERENCE]);
+  expect(stdout + stderr).toMatch(/\bGo\b[^]*so there is no grade/);
+});

@@ -1,5 +1,4 @@
-/** Holds the diagnosis against the servers' own fields. `make test-long` does so for the whole bank. */
-import { sampleOf } from "../../../tester/dev/sample.fixture";
+/** Holds the diagnosis against the servers' own fields, for the whole bank. */
 import type { ExplainedResult } from "../../../tester/explain/explain";
 import { findCode } from "../../../tester/explain/locate/find-code";
 import { traceOf } from "../../../tester/explain/parsed-trace";
@@ -25,10 +24,9 @@ function markedLine(failure: ExplainedResult): string | undefined {
 }
 
 describe("the sentences about buggy Rafts", () => {
-  const mutants = sampleOf(raftMutants, 120);
   let confirmed = 0;
 
-  test.each(mutants)("don't contradict the fields of $name", async (mutant) => {
+  test.each(raftMutants)("don't contradict the fields of $name", async (mutant) => {
     const failure = await inspectedFailure(mutant, trialOf(mutant));
     const claims = failure === undefined ? [] : claimsIn(failure.runReport!.diagnosis!, fieldsOf(failure));
     confirmed += claims.filter(({ holds }) => holds === true).length;
@@ -36,11 +34,11 @@ describe("the sentences about buggy Rafts", () => {
   });
 
   test("are recognized, and their fields can be read", () => {
-    expect(confirmed).toBeGreaterThanOrEqual(mutants.length / 2);
+    expect(confirmed).toBeGreaterThanOrEqual(raftMutants.length / 2);
   });
 });
 
-test.each(sampleOf(allVariants, 50))("the fields of $name show no mistake", async (variant) => {
+test.each(allVariants)("the fields of $name show no mistake", async (variant) => {
   const run = { lab: "2d", scenario: "random-faults", seed: 1, edits: "", trace: "always", inspects: true } as const;
   const { outcome, trace, states } = await trialOf(variant).run(run);
   expect(brokenRules(traceOf(outcome, trace!).events, states)).toEqual([]);

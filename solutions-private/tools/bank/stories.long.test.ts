@@ -30,7 +30,6 @@ import { PROOFS } from "../../programs/story-proofs";
 import { tryStory } from "./plan/story-trial";
 import { selectChains } from "../../../tester/extra-runs/audits/chains";
 import { simulate } from "../../../tester/extra-runs/kinds";
-import { shareOf } from "../../../tester/dev/sample.fixture";
 
 // Walks replace some of the stories, so this course has none.
 const { parts, ...settings } = currentCourse();
@@ -184,8 +183,7 @@ test("a controller call must return, unless the service needn't tolerate faults"
 test("a controller that Lab 5B has cut off never comes back", async () => {
   const source = shardedMutants.find(({ name }) => name === "late-controller-publishes")!;
   const { play } = await passing(source, "5b/recover");
-  for (let i = 0; i < shareOf(8, 2); i++)
-    expect((await play(["second-reign", "silence"])).outcome.verdict).toBe("pass");
+  for (let i = 0; i < 8; i++) expect((await play(["second-reign", "silence"])).outcome.verdict).toBe("pass");
 });
 
 test("after another continuation, the bare majority of a group can still elect", async () => {
