@@ -1,11 +1,42 @@
 /** Installs the packages that a checkout or a handout lacks. It is plain JavaScript, because it runs first. */
-const { spawnSync } = require("node:child_process");
-const { existsSync, readFileSync } = require("node:fs");
+const { existsSync, readFileSync, realpathSync } = require("node:fs");
+const { createRequire } = require("node:module");
 const { join } = require("node:path");
+
+/** @typedef {{ version?: string; optional?: boolean; optionalDependencies?: Record<string, string> }} Package */
+
+/** @param {string} name @param {string} from a folder @returns {string | undefined} the package that Node would load */
+function findPackage(name, from) {
+  const above = createRequire(join(from, "package.json")).resolve.paths(name);
+  return above.map((folder) => join(folder, name)).find((folder) => existsSync(folder));
+}
+
+/**
+ * A package with native code has an optional dependency for each system, such as @esbuild/darwin-arm64. npm installs
+ * only its own system's, but Windows, WSL and a dev container may share one folder.
+ *
+ * @param {Package} manifest @param {(name: string) => boolean} isInstalled @returns {boolean}
+ */
+function lacksNativeCode({ optionalDependencies = {} }, isInstalled) {
+  const own = Object.keys(optionalDependencies).filter((name) => name.includes(`${process.platform}-${process.arch}`));
+  return own.length > 0 && !own.some(isInstalled);
+}
+
+/**
+ * Whether the tester's packages were installed on another system. Only esbuild can show it.
+ *
+ * @param {string} tester its folder @returns {boolean}
+ */
+function isForAnotherSystem(tester) {
+  const esbuild = findPackage("esbuild", tester);
+  if (esbuild === undefined || !existsSync(join(esbuild, "package.json"))) return false;
+  const manifest = JSON.parse(readFileSync(join(esbuild, "package.json"), "utf8"));
+  return lacksNativeCode(manifest, (name) => findPackage(name, realpathSync(esbuild)) !== undefined);
+}
 
 /**
  * @param {string} lockFile
- * @returns {Record<string, { version?: string; optional?: boolean }> | undefined} undefined if the file isn't JSON,
+ * @returns {Record<string, Package> | undefined} undefined if the file isn't JSON,
  *   such as after a conflict in git. npm can repair that.
  */
 function packagesIn(lockFile) {
@@ -17,7 +48,7 @@ function packagesIn(lockFile) {
 }
 
 /**
- * Whether npm's record of node_modules has every package of the lock file. An optional one may be for another system.
+ * Whether npm's record of node_modules has every package of the lock file that this system needs.
  *
  * @param {string} kit @returns {boolean}
  */
@@ -25,9 +56,11 @@ function hasAllPackages(kit) {
   const installed = packagesIn(join(kit, "node_modules", ".package-lock.json"));
   const locked = packagesIn(join(kit, "package-lock.json"));
   if (installed === undefined || locked === undefined) return false;
-  return Object.entries(locked).every(([path, { version, optional }]) => {
+  const isInstalled = (name) => Object.keys(installed).some((path) => path.endsWith(`node_modules/${name}`));
+  return Object.entries(locked).every(([path, entry]) => {
     if (path === "") return true;
-    return path in installed ? installed[path].version === version : optional === true;
+    if (!(path in installed)) return entry.optional === true;
+    return installed[path].version === entry.version && !lacksNativeCode(entry, isInstalled);
   });
 }
 
@@ -40,11 +73,12 @@ function hasAllPackages(kit) {
  * @returns {boolean} whether it succeeded
  */
 function npm(cwd, command, { isQuiet = false } = {}) {
+  const { spawnSync } = require("node:child_process");
   // On Windows, npm is a script that needs a shell.
   const spawnOptions = { cwd, shell: true, stdio: ["ignore", "ignore", "inherit"] };
   // npm's cache is much faster. If it is stale, the second attempt asks the registry.
   const attempts = ["--prefer-offline --loglevel=silent", `--loglevel=${isQuiet ? "silent" : "error"}`];
-  const commandLine = `npm ${command} --include=dev --ignore-scripts --no-audit --no-fund`;
+  const commandLine = `npm ${command} --include=dev --include=optional --ignore-scripts --no-audit --no-fund`;
   return attempts.some((options) => spawnSync(`${commandLine} ${options}`, spawnOptions).status === 0);
 }
 
@@ -54,4 +88,4 @@ function installPackages(kit) {
   return npm(kit, "ci");
 }
 
-module.exports = { hasAllPackages, installPackages, npm };
+module.exports = { findPackage, hasAllPackages, installPackages, isForAnotherSystem, npm };

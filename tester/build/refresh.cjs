@@ -1,18 +1,18 @@
 /** Brings a checkout's build up to date, for make, npm's scripts, jest and `npx raftlab`. */
 require("../base/platform/needs-node.cjs");
-const { existsSync } = require("node:fs");
 const { join } = require("node:path");
 const { isStale } = require("./build-stamp.cjs");
+const { findPackage, installPackages, isForAnotherSystem } = require("./packages.cjs");
 
 const KIT = join(__dirname, "..", "..");
 
 /**
- * Whether the build's packages are installed, here or in a folder above. A grader may have left out the others.
+ * Whether the build's packages are installed for this system, here or above. A grader may have left out the others.
  *
  * @returns {boolean}
  */
 function canBuild() {
-  return require.resolve.paths("ts-node").some((folder) => existsSync(join(folder, "ts-node")));
+  return findPackage("ts-node", KIT) !== undefined && !isForAnotherSystem(KIT);
 }
 
 /** @param {string[]} outputs @returns {boolean} whether the build succeeded */
@@ -30,7 +30,7 @@ function build(outputs) {
  * @returns {boolean} false if that failed, in which case the reason has been printed
  */
 function refresh(more = []) {
-  if (!canBuild() && !require("./packages.cjs").installPackages(KIT)) return false;
+  if (!canBuild() && !installPackages(KIT)) return false;
   if (!isStale(KIT)) return more.length === 0 || build(more);
   process.stderr.write("Building raftlab ...\n");
   return build(["kit", ...more]);

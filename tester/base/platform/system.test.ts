@@ -33,6 +33,7 @@ inGit("one file of the product asks which system it runs on, and so do those tha
   expect(findInProduct(/process\.platform|\bplatform\(\)/)).toEqual([
     "tester/base/platform/rename.cjs",
     "tester/base/platform/system.ts",
+    "tester/build/packages.cjs",
   ]);
 });
 

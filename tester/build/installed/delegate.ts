@@ -6,7 +6,9 @@ import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join, resolve } from "node:path";
 import { builtPath, type OutputName } from "../../base/outputs";
+import { MachineError } from "../../base/fault";
 import { kitRoot } from "../../base/kit-root";
+import { isForAnotherSystem } from "../packages.cjs";
 import { findCourse } from "./find-course";
 
 /**
@@ -21,6 +23,9 @@ export function loadFromCourseKit(name: OutputName): unknown {
   if (!existsSync(builder)) return undefined;
   const course = findCourse({ kit, program: resolve(process.argv[1] ?? "script"), cwd: process.cwd() });
   if (course === undefined) return undefined;
+  // A handout would install them now. But this program is itself in node_modules.
+  if (isForAnotherSystem(kit))
+    throw new MachineError("The course's packages were installed for another system. Run npm ci in its folder.");
   const load = createRequire(builder);
   const { kitOfCourse } = load(builder) as { kitOfCourse(kit: string, course: string): string };
   return load(join(kitOfCourse(kit, course), builtPath(name)));

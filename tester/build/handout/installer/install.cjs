@@ -4,7 +4,7 @@ require("./needs-node.cjs");
 const { existsSync, readFileSync } = require("node:fs");
 const { join } = require("node:path");
 const { lockFolder, withLock } = require("./lock.cjs");
-const { hasAllPackages, npm } = require("./packages.cjs");
+const { findPackage, hasAllPackages, isForAnotherSystem, npm } = require("./packages.cjs");
 const { attempt } = require("./stop.cjs");
 const unpack = require("./unpack.cjs");
 
@@ -18,18 +18,12 @@ function manifestIn(folder) {
   return JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
 }
 
-/** @param {string} name @returns {string | undefined} the folder of the package that Node would load from here */
-function folderOf(name) {
-  const folders = require.resolve.paths(name).map((above) => join(above, name));
-  return folders.find((folder) => existsSync(folder));
-}
-
 /** Whether `npx raftlab` starts this installer, and the tester has the packages that it was built for. */
 function canRunTester() {
-  const link = folderOf("raftlab");
-  if (link === undefined || !existsSync(join(link, "unpack.cjs"))) return false;
+  const link = findPackage("raftlab", __dirname);
+  if (link === undefined || !existsSync(join(link, "unpack.cjs")) || isForAnotherSystem(__dirname)) return false;
   return Object.entries(manifestIn(__dirname).dependencies).every(([name, version]) => {
-    const folder = folderOf(name);
+    const folder = findPackage(name, __dirname);
     return folder !== undefined && manifestIn(folder).version === version;
   });
 }
@@ -38,8 +32,10 @@ function canRunTester() {
 function installPackages(isComplete) {
   if (!existsSync(lockFolder("install")) && isComplete()) return true;
   return withLock("install", (killedAtMs) => {
-    // npm takes a package that it has half written for a whole one, so it must start over after a kill.
-    const isSound = killedAtMs === undefined && existsSync(join(HANDOUT, "node_modules"));
+    // npm takes a package that it has half written for a whole one, so it must start over after a kill. It also keeps
+    // another system's links and commands.
+    const isSound =
+      killedAtMs === undefined && existsSync(join(HANDOUT, "node_modules")) && !isForAnotherSystem(__dirname);
     if (isSound && isComplete()) return true;
     console.error("Installing the packages in package-lock.json ...");
     // Neither rewrites the lock file, which git would count as her change.
