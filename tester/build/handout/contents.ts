@@ -8,6 +8,7 @@
 import { builtPath, OUTPUTS, outputsOf } from "../../base/outputs";
 import { formatJsonFile } from "../../base/text/json";
 import { HANDOUT_PACKAGE, projectRoot } from "../../base/kit-root";
+import { withUnixLineEnds } from "../../base/line-ends";
 import { readFiles, readJson, readText } from "../../base/read-text";
 import type { FolderContents } from "../../base/written-folder";
 import { DECLARATIONS } from "../../submission/type-check/declarations";
@@ -80,8 +81,9 @@ function testerSourcesOf({ root, texts }: Release): HandoutFile[] {
   return [...readFiles(root, [...sources, ...insideFiles(root), LAUNCHER]), ...texts];
 }
 
+/** The handout's git changes CRLF to LF, and the checksums must hold in its clones. */
 function contentsOf(files: readonly HandoutFile[]): Map<string, Buffer> {
-  return new Map(files.map(([path, data]) => [path, Buffer.from(data)]));
+  return new Map(files.map(([path, data]) => [path, withUnixLineEnds(Buffer.from(data))]));
 }
 
 /**
