@@ -19,7 +19,7 @@ interface Matcher {
 }
 
 interface Tasks {
-  tasks: { problemMatcher: Matcher[]; options: { env: { COLUMNS: string } } }[];
+  tasks: { command: string; windows: object; problemMatcher: Matcher[]; options: { env: { COLUMNS: string } } }[];
   inputs: { options: string[] }[];
 }
 
@@ -94,4 +94,9 @@ test("the watch task has the same matchers, and each knows where a round begins 
   const rows = ["Testing Lab 2A", "Lab 2A, step 2 of 4: ask for votes", "h hint   q quit", "Ctrl-C quit"];
   expect(rows.filter((row) => row.match(background!.beginsPattern))).toEqual(rows.slice(0, 1));
   expect(rows.filter((row) => row.match(background!.endsPattern))).toEqual(rows.slice(2));
+});
+
+test("on Windows, the tasks start npm.cmd, because PowerShell blocks npm.ps1", () => {
+  const expected = tasks.map(({ command }) => ({ command: command.replace(/^npm /, "npm.cmd ") }));
+  expect(tasks.map(({ windows }) => windows)).toEqual(expected);
 });
