@@ -102,7 +102,7 @@ test("generated programs show no order that Node forbids, even with pauses and e
     expect(forbiddenIn(history)).toBeUndefined();
   });
   await fc.assert(followsNode, { numRuns: shareOf(2_000, 4), seed: 1 });
-  expect(entries).toBeGreaterThan(50_000);
+  expect(entries).toBeGreaterThan(shareOf(50_000, 4));
 });
 
 test("the rules allow what Node itself does", () => {
