@@ -1,7 +1,7 @@
 /** Installs what a handout lacks: its packages, the link to this folder, and the tester. `make packages` runs it. */
 // In a handout, this folder also has the scripts that ../installer.ts copies from elsewhere.
 require("./needs-node.cjs");
-const { existsSync, readFileSync } = require("node:fs");
+const { existsSync, readFileSync, rmSync, symlinkSync, unlinkSync } = require("node:fs");
 const { join } = require("node:path");
 const { lockFolder, withLock } = require("./lock.cjs");
 const { findPackage, hasAllPackages, isForAnotherSystem, npm } = require("./packages.cjs");
@@ -28,6 +28,18 @@ function canRunTester() {
   });
 }
 
+/** On Windows, a network drive and most memory sticks have no links. The caller holds the lock. */
+function canLink() {
+  const link = join(lockFolder("install"), `link-${process.pid}`);
+  try {
+    symlinkSync(__dirname, link, "junction");
+    unlinkSync(link);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
 /** @param {() => boolean} isComplete @returns {boolean} false if npm failed, in which case it has printed the reason */
 function installPackages(isComplete) {
   if (!existsSync(lockFolder("install")) && isComplete()) return true;
@@ -38,7 +50,11 @@ function installPackages(isComplete) {
       killedAtMs === undefined && existsSync(join(HANDOUT, "node_modules")) && !isForAnotherSystem(__dirname);
     if (isSound && isComplete()) return true;
     console.error("Installing the packages in package-lock.json ...");
-    // Neither rewrites the lock file, which git would count as her change.
+    // Only a repair rewrites the lock file, which git would count as her change.
+    if (!canLink()) {
+      if (!isSound) rmSync(join(HANDOUT, "node_modules"), { recursive: true, force: true });
+      return npm(HANDOUT, "install --no-save --install-links");
+    }
     const command = isSound ? "install --no-save" : "ci";
     return (npm(HANDOUT, command, { isQuiet: true }) && isComplete()) || npm(HANDOUT, REPAIR);
   });
