@@ -234,12 +234,21 @@ function addTrials(tools: Command): void {
   tools
     .command("windows")
     .description("try the main commands under Wine, with Node for Windows")
+    .argument("<wine>", "the program that starts Wine 10 or later")
+    .argument("<node>", "the node.exe of Node 26")
     .allowUnknownOption()
     .allowExcessArguments()
     .addHelpText("after", "\nAll other arguments are passed to `systems`.")
     .action(
-      exitWith((_: object, { args }: Command) =>
-        run("bash", ["solutions-private/tools/systems/wine.sh", builtPath("tools.js"), "systems", ...args]),
+      exitWith((wine: string, node: string, _: object, { args }: Command) =>
+        run("bash", [
+          "solutions-private/tools/systems/wine.sh",
+          wine,
+          node,
+          builtPath("tools.js"),
+          "systems",
+          ...args.slice(2),
+        ]),
       ),
     );
 

@@ -1,5 +1,5 @@
-/** Runs a command of the built kit with the same Node as this process. */
-import { spawn, type ChildProcess } from "node:child_process";
+/** Runs a command of the built kit with the same Node as this process, or a line in the system's shell. */
+import { spawn, type ChildProcess, type SpawnOptions } from "node:child_process";
 import { join } from "node:path";
 import { builtPath } from "../../../tester/base/outputs";
 import { kitRoot } from "../../../tester/base/kit-root";
@@ -14,9 +14,10 @@ export class Command {
   private readonly ended: Promise<number | null>;
   private hasEnded = false;
 
-  constructor(args: readonly string[], variables: NodeJS.ProcessEnv = {}) {
-    const env = { ...process.env, NO_COLOR: "1", ...variables };
-    this.child = spawn(process.execPath, args, { cwd: kitRoot(), env, stdio: ["ignore", "pipe", "pipe"] });
+  /** @param options `env` has only the variables to add */
+  constructor(program: string, args: readonly string[], options: SpawnOptions = {}) {
+    const env = { ...process.env, NO_COLOR: "1", ...options.env };
+    this.child = spawn(program, args, { cwd: kitRoot(), ...options, env, stdio: ["ignore", "pipe", "pipe"] });
     for (const pipe of [this.child.stdout!, this.child.stderr!])
       pipe.setEncoding("utf8").on("data", (text: string) => (this.printed += text));
     this.ended = new Promise((resolve) => this.child.on("close", resolve));
@@ -48,5 +49,10 @@ export class Command {
 }
 
 export function raftlab(...args: string[]): Command {
-  return new Command([join(kitRoot(), builtPath("cli.js")), ...args]);
+  return new Command(process.execPath, [join(kitRoot(), builtPath("cli.js")), ...args]);
+}
+
+/** On Windows, the shell is cmd.exe, so `npm` is npm.cmd. */
+export function shell(cwd: string, line: string, env: NodeJS.ProcessEnv = {}): Command {
+  return new Command(line, [], { cwd, env, shell: true });
 }

@@ -36,7 +36,7 @@ interface SystemOptions {
 export async function trySystem(names: StepName[], { copies, sandbox, labs }: SystemOptions): Promise<number> {
   console.log(`Node ${process.versions.node} on ${system.name}`);
   const folder = mkdtempSync(join(realpathSync(tmpdir()), "raftlab-systems-"));
-  const context = { folder, copies, gradeOptions: ["--sandbox", sandbox, "--labs", labs] };
+  const context = { folder, copies, gradeOptions: ["--sandbox", sandbox, "--labs", labs, "--salt", "none"] };
   let code: number = EXIT.pass;
   for (const name of names.length > 0 ? names : STEP_NAMES) if (!(await take(name, context))) code = EXIT.fail;
   // Retry, because Windows can't delete a file that an exiting process still has open.

@@ -5,9 +5,11 @@ import assert from "node:assert/strict";
 import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { isGraded, type GradesFile } from "../../../tester/grade/result";
+import { FolderLock } from "../../../tester/base/folder-lock";
 import { kitRoot } from "../../../tester/base/kit-root";
-import { Command, raftlab } from "./command";
+import { raftlab, shell } from "./command";
 import { kitManifest } from "../../../tester/build/runtime-lock";
+import { EXIT } from "../../../tester/run/outcome";
 import { sheetOf } from "../../../tester/grade/sheet";
 
 export interface StepContext {
@@ -44,10 +46,8 @@ const doctor: Step = async () => {
   return `the control run passes: ${[...printed.matchAll(/^(\w+) +passed/gm)].map(([, sandbox]) => sandbox).join(", ")}`;
 };
 
-/** Runs Lab 2A as `npm run test-2a` does. */
 const test: Step = async (context) => {
-  const [, ...args] = kitManifest(kitRoot()).scripts["test-2a"].split(" ");
-  const printed = await new Command(args, { IMPL: studentsFolder(context, "test") }).ends();
+  const printed = await shell(kitRoot(), "npm run test-2a", { IMPL: studentsFolder(context, "test") }).ends();
   assert.match(printed, /100 of 100 points/);
   return "Lab 2A has 100 of 100 points";
 };
@@ -101,14 +101,74 @@ const live: Step = async (context) => {
   return "a paused leader is replaced";
 };
 
-const grade: Step = async ({ folder, copies, gradeOptions }) => {
+/** Returns the folder of a class whose students hand in the reference. */
+function classIn(folder: string, copies: number): string {
   for (let i = 1; i <= copies; i++) copyOfReference(join(folder, "Zoë's class", `student ${i}`), `Copy ${i}.`);
-  const out = join(folder, "Zoë's grades");
-  await raftlab("grade", join(folder, "Zoë's class"), "--out", out, ...gradeOptions).ends();
+  return join(folder, "Zoë's class");
+}
+
+function checkFullPoints(out: string, copies: number): void {
   const { grades } = JSON.parse(readFileSync(join(out, "grades.json"), "utf8")) as GradesFile;
   const full = grades.filter((each) => isGraded(each) && sheetOf(each).earned === sheetOf(each).points);
   assert.equal(full.length, copies, readFileSync(join(out, "grades.csv"), "utf8"));
-  return `${full.length} of ${copies} copies of the reference get full points`;
+}
+
+const grade: Step = async ({ folder, copies, gradeOptions }) => {
+  const out = join(folder, "Zoë's grades");
+  await raftlab("grade", classIn(folder, copies), "--out", out, ...gradeOptions).ends();
+  checkFullPoints(out, copies);
+  return `${copies} of ${copies} copies of the reference get full points`;
 };
 
-export const STEPS = { doctor, test, watch, replay, "submit-check": submitCheck, handout, live, grade };
+const lock: Step = async ({ folder, gradeOptions }) => {
+  const out = join(folder, "locked grades");
+  mkdirSync(out);
+  const held = FolderLock.take(join(out, "lock"));
+  try {
+    const printed = await raftlab("grade", classIn(folder, 1), "--out", out, ...gradeOptions).ends(EXIT.fail);
+    assert.match(printed, /writing\s+into\s+this\s+folder/);
+  } finally {
+    held.release();
+  }
+  return "a second command can't write into a folder";
+};
+
+/** Follows docs/instructors/start.md, from the kit's package. It needs npm's registry. */
+const course: Step = async ({ folder }) => {
+  const own = join(folder, "Zoë's course");
+  const tarball = join(folder, `raftlab-${kitManifest(kitRoot()).version}.tgz`);
+  await shell(kitRoot(), `npm pack --ignore-scripts --pack-destination "${folder}"`).ends();
+  await shell(folder, `npx --yes --package "${tarball}" raftlab init "${own}"`).ends();
+  await shell(own, "npm install").ends();
+  await shell(own, "npx raftlab handout ../raft-labs --labs 2a").ends();
+  await shell(own, `npx raftlab grade "${classIn(own, 1)}" --out grades --labs 2a`).ends();
+  checkFullPoints(join(own, "grades"), 1);
+  return "it installs, writes a handout, and grades";
+};
+
+/** Follows the README of a new handout, without make. It needs npm's registry. */
+const student: Step = async ({ folder }) => {
+  const desk = join(folder, "Zoë's labs");
+  await raftlab("handout", desk, "--labs", "2a").ends();
+  assert.match(await shell(desk, "npm run test-2a").ends(EXIT.fail), /Not started/);
+  writeFileSync(join(desk, "starter", "raft.ts"), readFileSync(join(copyOfReference(join(folder, "work")), "raft.ts")));
+  assert.match(await shell(desk, "npm run test-2a", { SEED: "7", TEST: "re-election" }).ends(), /1 test passed/);
+  assert.match(await shell(desk, "npm run submit-check").ends(), /raft\.ts/);
+  await shell(desk, `npx raftlab replay ${TOKEN}`).ends();
+  assert.match(await shell(desk, 'npx jest labs/2a -t "cluster of one"').ends(), /1 passed/);
+  return "the handout installs itself, and npm, npx and jest run its tests";
+};
+
+export const STEPS = {
+  doctor,
+  test,
+  watch,
+  replay,
+  "submit-check": submitCheck,
+  handout,
+  live,
+  grade,
+  lock,
+  course,
+  student,
+};

@@ -1,57 +1,38 @@
 #!/usr/bin/env bash
-# wine.sh ARGS...: runs `node ARGS` with the Node of .nvmrc for Windows, under Wine on Debian or Ubuntu.
-# It keeps Wine's drive and Node in .raftlab/windows, and adds the Windows builds of native packages to node_modules.
+# wine.sh WINE NODE_EXE ARGS...: runs `node ARGS` in the kit's root, with Node for Windows under Wine.
+# Node 26 aborts under Wine 8. Unless WINEPREFIX is set, Wine's drive is in .raftlab/windows.
 set -euo pipefail
-cd "$(dirname "$0")/../../.."
-major=$(cat .nvmrc)
+wine=$1 node=$2
+shift 2
+command -v "$wine" >/dev/null || { echo "$wine isn't a program. Name the one that starts Wine." >&2; exit 2; }
+[ -f "$node" ] || { echo "$node isn't a file. Name the node.exe of Node's zip for Windows." >&2; exit 2; }
 
 home=$PWD/.raftlab/windows
-# Wine reads the names of files in the encoding of the locale.
-export LC_ALL=C.UTF-8 WINEPREFIX=$home/drive WINEDEBUG=-all WINEDLLOVERRIDES='mscoree,mshtml='
 mkdir -p "$home"
+scratch=$(mktemp -d)
+trap 'rm -r "$scratch"' EXIT
 
-packages=(wine wine64 binutils-mingw-w64-x86-64)
-if ! dpkg -s "${packages[@]}" >/dev/null 2>&1; then
-  [ "$(id -u)" = 0 ] || { echo "Install Wine and a linker first: sudo apt install ${packages[*]}" >&2; exit 3; }
-  apt-get update -qq
-  DEBIAN_FRONTEND=noninteractive apt-get install -qq --no-install-recommends "${packages[@]}" >/dev/null
-fi
-wine=$(dpkg -L wine64 | grep -m1 '/wine64$')
+# Lay out Node and this machine's npm as Node's installer does. npm's package is the same on every system.
+npm_folder=$(dirname "$(dirname "$(realpath "$(command -v npm)")")")
+mkdir -p "$scratch/nodejs/node_modules"
+cp "$node" "$scratch/nodejs/node.exe"
+cp -R "$npm_folder" "$scratch/nodejs/node_modules/npm"
+cp "$npm_folder"/bin/{npm,npx}.cmd "$scratch/nodejs"
 
-command -v micromamba >/dev/null || { echo "Install micromamba first." >&2; exit 3; }
-[ -f "$home/node$major/node.exe" ] ||
-  micromamba create --yes --quiet --prefix "$home/node$major" --platform win-64 --override-channels --channel conda-forge \
-    "nodejs=$major" >/dev/null
+# The kit needs esbuild for Windows too. npm won't install a package for another system, but it can download one.
+esbuild=@esbuild/win32-x64
+archive=$(npm pack --silent --prefer-offline --pack-destination "$scratch" "$esbuild@$(node -p 'require("esbuild").version')")
+mkdir -p "node_modules/$esbuild"
+tar -xzf "$scratch/$archive" -C "node_modules/$esbuild" --strip-components=1
 
-# add NAME VERSION FOLDER: npm won't install a package for another system, but it can download the archive.
-add() {
-  [ -d "$3" ] && return
-  local archive
-  archive=$home/$(npm pack --silent --pack-destination "$home" "$1@$2")
-  tar -xzf "$archive" -C "$home"
-  mv "$home/package" "$3"
-  rm "$archive"
-}
-for name in @esbuild/win32-x64 @unrs/resolver-binding-win32-x64-msvc; do
-  add "$name" "$(node -p "require('./package-lock.json').packages['node_modules/$name'].version")" "node_modules/$name"
-done
+# The npm that started this script has left its settings, with the paths of Linux.
+unset "${!npm_@}" NODE
+# Wine reads the names of files in the encoding of the locale.
+export LC_ALL=C.UTF-8 WINEDEBUG=-all WINEDLLOVERRIDES='mscoree,mshtml='
+export WINEPREFIX=${WINEPREFIX:-$home/drive} WINEPATH="Z:${scratch//\//\\}\\nodejs"
 
-if [ ! -f "$home/ready" ]; then
-  "$wine" winecfg -v win10 >/dev/null 2>&1
-  # esbuild takes its random numbers from ProcessPrng. Wine 8 has only an older function that does the same, so build a stub
-  # library that forwards to it.
-  library=$WINEPREFIX/drive_c/windows/system32/bcryptprimitives.dll
-  if [ ! -f "$library" ]; then
-    printf 'EXPORTS\nProcessPrng = advapi32.SystemFunction036\n' >"$home/forward.def"
-    x86_64-w64-mingw32-as -o "$home/empty.o" /dev/null
-    x86_64-w64-mingw32-ld --shared --entry 0 -o "$library" "$home/empty.o" "$home/forward.def"
-  fi
-  touch "$home/ready"
-fi
-
-# Under Wine, Node can write to files but not to Linux pipes. tail shows the file while it grows.
-log=$(mktemp)
-trap 'rm "$log"' EXIT
-"$wine" "$home/node$major/node.exe" "$@" <"$home/ready" >"$log" 2>&1 &
-tail -n +1 -f --pid=$! "$log"
+# Under Wine, Node can use files but not the pipes of Linux. tail shows the file while it grows.
+touch "$scratch/input" "$scratch/output"
+"$wine" "$scratch/nodejs/node.exe" "$@" <"$scratch/input" >"$scratch/output" 2>&1 &
+tail -n +1 -f --pid=$! "$scratch/output"
 wait $!
