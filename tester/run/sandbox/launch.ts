@@ -8,7 +8,7 @@ import { neededVariables } from "../../base/platform/system";
 import type { ChildCommand } from "./child-command";
 import { cachedAbilities } from "./cached-abilities";
 import { parentDeathSignal } from "./parent-death-signal";
-import { abilities, engineOptions, PERMISSION_MODEL } from "./node-abilities";
+import { abilities, engineOptions } from "./node-abilities";
 import { INNER_NODE, nodeFiles } from "./node-files";
 import type { Sandbox, Tools } from "./sandbox";
 
@@ -67,7 +67,6 @@ function environment({ starts }: ChildCommand, kit: string): NodeJS.ProcessEnv {
 
 /** Returns the options for Node's permission model, which allow reading only these paths. */
 function permissionOptions({ reads, folder, starts }: ChildCommand, kit: string): string[] {
-  if (!abilities().options.has(PERMISSION_MODEL)) return [];
   // Allowing a folder allows everything in it.
   const packages = reads.filter((path) => IN_PACKAGE.test(path) && path.endsWith("/"));
   const paths = [
@@ -76,7 +75,7 @@ function permissionOptions({ reads, folder, starts }: ChildCommand, kit: string)
   ];
   const readablePaths = folder === undefined ? paths : [...paths, folder];
   return [
-    PERMISSION_MODEL,
+    "--permission",
     ...readablePaths.map((path) => `--allow-fs-read=${path}`),
     ...(starts === undefined ? [] : ["--allow-child-process"]),
   ];
@@ -90,13 +89,11 @@ export function codeCacheOptions(kit: string): string[] {
 
 const SANDBOXED_START = builtPath("sandboxed-start.js");
 
-/**
- * Lets a sandboxed command read its code cache, if it has one and the permission model will keep it from writing there.
- */
+/** Lets a sandboxed command read its code cache, if it has one. The permission model keeps it from writing there. */
 function withSandboxCache(command: ChildCommand): ChildCommand {
   const files = [SANDBOXED_START, sandboxCacheOf(builtPath(command.script), command.heapMb)];
   const hasCacheFiles = files.every((path) => existsSync(join(command.kit, path)));
-  if (!hasCacheFiles || !abilities().options.has(PERMISSION_MODEL)) return command;
+  if (!hasCacheFiles) return command;
   return { ...command, reads: [...command.reads, ...files] };
 }
 

@@ -24,13 +24,17 @@ test("unsupported performance options are silently omitted", () => {
   expect(missingGuarantees(has)).toEqual([]);
 });
 
-test.each([
-  [["--permission"], /lacks the permission model, so raftlab can't guarantee/],
-  [["--no-flush-bytecode"], /lacks --no-lazy or --no-flush-bytecode/],
-  [["--disallow-code-generation-from-strings"], /can't generate more code/],
-  [["--max-old-space-size"], /memory bomb/],
-])("without %s, the missing guarantee is reported", (refused, sentence) => {
-  expect(missingGuarantees(probeAbilities(nodeWithout(refused)))).toEqual([expect.stringMatching(sentence)]);
+test("without --no-flush-bytecode, the missing guarantee is reported", () => {
+  expect(missingGuarantees(probeAbilities(nodeWithout(["--no-flush-bytecode"])))).toEqual([
+    expect.stringMatching(/lacks --no-lazy or --no-flush-bytecode/),
+  ]);
+});
+
+test("the options that Node documents don't depend on the probe", () => {
+  expect(engineOptions(RUN, { ...abilities(), options: new Set() })).toEqual([
+    "--max-old-space-size=512",
+    "--disallow-code-generation-from-strings",
+  ]);
 });
 
 test("Node internals aren't used if they are missing or crash the process", () => {

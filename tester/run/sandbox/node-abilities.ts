@@ -1,9 +1,8 @@
 /**
  * The undocumented Node features that the kit needs. They are detected by probing, never by version number.
  *
- * `missingGuarantees` says what is lost without each feature that affects security. Without the heap limit, only the
- * parent's periodic check stops runaway memory use. Without `process._tickCallback` or V8's tuning options, runs only
- * take longer.
+ * `missingGuarantees` says what is lost without each feature that affects security. Without `process._tickCallback`
+ * or V8's tuning options, runs only take longer.
  *
  * V8's incremental marking stays on. Turning it off would save about 5 % of a class's time, but an endless chain of
  * promises would then fill the heap before the CPU limit, and be reported as a memory fault.
@@ -49,8 +48,6 @@ const COMPILED_AHEAD = ["--no-lazy", "--no-flush-bytecode"];
 /** The simulator never generates code from strings, so forbid it. Code that escapes a realm then can't do it either. */
 const NO_CODE_FROM_TEXT = "--disallow-code-generation-from-strings";
 
-export const PERMISSION_MODEL = "--permission";
-
 /** These options take a number of MB. */
 const HEAP_LIMIT = "--max-old-space-size";
 const INITIAL_HEAP = "--initial-old-space-size";
@@ -61,11 +58,8 @@ const PROBED_OPTIONS = [
   ...OPTIMIZING_LATE,
   ...OPTIMIZING_THE_HOST,
   ...COMPILED_AHEAD,
-  NO_CODE_FROM_TEXT,
   EXPOSE_STACK_WRITER,
-  `${HEAP_LIMIT}=64`,
   `${INITIAL_HEAP}=16`,
-  PERMISSION_MODEL,
 ];
 
 export interface NodeAbilities {
@@ -141,38 +135,40 @@ export function abilities(): NodeAbilities {
  */
 const UNCOLLECTED_SHARE = 0.25;
 
-/** Returns the V8 and Node options for a child, limited to those that this Node accepts. */
+/** Returns the V8 and Node options for a child. Of the undocumented ones, it has those that this Node accepts. */
 export function engineOptions(
   { heapMb, stackKb, isForRuns }: Pick<ChildCommand, "heapMb" | "stackKb" | "isForRuns">,
   { options, choosesStackWriters }: NodeAbilities,
 ): string[] {
-  const heap = [`${HEAP_LIMIT}=${heapMb}`, `${INITIAL_HEAP}=${Math.floor(heapMb * UNCOLLECTED_SHARE)}`];
+  const initialHeap = `${INITIAL_HEAP}=${Math.floor(heapMb * UNCOLLECTED_SHARE)}`;
   const stackWriter = choosesStackWriters ? [EXPOSE_STACK_WRITER] : [];
   const forSpeed = [...ONE_THREAD, ...OPTIMIZING_THE_HOST, ...FOR_WEBASSEMBLY];
-  const forRuns = isForRuns ? [...forSpeed, ...COMPILED_AHEAD, NO_CODE_FROM_TEXT, ...stackWriter] : [];
-  // If an option appears twice, the later value wins.
-  const accepted = [...heap, ...OPTIMIZING_LATE, ...forRuns].filter((option) => options.has(nameOf(option)));
-  return stackKb === undefined ? accepted : [...accepted, `--stack-size=${stackKb}`];
+  const forRuns = isForRuns ? [...forSpeed, ...COMPILED_AHEAD, ...stackWriter] : [];
+  return [
+    `${HEAP_LIMIT}=${heapMb}`,
+    ...[initialHeap, ...OPTIMIZING_LATE, ...forRuns].filter((option) => options.has(nameOf(option))),
+    ...(isForRuns ? [NO_CODE_FROM_TEXT] : []),
+    ...(stackKb === undefined ? [] : [`--stack-size=${stackKb}`]),
+  ];
 }
 
 /**
  * Returns a sentence for each security guarantee that this Node can't give. Options that only save time are ignored.
  */
-export function missingGuarantees(supported: NodeAbilities): string[] {
-  const lacks = (options: readonly string[]): boolean =>
-    options.some((option) => !supported.options.has(nameOf(option)));
-  const lacking: [isLacking: boolean, what: string, promise: string][] = [
+export function missingGuarantees({ options, choosesStackWriters }: NodeAbilities): string[] {
+  const needs: [isMet: boolean, what: string, guarantee: string][] = [
     [
-      !supported.choosesStackWriters,
+      choosesStackWriters,
       "a way to control how stack traces are formatted",
       "a hostile submission can't forge its own results",
     ],
-    [lacks([PERMISSION_MODEL]), "the permission model", "--sandbox process protects any files"],
-    [lacks([NO_CODE_FROM_TEXT]), NO_CODE_FROM_TEXT, "code that escapes its isolation can't generate more code"],
-    [lacks(COMPILED_AHEAD), COMPILED_AHEAD.join(" or "), "servers can't tell which functions others have called"],
-    [lacks([HEAP_LIMIT]), HEAP_LIMIT, "a memory bomb is stopped before it exceeds --memory"],
+    [
+      COMPILED_AHEAD.every((option) => options.has(option)),
+      COMPILED_AHEAD.join(" or "),
+      "servers can't tell which functions others have called",
+    ],
   ];
-  return lacking
-    .filter(([isLacking]) => isLacking)
+  return needs
+    .filter(([isMet]) => !isMet)
     .map(([, what, guarantee]) => `This Node lacks ${what}, so raftlab can't guarantee that ${guarantee}.`);
 }
