@@ -8,6 +8,7 @@ import { withRunReport } from "../../tester/explain/explain";
 import { diagnose } from "../../tester/explain/explainers";
 import { findCode } from "../../tester/explain/locate/find-code";
 import { marginLines } from "../../tester/report/terminal/margins";
+import type { RunOutcome } from "../../tester/run/outcome";
 import { runOnce, type Run } from "../../tester/run/run-once";
 import { REFERENCE } from "./bank";
 import { buildProgram } from "./build";
@@ -76,6 +77,23 @@ async function marginsOf(changes: Change[]): Promise<string[]> {
 /** The first election is in time, and the next isn't. */
 const WAITS_LONG: Change = { find: DRAW, replace: "(this.currentTerm === 0 ? 3500 : 5500) + Math.random() * 300" };
 
+/** A candidate waits a second for its votes, and only then begins its next timeout. */
+const WAITS_FOR_VOTES: Change = {
+  find: DRAW,
+  replace: `(this.role === "candidate" ? 1000 : 0) + 500 + Math.random() * 10`,
+};
+
+/** Each server keeps the timeout that this expression gives it. */
+const keeps = (timeout: string): Change[] => [
+  { find: "export class Raft {", replace: "export class Raft {\n  private timeoutMs?: number;" },
+  { find: DRAW, replace: `(this.timeoutMs ??= ${timeout})` },
+];
+const IMPORTS_RANDOM_INT: Change = {
+  find: "const HEARTBEAT_MS",
+  replace: 'import { randomInt } from "node:crypto";\nconst HEARTBEAT_MS',
+};
+
+const IN_STEP = "2a/servers-in-step/1";
 const SLOW = "2a/failovers-on-slow-links/1";
 const DIFFER = "timeouts-differ";
 const SHORT = "timeouts-outlast-heartbeats";
@@ -84,7 +102,9 @@ const LONG = "timeouts-fit-the-limit";
 test.each([
   ["a narrow range", timeouts(300, 310), SLOW, DIFFER, /^The votes split \d+ times.*of 300 to 310 ms/, true],
   ["a narrow range, polled", [...timeouts(300, 305), ...POLLS], SLOW, DIFFER, /^The votes split/, false],
-  ["one timeout", timeouts(400, 400), "2a/servers-in-step/1", DIFFER, /same every time.*of 400 ms/, true],
+  ["one timeout", timeouts(400, 400), IN_STEP, DIFFER, /same every time.*of 400 ms/, true],
+  ["one draw from crypto", [IMPORTS_RANDOM_INT, ...keeps("randomInt(300, 600)")], IN_STEP, DIFFER, /same every/, true],
+  ["a wait for votes", [WAITS_FOR_VOTES], SLOW, DIFFER, /^The votes split.* again after 150\d to 15\d\d ms/, true],
   ["long timeouts", timeouts(3000, 3300), "2a/failovers/1", LONG, /too long\. After one split vote/, true],
   ["short timeouts", timeouts(50, 90), "2a/initial-election/1", SHORT, /a heartbeat every 100 ms$/, true],
   ["short timeouts, polled", [...timeouts(40, 80), ...POLLS], "2a/initial-election/1", SHORT, /^The timeout is/, false],
@@ -96,7 +116,7 @@ test.each([
     /^The heartbeats are too rare.*every 500 ms$/,
     false,
   ],
-  ["timeouts in seconds", timeouts(0.3, 0.6), "2a/servers-in-step/1", SHORT, /^The timeout is far too short/, true],
+  ["timeouts in seconds", timeouts(0.3, 0.6), IN_STEP, SHORT, /^The timeout is far too short/, true],
   ["long timeouts, polled", [WAITS_LONG, ...POLLS], "2a/re-election/1", LONG, /too long/, false],
   ["timeouts below a round trip", [...timeouts(30, 55), heartbeats(10)], SLOW, SHORT, /a round trip of/, true],
 ])("the diagnosis names the mistake of %s", async (_, changes, token, rule, what, hasPlace) => {
@@ -212,10 +232,50 @@ test("good timers get their margins, and no advice", async () => {
   ]);
 });
 
+test("the margin covers every seed", async () => {
+  const runs = await Promise.all([1, 2, 3].map(async (seed) => (await play([], `2a/failovers/${seed}`)).outcome));
+  const worstOf = ({ failovers }: RunOutcome): number => Math.max(...failovers!.timesMs);
+  const [best, middle, worst] = runs.toSorted((a, b) => worstOf(a) - worstOf(b));
+  expect(marginLines([{ verdict: "pass", runs: [best, worst, middle] }], Infinity)).toEqual([
+    expect.stringMatching(`^300 failovers: .* worst ${worstOf(worst)} ms`),
+  ]);
+});
+
+test("randomInt passes with a new draw for each wait, and its large numbers still differ", async () => {
+  const prints = { find: "    this.readPersist();", replace: "this.readPersist(); console.log(randomInt(100_000));" };
+  const draws = { find: DRAW, replace: "randomInt(300, 600)" };
+  const { outcome, trace } = await play([IMPORTS_RANDOM_INT, prints, draws], IN_STEP);
+  const numbers = trace.events.flatMap((event) => (event.kind === "log" ? Number(event.text) : []));
+  expect(outcome.verdict).toBe("pass");
+  expect(Math.max(...numbers) - Math.min(...numbers)).toBeGreaterThan(1_000);
+});
+
 test.each([
-  [300, 350, /^Advice: Your timeouts of 300 to 350 ms .* vary by 150 ms or more, between 300 and 1,000 ms\.$/],
+  [
+    "is drawn once from fair bytes",
+    keeps("300 + (crypto.getRandomValues(new Uint32Array(1))[0] % 300)"),
+    [/draw a new/],
+  ],
+  ["follows from the server's id", keeps("300 + 150 * this.me"), []],
+  [
+    "hardly varies after a split vote",
+    [{ find: DRAW, replace: `this.role === "candidate" ? 1000 + Math.random() * 75 : 300 + Math.random() * 40` }],
+    [/^Advice: Your candidates run again after 10\d\d to 10\d\d ms.* That can fail a grade/],
+  ],
+])("the advice on a timeout that %s", async (_, changes, advice) => {
+  expect((await marginsOf(changes)).slice(2)).toEqual(advice.map((text) => expect.stringMatching(text) as unknown));
+});
+
+test.each([
+  [300, 330, /^Advice: Your timeouts of 300 to 330 ms .* often split\. That can fail a grade: let them vary/],
+  [2000, 3000, /^Advice: .* another round\. That can fail a grade: keep them at 1,000 ms or less\.$/],
+  [
+    300,
+    360,
+    /^Advice: Your timeouts of 300 to 360 ms .* often split: let them vary by 150 ms or more, between 300 and 1,000 ms\.$/,
+  ],
   [110, 200, /^Advice: .* heartbeat interval of 100 ms.*: keep the timeouts between 300 and 1,000 ms\.$/],
-  [2000, 2300, /^Advice: .* 1,000 ms or less\.$/],
+  [1700, 2100, /^Advice: .* another round: keep them at 1,000 ms or less\.$/],
 ])("timeouts of %i to %i ms pass, with advice", async (from, to, advice) => {
   expect((await marginsOf(timeouts(from, to))).slice(2)).toEqual([expect.stringMatching(advice)]);
 });

@@ -31,6 +31,7 @@ test("slow failovers show their timers although the trace is too large", () => {
     limitMs: 5_000,
     timesMs: [3_050, 5_000, 3_100],
     splitVotes: 1,
+    splitRounds: 1,
     timers,
   };
   const run = { ...FAILED, violation: { ...FAILED.violation!, law: "leader" }, failovers };

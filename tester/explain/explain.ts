@@ -123,10 +123,11 @@ function buildDiagnosedReport(
 /** A program that polls has a long trace of failovers, but its outcome has what they measured. */
 function describeFailovers({ failovers, violation }: RunOutcome): Shown[] {
   if (failovers?.timers === undefined || violation?.law !== "leader") return [];
-  const { timers, timesMs, splitVotes } = failovers;
+  const { timers, timesMs, splitVotes, retries } = failovers;
+  const again = retries ? line`, and ${shown(formatTimeouts(retries))} after a split vote` : line``;
   const splits = splitVotes === 0 ? line`` : line`, and ${splitVotes} of ${timesMs.length} had split votes`;
   return [
-    line`Timers seen: timeouts of ${shown(formatTimeouts(timers))}. They should lie between 300 and 1,000 ms, and vary by 150 ms or more.`,
+    line`Timers seen: timeouts of ${shown(formatTimeouts(timers))}${again}. They should lie between 300 and 1,000 ms, and vary by 150 ms or more.`,
     line`The median failover took ${Math.round(medianOf(timesMs) ?? 0)} ms${splits}.`,
   ];
 }

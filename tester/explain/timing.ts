@@ -11,7 +11,9 @@ import {
   isEarly,
   JITTER_US,
   readElectionTiming,
+  retriesAmong,
   summarizeTimers,
+  timeoutRangeOf,
   type Candidacy,
   type ElectionTiming,
   type Timeout,
@@ -120,9 +122,9 @@ function findRacingTerms({ candidacies, timeouts, name }: Scene): Verdict | unde
   return { rule: "timeouts-outlast-heartbeats", witness, what };
 }
 
-/** Finds votes that split in most rounds, between servers whose timeouts hardly differ. */
+/** Finds votes that split in most rounds, between candidates whose timeouts hardly differ. */
 function findSplitVotes({ attempts, recentSplits, timeouts: all, name }: Scene): Verdict | undefined {
-  const timeouts = attempts.flatMap(({ timeout }) => timeout ?? []);
+  const timeouts = retriesAmong(attempts);
   const rounds = new Set(attempts.map(({ term }) => term)).size;
   if (recentSplits.length < Math.max(SPLITS_MIN, rounds / 2) || timeouts.length < SPLITS_MIN) return undefined;
   if (spreadOf(timeouts) >= SPREAD_US) return undefined;
@@ -134,7 +136,10 @@ function findSplitVotes({ attempts, recentSplits, timeouts: all, name }: Scene):
   const what =
     `The votes split ${recentSplits.length} times. In term ${second.term}, ${name(first.server)} and ` +
     `${name(second.server)} timed out within ${ms(Math.max(1_000, gapUs))}, and each voted for itself` +
-    (isSteady ? ". Each server's timeout is the same every time" : "");
+    (isSteady ? ". Each server's timeout is the same every time" : "") +
+    (spreadOf(all) < SPREAD_US || isSteady
+      ? ""
+      : `. Candidates ran again after ${formatTimeouts(timeoutRangeOf(timeouts))}`);
   return { rule: "timeouts-differ", witness: second, what };
 }
 

@@ -42,13 +42,18 @@ const goalsSchema = list(
   GOALS_MAX,
 ).optional();
 
+const timeoutRangeSchema = z.object({ shortestMs: count, longestMs: count });
+
 const failoversSchema: z.ZodType<FailoverSample> = z.object({
   links: z.enum(["ordinary", "slow"]),
   limitMs: count,
   timesMs: list(count, FAILOVERS_MAX),
   splitVotes: count,
-  timers: z.object({ shortestMs: count, longestMs: count, heartbeatMs: count.optional() }).optional(),
+  splitRounds: count,
+  timers: timeoutRangeSchema.extend({ heartbeatMs: count.optional() }).optional(),
   followerWaitMs: count.optional(),
+  retries: timeoutRangeSchema.optional(),
+  isDrawnOnce: z.literal(true).optional(),
 });
 
 export const limitUseSchema = z.object({

@@ -16,9 +16,9 @@
  */
 import { medianOf } from "../../base/median";
 import { drawSimilarLuck, SIMILAR_PARTS } from "../sim/luck";
-import { readElectionTiming, summarizeTimers } from "../trace/election-timing";
 import type { NodeId, TraceEvent } from "../trace/event";
 import { countMisses, type FailoverSample } from "../trace/failover-sample";
+import { measureFailovers } from "../trace/measure-failovers";
 import { FAILOVER_MISSES_MAX, FAILOVERS_MIN, SETTLE_MS } from "./bounds";
 import type { ClusterEngine } from "./cluster";
 
@@ -145,19 +145,5 @@ export async function playFailovers(cluster: ClusterEngine, limitMs: number, cou
 export function sampleOf(cluster: ClusterEngine, events: readonly TraceEvent[]): FailoverSample | undefined {
   if (!playedIn.has(cluster)) return undefined;
   const { startsUs, similarTimesMs, ...played } = playedIn.get(cluster)!;
-  const timing = readElectionTiming(events);
-  const splitsAtUs = timing.splits.map(([{ fire }]) => fire.atUs);
-  const hasSplit = (startUs: number, i: number): boolean =>
-    splitsAtUs.some((atUs) => atUs >= startUs && atUs <= startUs + 1_000 * played.timesMs[i]);
-  const timers = summarizeTimers(timing);
-  const ofFollowers = summarizeTimers({
-    ...timing,
-    timeouts: timing.timeouts.filter(({ after }) => after === "heartbeat"),
-  });
-  return {
-    ...played,
-    splitVotes: startsUs.filter(hasSplit).length,
-    ...(timers && { timers }),
-    ...(ofFollowers && { followerWaitMs: ofFollowers.shortestMs }),
-  };
+  return { ...played, ...measureFailovers(events, startsUs, played.timesMs) };
 }

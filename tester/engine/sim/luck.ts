@@ -3,11 +3,12 @@
  * some runs supply one. Each series ends, and its values keep their random low bits. So a correct program still elects
  * a leader, and its ids still differ.
  *
- * Equal draws would fail correct programs that use one as a seed or an id. Servers under a service are never hasty.
+ * Equal draws would fail correct programs that use one as a seed or an id. For the same reason, `crypto` stays fair,
+ * except for a close draw of `randomInt` from a small range. Servers under a service are never hasty.
  * Only one server is hasty at a time, because two would split the vote in any program.
  */
 import type { Stream } from "./random";
-import type { Luck } from "./unlucky-draw";
+import { CLOSE_INTERVALS, type Luck } from "./unlucky-draw";
 
 export const FAIR: Readonly<Luck> = { draws: 0, low: 0, width: 1 };
 
@@ -19,9 +20,6 @@ export const HASTY: Readonly<Luck> = { draws: 200, low: 0, width: 1 / 64 };
 
 /** Each close draw may cost a correct program one split vote. */
 const CLOSE_DRAWS = 3;
-
-/** Timeouts from neighboring intervals drift apart by less than a message's delay in a hundred elections. */
-const CLOSE_INTERVALS = 2 ** 17;
 
 /** Returns each server's luck for almost equal first draws. No two share an interval, so seeds still differ. */
 export function drawCloseLuck(rng: Stream, servers: number): Luck[] {

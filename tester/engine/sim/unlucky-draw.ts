@@ -7,6 +7,16 @@ export interface Luck {
   width: number;
 }
 
+/** Timeouts from neighboring intervals drift apart by less than a message's delay in a hundred elections. */
+export const CLOSE_INTERVALS = 131_072;
+
+/** The key of a function on a realm's `crypto` that tells whether the next draw is one of the almost equal ones. */
+export const IS_CLOSE_DRAW = "raftlab.isCloseDraw";
+
+export function isCloseDraw({ draws, width }: Luck): boolean {
+  return draws > 0 && width === 1 / CLOSE_INTERVALS;
+}
+
 /** Turns a fair fraction in [0, 1) into the next value of the series. Returns undefined once that has ended. */
 export function takeUnlucky(luck: Luck, fair: number): number | undefined {
   if (luck.draws === 0) return undefined;

@@ -8,8 +8,8 @@
 import { getOrInsert } from "../../base/get-or-insert";
 import { medianOf } from "../../base/median";
 import type { EventOf, NodeId, TraceEvent } from "./event";
-import type { SeenTimers } from "./failover-sample";
-import { isTurn, splitIntoTurns, type Turn } from "./turns";
+import type { SeenTimers, TimeoutRange } from "./failover-sample";
+import { isTurn, splitIntoTurns, type Trigger, type Turn } from "./turns";
 
 /** A timer fires up to 1 ms late, and a heartbeat may take 1.5 ms longer than the one before. */
 export const JITTER_US = 3_000;
@@ -32,8 +32,11 @@ export interface Timeout {
 export interface Candidacy {
   server: NodeId;
   term: number;
-  /** The timer that began it. With PreVote, that was a round trip earlier. */
-  fire: EventOf<"fire">;
+  /**
+   * The timer that began it. With PreVote, that was a round trip earlier. In Go, it may be a message that woke the
+   * server just when that timer was due.
+   */
+  fire: Trigger;
   timeout: Timeout | undefined;
   /** Whether no request of this term had reached the server before. */
   isUnaware: boolean;
@@ -93,13 +96,16 @@ class TimingReader {
   private readonly nodes = new Map<NodeId, Node>();
   private readonly requests = new Map<number, Request>();
 
+  /** @param isRaft in Raft, only a candidate sends requests as it enters a new term */
+  constructor(private readonly isRaft: boolean) {}
+
   read(turn: Turn): void {
     const { server, trigger, effects } = turn;
     if (trigger.kind === "boot") this.nodes.delete(server);
     const node = getOrInsert(this.nodes, server, newNode);
     const { term, isLeader } = effects.filter((each) => each.kind === "state").at(-1) ?? node;
     const sends = effects.filter((each) => each.kind === "send");
-    const expiry = node.isLeader || sends.length === 0 ? undefined : this.expiryBehind(turn, node);
+    const expiry = node.isLeader || sends.length === 0 ? undefined : this.expiryBehind(turn, node, term);
     if (expiry !== undefined || term !== node.term || isLeader) node.wait = undefined;
     if (expiry !== undefined && term > node.term) {
       this.candidacies.push({ server, term, ...expiry, isUnaware: node.heardTerm < term });
@@ -115,10 +121,15 @@ class TimingReader {
   }
 
   /** Returns the timeout that made a server send: its turn's own, or the one behind the pre-vote that it has won. */
-  private expiryBehind({ server, trigger }: Turn, { wait, arms }: Node): Expiry | undefined {
-    if (trigger.kind === "return") return this.requests.get(trigger.call)?.expiry;
-    if (trigger.kind !== "fire") return undefined;
-    return { fire: trigger, timeout: wait && measureTimeout(server, wait, trigger, arms.get(trigger.timer)) };
+  private expiryBehind({ server, trigger }: Turn, { wait, arms, term }: Node, newTerm: number): Expiry | undefined {
+    if (trigger.kind === "fire")
+      return { fire: trigger, timeout: wait && measureTimeout(server, wait, trigger, arms.get(trigger.timer)) };
+    const ofPreVote = trigger.kind === "return" ? this.requests.get(trigger.call)?.expiry : undefined;
+    if (ofPreVote !== undefined) return ofPreVote;
+    // Go runs its due timers in whichever turn wakes it.
+    const isDue = ({ atUs, delayUs }: EventOf<"arm">): boolean => Math.abs(atUs + delayUs - trigger.atUs) <= JITTER_US;
+    const hasRun = this.isRaft && newTerm > term && "call" in trigger && [...arms.values()].some(isDue);
+    return hasRun ? { fire: trigger, timeout: undefined } : undefined;
   }
 
   private readTrigger(turn: Turn, node: Node): void {
@@ -204,8 +215,12 @@ function hasHastyServers(candidacies: readonly Candidacy[]): boolean {
   return gapsUs.filter((us) => us < HASTY_US).length > 1;
 }
 
+export function isRunOfRaft([run]: readonly TraceEvent[]): boolean {
+  return run?.kind === "run" && run.protocol === "raft";
+}
+
 export function readElectionTiming(events: readonly TraceEvent[]): ElectionTiming {
-  const reader = new TimingReader();
+  const reader = new TimingReader(isRunOfRaft(events));
   for (const item of splitIntoTurns(events)) if (isTurn(item)) reader.read(item);
   const heartbeatUs = heartbeatOf(reader);
   const isHasty = hasHastyServers(reader.candidacies);
@@ -228,16 +243,28 @@ export function readElectionTiming(events: readonly TraceEvent[]): ElectionTimin
   };
 }
 
+/**
+ * Returns how long candidates waited before they ran again. Only those waits decide whether the votes keep splitting,
+ * and they may differ from a follower's, as when a candidate first waits for its votes.
+ */
+export function retriesAmong(candidacies: readonly Candidacy[]): Timeout[] {
+  return candidacies.flatMap(({ timeout }) => (timeout?.after === "candidacy" ? timeout : []));
+}
+
+/** Needs at least one timeout. */
+export function timeoutRangeOf(timeouts: readonly Timeout[]): TimeoutRange {
+  const lengthsMs = timeouts.map(({ lengthUs }) => Math.round(lengthUs / 1_000)).sort((a, b) => a - b);
+  return { shortestMs: lengthsMs[0], longestMs: lengthsMs.at(-1)! };
+}
+
 /** Returns the range of the timeouts and the heartbeat interval, if the run showed a timeout. */
 export function summarizeTimers({
   timeouts,
   heartbeatUs,
 }: Pick<ElectionTiming, "timeouts" | "heartbeatUs">): SeenTimers | undefined {
   if (timeouts.length === 0) return undefined;
-  const lengthsMs = timeouts.map(({ lengthUs }) => Math.round(lengthUs / 1_000)).sort((a, b) => a - b);
   return {
-    shortestMs: lengthsMs[0],
-    longestMs: lengthsMs.at(-1)!,
+    ...timeoutRangeOf(timeouts),
     ...(heartbeatUs !== undefined && { heartbeatMs: Math.floor(heartbeatUs / 1_000) }),
   };
 }

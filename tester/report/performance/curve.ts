@@ -1,9 +1,8 @@
 /** The distribution of a program's failovers, in the short form that a student's folder and a grade store. */
 import * as z from "zod";
-import { sumBy } from "../../base/sum";
 import { medianOf } from "../../base/median";
 import { count } from "../../engine/trace/bounded";
-import { countMisses, type FailoverSample } from "../../engine/trace/failover-sample";
+import { countMisses, poolFailovers, type FailoverSample } from "../../engine/trace/failover-sample";
 
 /** A curve has a point for every 2 % of its failovers. */
 const STEPS = 50;
@@ -26,16 +25,15 @@ export const curveSchema = z.object({
 
 export type Curve = z.infer<typeof curveSchema>;
 
-function poolSamples(samples: readonly FailoverSample[]): Curve {
-  const sorted = samples.flatMap(({ timesMs }) => timesMs).sort((a, b) => a - b);
-  const [{ links, limitMs }] = samples;
-  const timers = samples.find((each) => each.timers)?.timers;
+function curveOf(sample: FailoverSample): Curve {
+  const { links, limitMs, timesMs, splitVotes, timers } = sample;
+  const sorted = timesMs.toSorted((a, b) => a - b);
   return {
     links,
     limitMs,
     failovers: sorted.length,
-    misses: sumBy(samples, countMisses),
-    splitVotes: sumBy(samples, ({ splitVotes }) => splitVotes),
+    misses: countMisses(sample),
+    splitVotes,
     medianMs: Math.round(medianOf(sorted)!),
     quantilesMs: Array.from(
       { length: STEPS + 1 },
@@ -47,8 +45,7 @@ function poolSamples(samples: readonly FailoverSample[]): Curve {
 
 /** Returns one curve for each kind of links on which these runs have played failovers. */
 export function curvesOf(runs: readonly { failovers?: FailoverSample | undefined }[]): Curve[] {
-  const samples = runs.flatMap(({ failovers }) => (failovers?.timesMs.length ? [failovers] : []));
-  return [...Map.groupBy(samples, ({ links }) => links).values()].map(poolSamples);
+  return poolFailovers(runs).map(curveOf);
 }
 
 /** Returns a program's timers. Ordinary links show them more exactly than slow ones. */

@@ -4,7 +4,7 @@
  */
 import { BLOCK_WORDS, drawBlock, KEY_WORDS } from "../../sim/chacha";
 import type { Entropy } from "../../sim/random";
-import { takeUnlucky } from "../../sim/unlucky-draw";
+import { IS_CLOSE_DRAW, isCloseDraw, takeUnlucky } from "../../sim/unlucky-draw";
 import { charCodeAt, ErrorBuiltin, install, put, realm, setHas, TypeErrorBuiltin } from "./builtins";
 import { BytesBuiltin, isView, byteRangeOf, typedArrayName } from "./views";
 import { node } from "./node";
@@ -87,5 +87,7 @@ function randomUUID(): string {
 
 export function installRandom(): void {
   Math.random = random;
-  install(realm, "crypto", { getRandomValues, randomUUID });
+  const crypto = { getRandomValues, randomUUID };
+  install(crypto, Symbol.for(IS_CLOSE_DRAW), () => isCloseDraw(node.luck));
+  install(realm, "crypto", crypto);
 }
