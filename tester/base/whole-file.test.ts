@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buildSync } from "esbuild";
@@ -33,6 +33,19 @@ withUlimit("a write that is cut short fails, and leaves the old file", () => {
   writeFileSync(join(folder, "grades.csv"), "old");
   expect(runWithSizeLimit(`writeWholeFile("grades.csv", "x".repeat(10_000))`)).toContain("code: 'EFBIG'");
   expect(contents()).toEqual({ "grades.csv": "old" });
+});
+
+withUlimit("Ctrl-C during a write ends the program", () => {
+  const program = `const fs = require("node:fs"), write = fs.writeFileSync;
+    fs.writeFileSync = (...args) => { process.kill(process.pid, "SIGINT"); write(...args); };
+    writeWholeFile("small", ""); setTimeout(() => console.error("still running"), 50);`;
+  expect(runWithSizeLimit(program)).toBe("");
+});
+
+withUlimit("a file keeps its permissions", () => {
+  writeWholeFile(join(folder, "salt"), "old", 0o600);
+  writeWholeFile(join(folder, "salt"), "new");
+  expect(statSync(join(folder, "salt")).mode & 0o777).toBe(0o600);
 });
 
 withUlimit("a later write over the limit is still an error, and no kill", () => {
