@@ -130,6 +130,9 @@ const INSTRUCTOR_COMMANDS = [
 /** The commands that run one submission. */
 const SUBMISSION_COMMANDS = ["test", "replay", "export", "link", "shrink", "fixed", "explore"];
 
+/** All commands that compile or run a submission in child processes. */
+const CONFINED_COMMANDS = [...SUBMISSION_COMMANDS, "rehearse", "search", "hint", "submit-check"];
+
 interface Instructors {
   addInstructors(raftlab: Command): void;
   replayInQuickJS(token: string, options: SubmissionOptions): Promise<number>;
@@ -138,13 +141,14 @@ interface Instructors {
 
 /** Adds the options that only instructors get, since a handout has no grades folder and no second JavaScript engine. */
 function addInstructorsOptions(raftlab: Command, instructors: () => Instructors): void {
+  for (const command of raftlab.commands.filter((each) => CONFINED_COMMANDS.includes(each.name())))
+    command.hook("preAction", () => load.gradedSandbox().confineGradedRun(command));
   for (const command of raftlab.commands.filter((each) => SUBMISSION_COMMANDS.includes(each.name()))) {
     command.option(
       "--grades <dir name...>",
       "use a graded submission: give the grades folder, then the name of a submission or a student",
     );
     command.hook("preAction", async () => {
-      load.gradedSandbox().confineGradedRun(command);
       if (command.opts<SubmissionOptions>().grades === undefined) return;
       await instructors().useGradedRun(command);
       load.scope().chooseScope(command.opts());

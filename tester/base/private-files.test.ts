@@ -1,9 +1,17 @@
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, renameSync, rmSync } from "node:fs";
+import { chmodSync, mkdtempSync, readFileSync, renameSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { testIf } from "../dev/skip.fixture";
 import { kitRoot } from "./kit-root";
-import { findPrivateFiles, keepOutOfGit, makePrivateFolder, PRIVATE_NAMES } from "./private-files";
+import {
+  checkIsOutsideHandouts,
+  findPrivateFiles,
+  keepOutOfGit,
+  makePrivateFolder,
+  PRIVATE_IN_COURSE,
+  PRIVATE_NAMES,
+} from "./private-files";
 import { writeWholeFile } from "./whole-file";
 
 let mockCourse: string | undefined;
@@ -51,7 +59,7 @@ test("a course that isn't a repository yet gets the missing lines once", () => {
   write({ ".gitignore": "grades/", "lab2/ada/raft.ts": "", "class/ada/raft.ts": "", "unused.csv": "" });
   write({ "part-1/grading.json": "" });
   for (const path of ["lab2", "lab2", "class", "."]) keepOutOfGit(join(root, path));
-  expect(ignoreFile()).toBe([...PRIVATE_NAMES, "/lab2", "/part-1\n"].join("\n"));
+  expect(ignoreFile()).toBe([...PRIVATE_IN_COURSE, "/lab2", "/part-1\n"].join("\n"));
   git("init", "-q");
   expect(takenByGit()).toEqual([".gitignore"]);
 });
@@ -62,7 +70,34 @@ test("what the user tracks, or names with !, stays in git", () => {
   git("init", "-q");
   git("add", "lab2/ada");
   for (const path of ["lab2", "roster.csv"]) keepOutOfGit(join(root, path));
-  expect(takenByGit()).toEqual([".gitignore", "lab2/bob/raft.ts", "roster.csv"]);
+  expect(takenByGit()).toEqual([".gitignore", "roster.csv"]);
+  expect(git("ls-files")).toBe("lab2/ada/raft.ts\n");
+});
+
+test("git takes no table of a course, except a lab's that no command has read", () => {
+  mockCourse = root;
+  write({ "admin/roster.csv": "", "a/b/late.xlsx": "", "labs/2a/times.csv": "", "labs/2a/students.csv": "" });
+  git("init", "-q");
+  keepOutOfGit(join(root, "labs/2a/students.csv"));
+  expect(takenByGit()).toEqual([".gitignore", "labs/2a/times.csv"]);
+});
+
+testIf(process.platform !== "win32", "it needs modes")("other users lose access, unless their group shares it", () => {
+  mockCourse = root;
+  write({ "class/ada/raft.ts": "", "shared/grades.csv": "" });
+  chmodSync(join(root, "shared"), 0o2775);
+  keepOutOfGit(join(root, "class"));
+  for (const name of ["out", "shared"]) makePrivateFolder(join(root, name));
+  const modes = ["class", "out", "shared"].map((name) => statSync(join(root, name)).mode & 0o777);
+  expect(modes).toEqual([0o700, 0o700, 0o770]);
+});
+
+test("a course can't lie in a handout, unless it is a repository of its own", () => {
+  write({ "tester/package/install.cjs": "", "a/course/salt.fingerprint": "" });
+  expect(findPrivateFiles(root)).toEqual(["a/course"]);
+  expect(() => checkIsOutsideHandouts(join(root, "a/course"))).toThrow("students get that folder");
+  git("init", "-q", "a/course");
+  expect(() => checkIsOutsideHandouts(join(root, "a/course"))).not.toThrow();
 });
 
 test("private files are found by their names, and private folders by their contents", () => {

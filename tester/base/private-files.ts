@@ -1,18 +1,21 @@
 /**
- * Keeps the students' data and the course's secrets out of git, whatever they are called and wherever they are. A
- * command calls one of these functions for each private path that it reads or writes, before it writes there.
+ * Keeps the students' data and the course's secrets out of git and from other users, whatever they are called and
+ * wherever they are. A command calls one of these functions for each private path that it reads or writes, before it
+ * writes there.
  *
- * Nothing here overrides a choice: a path that git tracks stays tracked, and so does one that a `!` line names.
+ * Nothing here overrides a choice: a file that git tracks stays tracked, and so does one that a `!` line names.
  */
 import { spawnSync } from "node:child_process";
 import { appendFileSync, existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
+import { closeToOthers } from "./close-to-others";
 import { isFile, isFolder, listFolder } from "./disk";
-import { courseFolder, projectRoot } from "./kit-root";
+import { courseFolder, HANDOUT_PACKAGE, kitRoot, projectRoot, SETTINGS_FILE } from "./kit-root";
 import { ignoreMachineErrors } from "./machine-error";
 import { makeFolder } from "./make-folder";
 import { BUILT } from "./outputs";
 import { isWithin, realPath } from "./real-path";
+import { UsageError } from "./usage-error";
 import { writeWholeFile } from "./whole-file";
 
 const IGNORE_FILE = ".gitignore";
@@ -35,13 +38,22 @@ export const PRIVATE_NAMES: readonly string[] = [
   "/.env",
 ];
 
+const TABLES = ["csv", "tsv", "xlsx", "ods"];
+
+/** A table in labs/ is part of a lab, unless a command reads it as one about students. */
+const LAB_TABLES = TABLES.map((ending) => `!/labs/**/*.${ending}`);
+
+/** A course's .gitignore lines, which also cover the tables in its subfolders. */
+export const PRIVATE_IN_COURSE: readonly string[] = [
+  ...PRIVATE_NAMES,
+  ...TABLES.map((ending) => `/*/**/*.${ending}`),
+  ...LAB_TABLES,
+];
+
 const IGNORE_ALL = "# raftlab keeps this folder out of git, because it is private.\n*\n";
 
-/** A file that is committed only so that its folder exists in every copy of the repository. */
-const PLACEHOLDER = /^(\.gitkeep|\.keep|readme(\.\w+)?)$/i;
-
-/** The files that identify a graded folder and a download, also without a .gitignore. */
-const PRIVATE_MARKERS = ["grading.json", "grades.json", "raftlab-download.json"];
+/** The files that identify a graded folder, a download and a course, also without a .gitignore. */
+const PRIVATE_MARKERS = ["grading.json", "grades.json", "raftlab-download.json", "salt.fingerprint"];
 
 /**
  * Creates a folder for private output, if it doesn't exist. The folder gets its own .gitignore, so it stays out of git
@@ -51,20 +63,36 @@ export function makePrivateFolder(folder: string): void {
   if (![IGNORE_FILE, ".git"].some((name) => existsSync(join(folder, name))))
     writeWholeFile(join(folder, IGNORE_FILE), IGNORE_ALL);
   keepOutOfGit(folder);
+  closeToOthers(folder);
+}
+
+/** Closes a result to other users, except in a platform's grader, which has no settings file: another user reads it. */
+export function closeResultFile(file: string): void {
+  if (existsSync(join(kitRoot(), SETTINGS_FILE))) closeToOthers(file);
+}
+
+/** @throws UsageError if the course lies in a handout, whose repository would take its hidden tests */
+export function checkIsOutsideHandouts(course: string): void {
+  const handout = findAbove(dirname(realPath(course)), `${HANDOUT_PACKAGE}/install.cjs`);
+  if (handout !== undefined && !existsSync(join(course, ".git")))
+    throw new UsageError(
+      `A course can't be inside ${handout}, because students get that folder, and would get its hidden tests. Put the course beside it.`,
+    );
 }
 
 /**
  * Keeps a file, or a folder of the user's, out of git. A course lists it in its .gitignore. Any other repository lists
- * it in .git/info/exclude, because the .gitignore of a clone or a handout goes to students.
+ * it in .git/info/exclude, because the .gitignore of a clone or a handout goes to students. In a course, the path is
+ * also closed to other users.
  */
 export function keepOutOfGit(path: string): void {
   // The path may be a pipe, and a read-only repository can't be committed to.
   ignoreMachineErrors(() => {
     const real = realPath(path);
-    if (isWithin(real, projectRoot())) return;
+    if (isWithin(real, projectRoot()) || isWithin(join(projectRoot(), "starter"), real)) return;
     const course = courseFolder();
     if (course !== undefined && isWithin(course, real)) ignoreInCourse(realPath(course), real);
-    const repository = findRepository(dirname(real));
+    const repository = findAbove(dirname(real), ".git");
     if (repository === undefined || !isExposed(repository, real)) return;
     const excludeFile = git(repository, "rev-parse", "--git-path", "info/exclude").output;
     addLines(resolve(repository, excludeFile), [patternFor(repository, real)]);
@@ -81,8 +109,12 @@ function findPrivateFolders(root: string, path: string): string[] {
   const folder = join(root, path);
   if (!existsSync(folder) || [".git", "node_modules", BUILT].includes(basename(path))) return [];
   const isMarked = PRIVATE_MARKERS.some((name) => isFile(join(folder, name)));
-  if (isMarked || ignoresItself(folder)) return [path || "."];
-  return readdirSync(folder, { withFileTypes: true })
+  if (isMarked || ignoresItself(folder) || isSameCourse(folder)) return [path || "."];
+  return findInSubfolders(root, path);
+}
+
+function findInSubfolders(root: string, path: string): string[] {
+  return readdirSync(join(root, path), { withFileTypes: true })
     .filter((entry) => entry.isDirectory())
     .flatMap(({ name }) => findPrivateFolders(root, path === "" ? name : `${path}/${name}`));
 }
@@ -96,6 +128,10 @@ function hasPrivateName(folder: string, name: string): boolean {
   });
 }
 
+function isSameCourse(folder: string): boolean {
+  return existsSync(join(folder, SETTINGS_FILE)) && realPath(folder) === realPath(projectRoot());
+}
+
 function ignoresItself(folder: string): boolean {
   return readIfFile(join(folder, IGNORE_FILE)) === IGNORE_ALL;
 }
@@ -103,9 +139,10 @@ function ignoresItself(folder: string): boolean {
 /** Adds a path to the course's .gitignore. If that lacks the usual names, also adds the folders that are there. */
 function ignoreInCourse(course: string, path: string): void {
   const file = join(course, IGNORE_FILE);
-  const isIncomplete = addLines(file, PRIVATE_NAMES);
-  const present = isIncomplete ? findPrivateFolders(course, "").map((each) => join(course, each)) : [];
-  const repository = findRepository(course);
+  closeToOthers(path);
+  const isIncomplete = addLines(file, PRIVATE_IN_COURSE);
+  const present = isIncomplete ? findInSubfolders(course, "").map((each) => join(course, each)) : [];
+  const repository = findAbove(course, ".git");
   for (const each of [path, ...present]) {
     const [top] = relative(course, each).split(sep);
     if (top === "" || hasPrivateName(course, top) || ignoresItself(each)) continue;
@@ -122,8 +159,8 @@ function patternFor(root: string, path: string): string {
 /** Appends the lines that the file lacks, and returns whether there were any. */
 function addLines(file: string, lines: readonly string[]): boolean {
   const text = readIfFile(file);
-  const present = text.split(/\r?\n/).map((line) => line.replace(/^!/, ""));
-  const missing = lines.filter((line) => !present.includes(line));
+  const present = text.split(/\r?\n/);
+  const missing = lines.filter((line) => !present.includes(line) && !present.includes(`!${line}`));
   if (missing.length === 0) return false;
   makeFolder(dirname(file));
   appendFileSync(file, `${/[^\n]$/.test(text) ? "\n" : ""}${missing.join("\n")}\n`);
@@ -134,19 +171,22 @@ function readIfFile(file: string): string {
   return isFile(file) ? readFileSync(file, "utf8") : "";
 }
 
-function findRepository(folder: string): string | undefined {
-  if (existsSync(join(folder, ".git"))) return folder;
-  return dirname(folder) === folder ? undefined : findRepository(dirname(folder));
+/** Returns the nearest folder, from this one upward, that has this path. */
+function findAbove(folder: string, path: string): string | undefined {
+  if (existsSync(join(folder, path))) return folder;
+  return dirname(folder) === folder ? undefined : findAbove(dirname(folder), path);
 }
 
-/** Whether git neither ignores the path nor tracks anything in it, apart from a placeholder. */
+/** Whether git doesn't ignore the path, and the user hasn't chosen to commit it, by a `!` line or by tracking all. */
 function isExposed(repository: string, path: string): boolean {
   if (ignoresItself(path)) return false;
   const inside = relative(repository, path);
   // With --verbose, the exit code is 1 only if no line matches, not even one with `!`.
-  if (git(repository, "check-ignore", "--verbose", "--no-index", "--", `./${inside}`).code !== 1) return false;
-  const tracked = git(repository, "--literal-pathspecs", "ls-files", "-z", "--", inside).output.split("\0");
-  return tracked.every((file) => file === "" || PLACEHOLDER.test(relative(inside, file)));
+  const match = git(repository, "check-ignore", "--verbose", "--no-index", "--", `./${inside}`);
+  if (match.code !== 1 && !LAB_TABLES.some((line) => match.output.includes(`:${line}\t`))) return false;
+  const list = (...options: string[]): string =>
+    git(repository, "--literal-pathspecs", "ls-files", ...options, "--", inside).output;
+  return list("--cached") === "" || list("--others", "--exclude-standard", "--directory") !== "";
 }
 
 function git(cwd: string, ...args: string[]): { code: number | null; output: string } {

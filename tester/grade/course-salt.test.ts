@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { findOrCreateSalt, requireSalt } from "./course-salt";
+import { findOrCreateSalt, giveSaltTo, requireSalt, saveSalt } from "./course-salt";
 import { filesIn, folderWith, put } from "./folder/files.fixture";
 import { chooseSalt } from "./folder/folder-salt";
 import type { TypedOptions } from "./folder/saved-options";
@@ -29,13 +29,36 @@ beforeEach(() => {
   mockRoot = folderWith();
   mockIsCourse = true;
   delete process.env.RAFTLAB_SALT;
+  process.env.XDG_DATA_HOME = folderWith();
 });
 
+function savedSalt(): string {
+  saveSalt();
+  return courseSalt()!;
+}
+
 describe("a course", () => {
-  test("creates its salt once, in a read-only file that git ignores, and records only its fingerprint", () => {
-    const salt = courseSalt()!;
+  test("that has no salt says what to type, and creates none", () => {
+    expect(courseSalt).toThrow("run npx raftlab salt --save");
+    expect(filesIn(mockRoot)).toEqual({});
+  });
+
+  test("gets its salt back after git has cleaned it away", () => {
+    expect(giveSaltTo(mockRoot)).toEqual(["salt.txt", "salt.fingerprint"]);
+    const saved = readFileSync(saltFile(), "utf8");
+    rmSync(saltFile());
+    expect([`${courseSalt()}\n`, readFileSync(saltFile(), "utf8")]).toEqual([saved, saved]);
+  });
+
+  test("begins with the salt that its folder already has", () => {
+    put(mockRoot, { "salt.txt": OURS });
+    expect([giveSaltTo(mockRoot), courseSalt()]).toEqual([["salt.fingerprint"], OURS]);
+  });
+
+  test("saves its salt once, in a read-only file that git ignores, and records only its fingerprint", () => {
+    const salt = savedSalt();
     const { "salt.txt": saved, ...others } = filesIn(mockRoot);
-    expect([isSalt(salt), courseSalt(), saved]).toEqual([true, salt, `${salt}\n`]);
+    expect([isSalt(salt), savedSalt(), saved]).toEqual([true, salt, `${salt}\n`]);
     expect(statSync(saltFile()).mode & 0o222).toBe(0);
     expect(others[".gitignore"]).toContain("\nsalt.txt*\n");
     expect(others["salt.fingerprint"]).toContain(fingerprintOfSalt(salt));
@@ -48,8 +71,9 @@ describe("a course", () => {
   });
 
   test("stops in a copy that lacks the salt or has another, and creates none", () => {
-    const salt = courseSalt();
+    const salt = savedSalt();
     rmSync(saltFile());
+    process.env.XDG_DATA_HOME = folderWith();
     expect(courseSalt).toThrow(/lacks its secret salt.*Copy salt.txt from the course on /);
     expect(existsSync(saltFile())).toBe(false);
     put(mockRoot, { "salt.txt": OTHER });
@@ -87,7 +111,7 @@ test("a clone creates a salt too, but records nothing that git would take", () =
 
 test.each([true, false])("a copied salt.txt becomes read-only when it is used (in a course: %s)", (isCourse) => {
   mockIsCourse = isCourse;
-  const salt = courseSalt()!;
+  const salt = savedSalt();
   rmSync(saltFile());
   writeFileSync(saltFile(), salt);
   expect([courseSalt(), statSync(saltFile()).mode & 0o222]).toEqual([salt, 0]);
@@ -98,7 +122,7 @@ test("a command for many machines uses the course's salt, but never creates one"
   const fresh = { folder: "out", before: undefined, memory: undefined };
   expect(() => chooseSalt({ shard: { number: 1, of: 2 } }, fresh, noListener)).toThrow("A shard never creates");
   expect(filesIn(mockRoot)).toEqual({});
-  expect(courseSalt()).toBe(requireSalt(undefined, "grade-one"));
+  expect(savedSalt()).toBe(requireSalt(undefined, "grade-one"));
 });
 
 describe("a graded folder, in a course with a salt", () => {

@@ -5,14 +5,15 @@
  *
  * The files are found from the kit's location. In the current folder, a submission could bring its own salt.
  *
- * The first grading creates the salt, not `init`, so that a salt.txt that the instructor brings never competes with
- * ours. `RAFTLAB_SALT` must match the course's fingerprint, because a shell may still export last term's. `--salt`
- * needn't, as it is typed. The kit's own suites set `RAFTLAB_SALT=none`, so that they are repeatable and leave no salt
- * in the checkout.
+ * Only `init` and `salt --save` create a course's salt. If a grading did, two copies of a new course would each get
+ * their own. A clone has no `init`, so its first grading does. `RAFTLAB_SALT` must match the course's fingerprint,
+ * because a shell may still export last term's. `--salt` needn't, as it is typed. The kit's own suites set
+ * `RAFTLAB_SALT=none`, so that they are repeatable and leave no salt in the checkout.
  */
 import { chmodSync, existsSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
+import { closeToOthers } from "../base/close-to-others";
 import { courseFolder, projectRoot } from "../base/kit-root";
 import { ignoreMachineErrors, systemCode } from "../base/machine-error";
 import { decodeTextFile, readFileUpTo, type STANDARD_INPUT } from "../base/platform/text-file";
@@ -21,6 +22,7 @@ import { UsageError } from "../base/usage-error";
 import { writeWholeFile } from "../base/whole-file";
 import type { Listener } from "./listener";
 import { fingerprintOfSalt, newSalt } from "./salt";
+import { findSpareCopy, keepSpareCopy } from "./salt-store";
 
 /** In place of a salt, this word requests the public seeds. */
 export const NO_SALT = "none";
@@ -40,8 +42,8 @@ export interface Salt {
   source: string;
 }
 
-export function saltFile(): string {
-  return join(projectRoot(), SALT_FILE);
+export function saltFile(root = projectRoot()): string {
+  return join(root, SALT_FILE);
 }
 
 /** Reads a salt from a file or from standard input. @throws UsageError */
@@ -60,14 +62,25 @@ function saltFrom(source: string, text: string): Salt {
 export function findSalt(typed?: string): Salt | undefined {
   if (typed !== undefined) return saltFrom("--salt", typed);
   if (process.env.RAFTLAB_SALT !== undefined) return saltFrom("RAFTLAB_SALT", process.env.RAFTLAB_SALT);
-  if (!existsSync(saltFile())) return undefined;
+  if (!existsSync(saltFile())) return restoreSalt();
   const text = readSalt(saltFile());
   protectSaltFile();
   return { text, source: saltFile() };
 }
 
-/** Makes a salt.txt read-only that somebody has copied or written by hand. Whoever could read it still can. */
+/** Puts back a salt.txt that has been deleted, if the user has a spare copy of the recorded salt. */
+function restoreSalt(): Salt | undefined {
+  const recorded = readRecord();
+  const text = recorded && findSpareCopy(recorded.fingerprint);
+  if (text === undefined) return undefined;
+  keepOutOfGit(saltFile());
+  ignoreMachineErrors(() => writeWholeFile(saltFile(), `${text}\n`, READ_ONLY));
+  return { text, source: saltFile() };
+}
+
+/** Makes a salt.txt read-only and private that somebody has copied or written by hand. */
 export function protectSaltFile(): void {
+  closeToOthers(saltFile());
   ignoreMachineErrors(() => {
     const { mode, size } = statSync(saltFile());
     if (size > 0 && (mode & WRITABLE) !== 0) chmodSync(saltFile(), mode & ~WRITABLE);
@@ -75,13 +88,36 @@ export function protectSaltFile(): void {
 }
 
 /**
- * Returns the salt for new work, or undefined for the public seeds. Unless one was typed, it is the course's, which is
- * created if the course has never had one.
+ * Returns the salt for new work, or undefined for the public seeds. Unless one was typed, it is the course's. Only a
+ * clone gets one here.
  *
  * @throws UsageError if the course's salt is missing, or if another one was found
  */
 export function findOrCreateSalt(typed: string | undefined, listener: Listener): string | undefined {
-  return findCourseSalt(typed, () => createSalt(listener));
+  return findCourseSalt(typed, () => {
+    if (courseFolder() !== undefined)
+      throw new UsageError(
+        `This course has no salt, the secret behind its hidden seeds. If a colleague's copy has a ${SALT_FILE}, copy that here. Otherwise, run npx raftlab salt --save, and commit ${RECORD_FILE}.`,
+      );
+    const created = createSalt();
+    listener.note(
+      `Created ${created.source}, the secret behind the hidden seeds. Keep a copy, because git leaves it out.`,
+    );
+    return created;
+  });
+}
+
+/** Gives the course its salt, unless it has one. @throws UsageError */
+export function saveSalt(): void {
+  findCourseSalt(undefined, createSalt);
+}
+
+/** Gives a new course its salt, or records the one that its folder has. Returns the new files. @throws UsageError */
+export function giveSaltTo(course: string): string[] {
+  if (existsSync(join(course, RECORD_FILE))) return [];
+  const isBrought = existsSync(saltFile(course));
+  writeRecord(course, createSalt(course).text);
+  return isBrought ? [RECORD_FILE] : [SALT_FILE, RECORD_FILE];
 }
 
 /** Like {@link findOrCreateSalt}, for a command that runs on many machines, each of which would create another salt. */
@@ -100,11 +136,11 @@ function findCourseSalt(typed: string | undefined, onNone: () => Salt): string |
   const found = findSalt();
   if (found === undefined && recorded !== undefined)
     throw new UsageError(
-      `This copy of the course lacks its secret salt, which git leaves out. Copy ${SALT_FILE} from the course on ${recorded.machine} to ${saltFile()}, or set RAFTLAB_SALT. If it is lost, delete ${RECORD_FILE} to get a new one.`,
+      `This copy of the course lacks its secret salt, which git leaves out. Copy ${SALT_FILE} from the course on ${recorded.machine} to ${saltFile()}, or set RAFTLAB_SALT. If it is lost, delete ${RECORD_FILE}, and run npx raftlab salt --save.`,
     );
   const { text, source } = found ?? onNone();
   if (text === undefined) return undefined;
-  const { fingerprint, machine } = recorded ?? adoptSalt(text) ?? {};
+  const { fingerprint, machine } = adoptSalt(text) ?? {};
   if (fingerprint === undefined || fingerprint === fingerprintOfSalt(text)) return text;
   const advice = source === saltFile() ? "Restore" : "Unset the variable, or set it to";
   throw new UsageError(
@@ -113,12 +149,11 @@ function findCourseSalt(typed: string | undefined, onNone: () => Salt): string |
 }
 
 /** Creates salt.txt, unless another command has just done so. @throws UsageError if the folder can't be written */
-function createSalt(listener: Listener): Salt {
-  const file = saltFile();
+function createSalt(root = projectRoot()): Salt & { text: string } {
+  const file = saltFile(root);
   keepOutOfGit(file);
   try {
     writeFileSync(file, `${newSalt()}\n`, { flag: "wx", mode: READ_ONLY, flush: true });
-    listener.note(`Created ${file}, the secret behind the hidden seeds. Keep a copy, because git leaves it out.`);
   } catch (error) {
     const code = systemCode(error);
     if (code === undefined) throw error;
@@ -155,15 +190,26 @@ function readRecord(): SaltRecord | undefined {
  * outside a course.
  */
 export function adoptSalt(used: string): SaltRecord | undefined {
-  if (courseFolder() === undefined) return undefined;
-  const file = join(projectRoot(), RECORD_FILE);
-  if (existsSync(file)) return readRecord();
-  const salt = existsSync(saltFile()) ? readSalt(saltFile()) : used;
+  const course = courseFolder();
+  if (course === undefined) return undefined;
+  const recorded = readRecord();
+  if (recorded === undefined) {
+    keepOutOfGit(saltFile());
+    return writeRecord(course, existsSync(saltFile()) ? readSalt(saltFile()) : used);
+  }
+  if (existsSync(saltFile()) && fingerprintOfSalt(used) === recorded.fingerprint)
+    keepSpareCopy(used, recorded.fingerprint);
+  return recorded;
+}
+
+/** A salt that comes only from the environment, as in CI, is written nowhere. */
+function writeRecord(course: string, salt: string): SaltRecord {
   const record = { fingerprint: fingerprintOfSalt(salt), machine: hostname() || "unknown" };
   const comment = `# Identifies the salt in ${SALT_FILE} without revealing it. Commit this file.`;
-  keepOutOfGit(saltFile());
-  ignoreMachineErrors(() => chmodSync(saltFile(), READ_ONLY));
+  if (existsSync(saltFile(course))) keepSpareCopy(salt, record.fingerprint);
   // A course on a read-only disk can still grade.
-  ignoreMachineErrors(() => writeWholeFile(file, `${comment}\n${record.fingerprint} ${record.machine}\n`));
+  ignoreMachineErrors(() => chmodSync(saltFile(course), READ_ONLY));
+  const text = `${comment}\n${record.fingerprint} ${record.machine}\n`;
+  ignoreMachineErrors(() => writeWholeFile(join(course, RECORD_FILE), text));
   return record;
 }

@@ -1,7 +1,7 @@
 /** Generates the files that `raftlab init` writes into a new course's folder. */
 import { resolve } from "node:path";
 import { BUILT } from "../../base/outputs";
-import { PRIVATE_NAMES } from "../../base/private-files";
+import { PRIVATE_IN_COURSE } from "../../base/private-files";
 import { formatJsonFile } from "../../base/text/json";
 import { readText } from "../../base/read-text";
 import { SETTINGS_FILE } from "../../base/kit-root";
@@ -67,7 +67,7 @@ export function generateCourseFiles(kit: string, spec: string, scope: Scope = "a
   return new Map([
     ["package.json", formatJsonFile(manifest)],
     ["tsconfig.json", formatJsonFile(TSCONFIG)],
-    [".gitignore", `node_modules/\n${BUILT}/\n${PRIVATE_NAMES.join("\n")}\n`],
+    [".gitignore", `node_modules/\n${BUILT}/\n${PRIVATE_IN_COURSE.join("\n")}\n`],
     [".npmrc", NO_FETCH + (isUrl(spec) ? ALLOW_URLS : "")],
     ...versionFiles(kit),
     ...Object.entries(TEMPLATES).map(([path, name]): [string, string] => [path, readTemplate(name)]),

@@ -1,8 +1,11 @@
-import { readFileSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { strFromU8, unzipSync } from "fflate";
 import { inScratchFolder } from "../../base/platform/scratch-folder";
+import { confirm } from "../confirm";
 import { bundle } from "./bundle";
+
+jest.mock("../confirm");
 
 beforeAll(() => jest.spyOn(process.stdout, "write").mockReturnValue(true));
 afterAll(() => jest.restoreAllMocks());
@@ -20,6 +23,19 @@ test("the grader in a bundle uses the chosen sandbox and memory limit", async ()
   const options = await graderOptions("gradescope", { sandbox: "strict", memory: "2048" });
   expect(options.match(/--(sandbox|memory) \S+/g)).toEqual(["--sandbox strict", "--memory 2048"]);
 });
+
+test("a bundle with other options is replaced only with consent, and only its owner can read it", () =>
+  inScratchFolder(async (folder) => {
+    const zip = join(folder, "grader.zip");
+    const write = (more: object) => bundle("gradescope", zip, { labs: "2a", timeout: "540", sandbox: "auto", ...more });
+    await write({ memory: "600" });
+    const first = readFileSync(zip);
+    jest.mocked(confirm).mockResolvedValue(false);
+    await expect(write({})).rejects.toThrow("stays as it was");
+    expect(readFileSync(zip).equals(first)).toBe(true);
+    await write({ yes: true });
+    expect([readFileSync(zip).equals(first), statSync(zip).mode & 0o077]).toEqual([false, 0]);
+  }));
 
 test.each(["gradescope", "classroom50", "prairielearn"])(
   "invalid limits are rejected before they reach %s",

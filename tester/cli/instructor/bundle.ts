@@ -3,14 +3,15 @@
  * writes the grading rules into the bundle as arguments of `raftlab grade-one`, and warns about rules that the platform
  * can't apply.
  */
-import { chmodSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { counted } from "../../base/text/counted";
 import { isFile } from "../../base/disk";
 import { kitRoot } from "../../base/kit-root";
-import { ignoreMachineErrors } from "../../base/machine-error";
 import { keepOutOfGit } from "../../base/private-files";
 import { line, shown, shownLine } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
+import { writeUserPath } from "../../base/user-path";
+import { writeWholeFile } from "../../base/whole-file";
 import { BUNDLED_NODE } from "../../build/gradescope/node";
 import { buildClassroom50Files } from "../../build/classroom50/bundle";
 import { droppedOptions, isBundle } from "../../build/earlier-bundle";
@@ -26,13 +27,13 @@ import { reportList } from "../../grade/listener";
 import { findOrCreateSalt, NO_SALT } from "../../grade/course-salt";
 import { buildPlanFromOptions, loadSubstituteReplica, noteUnusedCredit } from "../../grade/class/plan-options";
 import { testsOf } from "../../grade/result";
-import { writeUserFile } from "../../grade/class/result-files";
 import type { GradingPlan, LabPlan } from "../../grade/plan";
 import { parseTimeoutSeconds, parseRules } from "./grade/options";
 import { fullName, labsIn } from "../../course/choose-tests";
 import { scenariosOf } from "../../course/registry";
 import { languageOfFiles, type ByLanguage } from "../../submission/languages";
 import { LANGUAGES } from "../../submission/language-list";
+import { confirm } from "../confirm";
 import { say } from "../say";
 import { printer } from "./grade/printer";
 
@@ -104,6 +105,7 @@ interface NonRuleOptions extends ByLanguage<string> {
   timeout: string;
   sandbox: string;
   memory?: string;
+  yes?: boolean;
 }
 
 export async function bundle(platform: string, zip: string, rawOptions: RawBundleOptions): Promise<number> {
@@ -136,7 +138,7 @@ async function bundleForPrairieLearn(zip: string, options: BundleFlags): Promise
     ...buildGraderArgs(options, PLATFORMS.prairielearn),
     ...(options.showHiddenRuns ? ["--show-hidden-runs"] : []),
   ];
-  writeBundle(zip, createZip(await buildPrairieLearnFiles(buildRelease(kitRoot(), labs), args)));
+  await writeBundle(zip, createZip(await buildPrairieLearnFiles(buildRelease(kitRoot(), labs), args)), options);
   say(line`${shownLine(zip)}: labs ${shown(labs.join(", "))}, with no hidden seeds.`);
   say(PUBLIC_SEEDS);
   say(line`Unzip it, run docker build in image/, and publish the image on Docker Hub.`);
@@ -145,19 +147,26 @@ async function bundleForPrairieLearn(zip: string, options: BundleFlags): Promise
   return EXIT.pass;
 }
 
-/** Writes the zip. If it replaces an earlier bundle, warns about that bundle's options that the new one lacks. */
-function writeBundle(zip: string, bytes: Uint8Array): void {
+/**
+ * Writes the zip, which only its owner can read: it may hold the salt and hidden tests. It asks before it replaces a
+ * bundle whose options the new one lacks.
+ *
+ * @throws UsageError
+ */
+async function writeBundle(zip: string, bytes: Uint8Array, { yes }: BundleFlags): Promise<void> {
   const earlier = isFile(zip) ? readFileSync(zip) : Buffer.alloc(0);
   if (earlier.length > 0 && !isBundle(earlier))
     throw new UsageError(`${zip} exists, and isn't a bundle. Choose another name, or move that file.`);
   const dropped = droppedOptions(earlier, bytes);
-  keepOutOfGit(zip);
-  writeUserFile(zip, bytes);
   reportList(
     printer.note,
     "Grades may change, because the new bundle doesn't keep these options of the old one",
     dropped.join(", "),
   );
+  if (dropped.length > 0 && !yes && !(await confirm(`Replace ${zip}?`)))
+    throw new UsageError(`${zip} stays as it was. Repeat its options, answer yes, or add --yes.`);
+  keepOutOfGit(zip);
+  writeUserPath(zip, () => writeWholeFile(zip, bytes, 0o600));
 }
 
 async function bundleForClassroom50(zip: string, options: BundleFlags): Promise<number> {
@@ -169,7 +178,7 @@ async function bundleForClassroom50(zip: string, options: BundleFlags): Promise<
   const hidden = testsOf(plan).filter(({ isHidden }) => isHidden).length;
   const publicOptions = hidden > 0 ? { ...options, labs: plan.labs.flatMap(publicTestNames) } : options;
   const args = buildGraderArgs(publicOptions, PLATFORMS.classroom50);
-  writeBundle(zip, createZip(await buildClassroom50Files(buildRelease(kitRoot(), labs), args)));
+  await writeBundle(zip, createZip(await buildClassroom50Files(buildRelease(kitRoot(), labs), args)), options);
   say(line`${shownLine(zip)}: labs ${shown(labs.join(", "))}, with no hidden seeds or hidden tests.`);
   say(PUBLIC_SEEDS);
   if (hidden > 0) say(line`Left out: ${counted(hidden, "hidden test")}, so scores differ from those of raftlab grade.`);
@@ -188,7 +197,7 @@ function publicTestNames({ lab, tests }: LabPlan): string[] {
   return isWhole ? [lab] : publicTests.map(fullName);
 }
 
-function bundleForGradescope(zip: string, options: BundleFlags): number {
+async function bundleForGradescope(zip: string, options: BundleFlags): Promise<number> {
   const salt = findOrCreateSalt(options.salt, printer);
   const plan = buildPlanFromOptions({ ...options, salt }, printer);
   const hasHiddenTests = testsOf(plan).some(({ isHidden }) => isHidden);
@@ -201,9 +210,7 @@ function bundleForGradescope(zip: string, options: BundleFlags): number {
       `--replica names a Raft written in ${language.name}, so the bundle needs --${language.id}, too.`,
     );
   const bytes = buildGradescopeBundle(kitRoot(), { args, salt, compilers: options, replica });
-  writeBundle(zip, bytes);
-  // Other users of this machine must not read the salt.
-  if (salt !== undefined && isFile(zip)) ignoreMachineErrors(() => chmodSync(zip, 0o600));
+  await writeBundle(zip, bytes, options);
   const hidden = line`${salt === undefined ? "" : ", with hidden seeds"}${hasHiddenTests ? ", with hidden tests" : ""}`;
   const size = Math.round(bytes.length / 1_024);
   say(

@@ -1,14 +1,17 @@
 /** `raftlab init DIR`: creates a course, which is a folder that depends on raftlab. */
-import { appendFileSync, existsSync, lstatSync, writeFileSync } from "node:fs";
-import { dirname, join, resolve, sep } from "node:path";
+import { appendFileSync, existsSync, lstatSync } from "node:fs";
+import { join, resolve, sep } from "node:path";
+import { closeToOthers } from "../../base/close-to-others";
 import { kitRoot, projectRoot } from "../../base/kit-root";
 import { line, shownLine } from "../../base/text/shown";
-import { makeFolder } from "../../base/make-folder";
+import { checkIsOutsideHandouts } from "../../base/private-files";
 import { readText } from "../../base/read-text";
 import { UsageError } from "../../base/usage-error";
+import { writeWholeFile } from "../../base/whole-file";
 import { readManifest, ownerOf, allDependencies } from "../../build/installed/find-course";
 import { generateCourseFiles, NO_FETCH, pathOfSpec } from "../../build/installed/new-course";
 import { vendorKit } from "../../build/installed/vendored-kit";
+import { giveSaltTo } from "../../grade/course-salt";
 import { quoteArgument } from "../../report/run-commands";
 import { EXIT } from "../../run/outcome";
 import type { Scope } from "../../settings";
@@ -62,19 +65,22 @@ function planCourseFiles(
 }
 
 export function init(folder: string, options: InitOptions): number {
+  checkIsOutsideHandouts(folder);
   const { files, install } = planCourseFiles(folder, options);
   const conflict = [...files.keys()].find((path) => lstatSync(join(folder, path), { throwIfNoEntry: false }));
   if (conflict !== undefined)
     throw new UsageError(`${join(folder, conflict)} exists, so nothing was written: move it, or name another folder.`);
-  for (const [path, text] of files) {
-    makeFolder(dirname(join(folder, path)));
-    writeFileSync(join(folder, path), text, { flag: "wx" });
-  }
+  const isNew = !existsSync(folder);
+  for (const [path, text] of files) writeWholeFile(join(folder, path), text);
   // Unless .npmrc has its own `yes` setting, add the one that stops npx from downloading a package that isn't
   // installed.
   if (!/^\s*yes\s*=/m.test(readText(folder, ".npmrc"))) appendFileSync(join(folder, ".npmrc"), `\n${NO_FETCH}`);
+  // Root runs submissions as the user `nobody`, who must be able to read the course's kit.
+  if (isNew && process.getuid?.() !== 0) closeToOthers(folder);
+  const saltFiles = giveSaltTo(folder);
   say(line`Wrote a course to ${shownLine(folder)}:`);
-  for (const path of files.keys()) say(line`  ${shownLine(path)}`);
+  for (const path of [...files.keys(), ...saltFiles]) say(line`  ${shownLine(path)}`);
+  say(line`\nsalt.txt is the secret behind the hidden seeds. Git leaves it out, so keep a copy.`);
   say(line`\nNext:\n  cd ${quoteArgument(folder)}\n  ${shownLine(install)}\n  npx raftlab list`);
   return EXIT.pass;
 }

@@ -237,6 +237,7 @@ function addBundleCommand(raftlab: Command): void {
   bundle
     .option(...SANDBOX, "auto")
     .option(MEMORY[0], "memory limit per child process (default: 512 on Gradescope, otherwise as for grade)")
+    .option("--yes", "replace a bundle that has other options, without asking")
     .action(exitsWith(() => load.bundle().bundle));
 }
 
@@ -275,7 +276,7 @@ function addSiteCommand(raftlab: Command): void {
     .description("write the playground and the students' pages to .raftlab/site")
     .option(
       "--labs <labs>",
-      "only these lab parts, separated by commas: 2a,2b (default: all but electives whose voters change)",
+      "only these lab parts, separated by commas: 2a,2b (default: those of the earlier site, or all but electives whose voters change)",
     )
     .option(
       "--examples <dir>",
@@ -288,7 +289,7 @@ function addSaltCommand(raftlab: Command): void {
   raftlab
     .command("salt")
     .description("print a new salt, the secret that generates hidden seeds")
-    .option("--save", "instead, give the course its salt.txt now, unless it has a salt; shards need that")
+    .option("--save", "instead, give the course its salt.txt, unless it has a salt")
     .action(exitsWith(() => load.salt().salt));
 }
 
@@ -319,7 +320,7 @@ function addHandoutCommand(raftlab: Command): void {
     .argument("<out>", "an empty or new folder, or one with an earlier handout")
     .option(
       "--labs <labs>",
-      "only these lab parts, such as 2a,2b, plus those already in the folder (default: all but electives whose voters change)",
+      "only these lab parts, such as 2a,2b, plus those already in the folder (default for a new handout: all but electives whose voters change)",
     )
     .option("--packed", "ship only the tester's npm package (the default for a new handout)")
     .option("--no-packed", "also ship the tester's sources, to read")

@@ -3,7 +3,6 @@
  * only print and prompt; tester/lms/ does the work.
  */
 import { join } from "node:path";
-import { createInterface } from "node:readline";
 import { ACCESS_TOKEN } from "../../base/access-token";
 import { counted } from "../../base/text/counted";
 import { few } from "../../base/text/few";
@@ -21,7 +20,8 @@ import type { OnProgress } from "../../lms/service";
 import { uploadMarks } from "../../lms/upload";
 import { createProgress } from "../../report/terminal/progress";
 import { EXIT } from "../../run/outcome";
-import { printToStderr, sayToStderr } from "../say";
+import { confirm } from "../confirm";
+import { sayToStderr } from "../say";
 import { printer } from "./grade/printer";
 
 const NAMED_MAX = 10;
@@ -123,13 +123,4 @@ export function upload(out: string, { yes = false }: { yes?: boolean }): Promise
     for (const sentence of outcomeLines(outcomes)) printer.result(sentence);
     return [...plan, ...outcomes].some(({ kind }) => kind === "held") ? EXIT.unknown : EXIT.pass;
   });
-}
-
-/** The end of the input counts as no. */
-async function confirm(question: string): Promise<boolean> {
-  printToStderr(line`${shownLine(question)} (yes/no) `);
-  let answer: string | undefined;
-  for await (answer of createInterface({ input: process.stdin })) break;
-  if (answer === undefined || !process.stdin.isTTY) printToStderr(line`\n`);
-  return /^y(es)?$/i.test(answer?.trim() ?? "");
 }

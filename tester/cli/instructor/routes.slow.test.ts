@@ -240,7 +240,7 @@ async function checkBundle(
   given: string[],
 ) {
   said = [];
-  await raftlab("bundle", platform, at("bundle.zip"), "--sandbox", "none", options);
+  await raftlab("bundle", platform, at("bundle.zip"), "--yes", "--sandbox", "none", options);
   const args = mockArguments.join("\n").replace("--salt-file\n-", `--salt\n${SALT}`).split("\n");
   const notes = said.join(" ");
   await raftlab("grade-one", given, args, "--write", `${platform}=${at(platform)}`);

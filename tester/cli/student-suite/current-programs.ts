@@ -4,7 +4,7 @@ import { KitError } from "../../base/fault";
 import type { Role } from "../../engine/runtime/entries";
 import { hashCompiledProgram } from "../../run/gate/compiled-hash";
 import { gate } from "../../run/gate/gate";
-import { UNCONFINED } from "../../run/sandbox/sandbox";
+import { defaultConfinement } from "../../run/sandbox/sandbox";
 import { hashSources, type LatestResult } from "../latest-results";
 
 /** Recompiles a submission only if its sources have changed, and only once for all lab parts that share a program. */
@@ -31,7 +31,7 @@ export class CurrentPrograms {
 /** Returns the hash of the compiled program, or undefined if the code has errors or this machine can't compile it. */
 async function compileAndHash(folder: string, role: Role, protocol: string): Promise<string | undefined> {
   try {
-    const gated = await gate(folder, role, UNCONFINED, { protocol });
+    const gated = await gate(folder, role, defaultConfinement(), { protocol });
     return "program" in gated ? hashCompiledProgram(gated.program) : undefined;
   } catch (error) {
     if (error instanceof KitError) return undefined;

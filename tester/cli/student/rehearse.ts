@@ -19,7 +19,7 @@ import { gate } from "../../run/gate/gate";
 import { chooseJobs } from "../../run/jobs";
 import { kitHashes } from "../../run/kit-identity";
 import { distinctWarnings, EXIT } from "../../run/outcome";
-import { UNCONFINED } from "../../run/sandbox/sandbox";
+import { defaultConfinement } from "../../run/sandbox/sandbox";
 import { exitCodeOf } from "../../run/verdict";
 import { resolveProtocol } from "../choose-protocol";
 import { chooseGradedScope } from "../choose-scope";
@@ -58,7 +58,7 @@ export async function rehearseUntil(
   const jobs = chooseJobs(options.jobs);
   const programs = await compileParts(labs, impl, protocol);
   if (programs === undefined) return EXIT.fail;
-  const children = new SpareChildren(UNCONFINED);
+  const children = new SpareChildren(defaultConfinement());
   const shared = { impl, jobs, children, signal: getStopSignal() };
   try {
     for (const [lab, program] of programs) {
@@ -81,7 +81,7 @@ function chooseParts(names: readonly string[], impl: string): string[] {
 async function compileParts(labs: string[], impl: string, protocol: string): Promise<Map<string, Program> | undefined> {
   const programs = new Map<string, Program>();
   for (const lab of labs) {
-    const gated = await gate(impl, labPart(lab).role, UNCONFINED, { protocol });
+    const gated = await gate(impl, labPart(lab).role, defaultConfinement(), { protocol });
     if ("problems" in gated) {
       createTerminalReport(impl, { verbose: false }, { parts: 1, protocol }).problems(gated.problems);
       return undefined;

@@ -144,7 +144,7 @@ export function buildSuiteOptions(tests: readonly ListedScenario[], options: Tes
   const seeds = chooseSeeds(options.seed, options.seeds);
   const base = chooseSeed(options.base);
   const { confinement, notice } = chooseConfinement(options.sandbox, options.memory);
-  if (notice !== undefined) sayToStderr(shown(notice));
+  if (notice !== undefined && !options.inProcess) sayToStderr(shown(notice));
   const savedRuns = loadEarlierFailures({ ...options, impl }, tests, protocol);
   const scenarios = inRunningOrder(tests, options);
   return { impl, protocol, scenarios, seeds, base, savedRuns, confinement, ...deriveRunOptions(options) };

@@ -2,6 +2,7 @@
 import { existsSync, lstatSync, rmSync } from "node:fs";
 import { canWrite, formatGrade, formatOf, type FormatContext, type FormatName } from "../formats/formats";
 import type { Grade } from "../result";
+import { closeResultFile, keepOutOfGit } from "../../base/private-files";
 import { writeUserPath } from "../../base/user-path";
 import { writeWholeFile } from "../../base/whole-file";
 
@@ -21,6 +22,7 @@ export class ResultFiles {
     private readonly context: FormatContext,
   ) {
     this.files = targets.filter(({ file }) => file !== "-");
+    for (const { file } of this.files) keepOutOfGit(file);
     for (const { file } of this.files.filter((each) => !existsSync(each.file))) {
       writeUserFile(file, "");
       removeIfRegularFile(file);
@@ -35,6 +37,7 @@ export class ResultFiles {
     for (const { format, file } of this.files) {
       if (canWrite(format, gradeForFormat(format, grade))) writeUserFile(file, this.text(format, grade));
       else removeIfRegularFile(file);
+      closeResultFile(file);
     }
   }
 
@@ -71,6 +74,6 @@ function removeIfRegularFile(file: string): void {
 }
 
 /** Like {@link writeWholeFile}, for a path from the user. @throws UsageError if the path can't be written */
-export function writeUserFile(file: string, text: string | Uint8Array): void {
+function writeUserFile(file: string, text: string | Uint8Array): void {
   writeUserPath(file, () => writeWholeFile(file, text));
 }

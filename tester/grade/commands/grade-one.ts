@@ -15,6 +15,7 @@ import { stageSubmission } from "../candidate/stage";
 import { faultGrade, type UnitConditions } from "../execute/unit";
 import { inScratchFolder } from "../../base/platform/scratch-folder";
 import { describeMachineError } from "../../base/machine-error";
+import { keepOutOfGit } from "../../base/private-files";
 import { graderKit } from "../execute/grader-kit";
 import { labsIn } from "../../course/choose-tests";
 import type { ConfinementChoice } from "../../run/sandbox/choose-confinement";
@@ -59,6 +60,7 @@ export async function gradeOne(
   const plan = buildPlanFromOptions({ ...options, format: targets.map(({ format }) => format) }, listener);
   const substitute = loadSubstituteReplica(options.replica, plan);
   const addWeightsAndLateness = prepareWeightsAndLateness(options, listener);
+  keepOutOfGit(path);
   const files = new ResultFiles(targets, formatContextFromPlan(plan, options, env));
   noteLines(confined.notice, listener);
   return inScratchFolder(async (scratch) => {

@@ -16,6 +16,7 @@ import {
 } from "./outputs";
 import { FolderLock } from "../../base/folder-lock";
 import type { GradesFile } from "../result";
+import { closeToOthers } from "../../base/close-to-others";
 import { isFile, isFolder } from "../../base/disk";
 import { MachineError } from "../../base/fault";
 import { projectRoot } from "../../base/kit-root";
@@ -109,6 +110,7 @@ export class LockedFolder {
    */
   constructor(out: string, listener: Listener, revision?: string) {
     keepOutOfGit(out);
+    closeToOthers(out);
     this.lock = FolderLock.take(join(out, "lock"));
     try {
       if (revision !== undefined && revision !== revisionOf(out))

@@ -2,7 +2,7 @@
 import { limitsOf, MEMORY_LIMIT_MB } from "../limits";
 import { abilities, missingGuarantees } from "./node-abilities";
 import type { Confinement, Sandbox } from "./sandbox";
-import { findStrictSandbox } from "./self-test";
+import { findStrictSandbox, type StrictSandboxResult } from "./self-test";
 import { UsageError } from "../../base/usage-error";
 
 /** The allowed range of `--memory`. */
@@ -34,16 +34,20 @@ export function checkSandboxKind(kind: string): void {
     throw new UsageError(`--sandbox takes strict, process, none or auto, not "${kind}".`);
 }
 
+/** The self-test starts a child, and watch mode chooses a sandbox in each round. */
+let working: StrictSandboxResult | undefined;
+
 function chooseSandbox(kind: string): { sandbox: Sandbox; notice?: string | undefined } {
   checkSandboxKind(kind);
   if (kind === "none" || kind === "process") return { sandbox: { kind } };
-  const found = findStrictSandbox();
+  const found = working ?? findStrictSandbox();
   if (kind === "strict" && "missing" in found) {
     throw new UsageError(
       `There is no strict sandbox on this machine: ${found.missing}. Fix that, or use --sandbox process.`,
     );
   }
   if ("sandbox" in found) {
+    working = found;
     if (kind === "strict") return { sandbox: found.sandbox };
     return { sandbox: found.sandbox, notice: "Sandbox: strict (bubblewrap, prlimit and Node's permission model)." };
   }

@@ -19,7 +19,7 @@ import { fitToWidth } from "../../../report/terminal/wrap";
 import { Typecheck } from "../../../run/gate/typecheck";
 import { SHRINK_BUDGET_S } from "../../../run/limits";
 import type { Problem, ScenarioResult, SuiteResult } from "../../../run/result";
-import { UNCONFINED } from "../../../run/sandbox/sandbox";
+import { defaultConfinement } from "../../../run/sandbox/sandbox";
 import { chooseRun } from "../../choose";
 import { saveLongToken, writeTimeline } from "../../failure-files";
 import { failuresFolder, saveFailure } from "../../saved-failure";
@@ -84,7 +84,7 @@ async function showFailure(trial: Shown, failure: ScenarioResult, setup: TrialSe
 }
 
 function typeWarnings(lab: string, { impl, program: { protocol } }: TrialSetup): Promise<Problem[]> {
-  return new Typecheck(impl, labPart(lab).role, UNCONFINED.sandbox, { protocol }).warnings();
+  return new Typecheck(impl, labPart(lab).role, defaultConfinement().sandbox, { protocol }).warnings();
 }
 
 /** Returns the run that shows the cause best, and the last lines, which name the counterexample if there is one. */

@@ -19,7 +19,7 @@ import { Pool } from "../../../run/child/pool";
 import type { SpareChildren } from "../../../run/child/spare-children";
 import { FURTHER_TRACE_MAX } from "../../../run/limits";
 import type { SuiteResult } from "../../../run/result";
-import { UNCONFINED } from "../../../run/sandbox/sandbox";
+import { defaultConfinement } from "../../../run/sandbox/sandbox";
 import { runSuite } from "../../../run/suite-in-children";
 import type { SuiteOptions } from "../../../run/suite/options";
 
@@ -46,7 +46,7 @@ export function planTrial(lab: string, key: Buffer): LabPlan {
  */
 export async function runTrial(plan: LabPlan, setup: TrialSetup, mayShare = true): Promise<SuiteResult> {
   const { impl, program, jobs, children, progress = noProgress, signal } = setup;
-  const runner = new Pool(program, jobs, UNCONFINED, undefined, children);
+  const runner = new Pool(program, jobs, defaultConfinement(), undefined, children);
   runner.isShared &&= mayShare;
   const options: SuiteOptions = {
     ...suiteOptionsOf(plan),

@@ -7,6 +7,7 @@ import { GAP_ADVICE, KitGap } from "../../../base/fault";
 import { inScratchFolder } from "../../../base/platform/scratch-folder";
 import type { Problem } from "../../../submission/compiler/problem";
 import { compileIn } from "../../../run/gate/compile-in-child";
+import { defaultConfinement } from "../../../run/sandbox/sandbox";
 import { whyUntestableInLab } from "../../../run/gate/gate";
 import { Typecheck } from "../../../run/gate/typecheck";
 import { labPart } from "../../../course/registry";
@@ -44,9 +45,10 @@ function unsupportedAsProblem(error: unknown): { ok: false; problems: Problem[] 
 
 /** Returns a program's compile errors or, if it compiles, its type errors and warnings. */
 async function checkProgram(folder: string, { role, protocol }: CheckedLabPart): Promise<CheckedProgram> {
-  const compiled = await compileIn({ kind: "none" }, folder, role, { protocol }).catch(unsupportedAsProblem);
+  const { sandbox } = defaultConfinement();
+  const compiled = await compileIn(sandbox, folder, role, { protocol }).catch(unsupportedAsProblem);
   if (!compiled.ok) return { problems: compiled.problems, warnings: [] };
-  const typecheck = new Typecheck(folder, role, { kind: "none" }, { protocol });
+  const typecheck = new Typecheck(folder, role, sandbox, { protocol });
   const { program } = compiled;
   const problems = await typecheck.problems;
   return { problems, warnings: [...(program.warnings ?? []), ...(await typecheck.warnings())], program };
