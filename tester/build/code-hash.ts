@@ -9,7 +9,7 @@
  * A renamed variable changes the hash, which errs on the safe side.
  */
 import { tokenizer } from "acorn";
-import { transform, type Loader } from "esbuild";
+import { build, transform, type Loader } from "esbuild";
 import { isBuiltin } from "node:module";
 import { dirname, extname, resolve } from "node:path";
 import { packagePath } from "../base/packages";
@@ -48,8 +48,14 @@ export function tokensOf(file: string): string[] {
 export class CodeHasher {
   private readonly modules = new Map<string, Promise<HashedModule>>();
 
-  /** @param aliases maps names such as `raftlab/kit` to files */
-  constructor(private readonly aliases: ReadonlyMap<string, string>) {}
+  /**
+   * @param aliases maps names such as `raftlab/kit` to files
+   * @param isLabFile whether a file's packages are represented by their code, as a course may edit or link its own
+   */
+  constructor(
+    private readonly aliases: ReadonlyMap<string, string>,
+    private readonly isLabFile: (file: string) => boolean = () => false,
+  ) {}
 
   /**
    * Hashes `roots` and all their direct and indirect imports. A package is represented by its version.
@@ -84,7 +90,9 @@ export class CodeHasher {
     const { hash, names, hints } = await summarize(file);
     const imports = names.map((name) => this.aliases.get(name) ?? resolveImport(name, file));
     const packages = names.filter((name) => !name.startsWith(".") && !this.aliases.has(name));
-    const versions = packages.map((name) => versionOf(name, file));
+    const versions = await Promise.all(
+      packages.map(async (name) => (this.isLabFile(file) ? codeOf(name, file) : versionOf(name, file))),
+    );
     return { hash: hashOf(hash, versions), imports: imports.filter((path) => path !== undefined), hints };
   }
 }
@@ -115,6 +123,22 @@ function resolveImport(name: string, importer: string): string | undefined {
   const path = resolve(dirname(importer), name);
   const candidates = [`${path}.ts`, path, path.replace(/\.js$/, ".ts"), `${path}.js`, `${path}.json`];
   return [...candidates, resolve(path, "index.ts"), resolve(path, "index.js")].find(isFile);
+}
+
+/** Returns the hash of what an import of a package loads, with the packages that it needs in turn. */
+async function codeOf(name: string, importer: string): Promise<string> {
+  if (versionOf(name, importer) === "") return "";
+  const { outputFiles } = await build({
+    stdin: { contents: `import * as all from ${JSON.stringify(name)}; export { all };`, resolveDir: dirname(importer) },
+    external: ["raftlab"],
+    bundle: true,
+    platform: "node",
+    minify: true,
+    legalComments: "none",
+    logLevel: "silent",
+    write: false,
+  });
+  return hashOf(outputFiles[0].text);
 }
 
 /** Returns the installed version of the package that an import refers to, or "" if it isn't a package. */

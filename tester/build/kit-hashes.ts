@@ -116,7 +116,8 @@ class KitHasher {
 
   constructor(private readonly kit: string) {
     const aliases = { raftlab: "tester/api.ts", "raftlab/kit": "tester/kit.ts" };
-    this.hasher = new CodeHasher(new Map(Object.entries(aliases).map(([name, path]) => [name, join(kit, path)])));
+    const files = new Map(Object.entries(aliases).map(([name, path]) => [name, join(kit, path)]));
+    this.hasher = new CodeHasher(files, (file) => file.startsWith(join(kit, "labs") + sep));
   }
 
   /**

@@ -19,6 +19,7 @@ import { objectionToShape } from "../../grade/settings";
 import { bundleInMemory } from "../bundling";
 import { describeUnusedFiles, findLabs } from "../course-sources/lab-files";
 import { LICENSES, Licenses } from "../licenses";
+import { IMPORTED_PACKAGES } from "./imported-packages";
 import { CourseLinker, needsCourse } from "./link-course";
 import { mistakeInSettings } from "./whole-settings";
 import { optimizeLate } from "../../base/platform/optimize-late";
@@ -69,6 +70,7 @@ async function build([draft, course, ...sources]: readonly string[]): Promise<vo
   const settings = loadCourseSource(draft, SETTINGS_FILE);
   throwIfSettingsError(course, objectionToShape(settings));
   const linker = await writeOutputs(draft, settings);
+  writeFileSync(join(draft, IMPORTED_PACKAGES), linker.importedFiles.join("\n"));
   await typed;
   const check = linker.link(readText(kitRoot(), builtPath("course-check.js"))) + linker.sourceMap;
   throwIfSettingsError(course, runCourseBundle(check, draft).objection as string | undefined);

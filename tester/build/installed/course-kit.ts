@@ -15,11 +15,13 @@ import { builtPath, COURSE_NOTES } from "../../base/outputs";
 import { COURSE_KITS } from "../../base/kit-root";
 import { MachineError } from "../../base/fault";
 import { makeFolder } from "../../base/make-folder";
+import { checkIsOutsideHandouts } from "../../base/private-files";
 import { readJson } from "../../base/read-text";
 import { shownLine } from "../../base/text/shown";
 import { systemCode } from "../../base/machine-error";
 import { UsageError } from "../../base/usage-error";
 import { rename } from "../../base/platform/rename.cjs";
+import { readImportedFiles } from "./imported-packages";
 import { Overlay } from "./overlay";
 import { describeStrays } from "./stray-files";
 
@@ -92,6 +94,7 @@ function runBuild(kit: string, args: readonly string[]): void {
  * @throws UsageError if a file of the course has an error
  */
 export function kitOfCourse(kit: string, course: string): string {
+  checkIsOutsideHandouts(course);
   const overlay = new Overlay(kit, course);
   const folder = buildKitIfMissing(kit, course, overlay);
   for (const note of [...(readJson(folder, COURSE_NOTES) as string[]), ...describeStrays(course)])
@@ -101,7 +104,7 @@ export function kitOfCourse(kit: string, course: string): string {
 
 function buildKitIfMissing(kit: string, course: string, overlay: Overlay): string {
   const kits = join(course, COURSE_KITS);
-  const folder = join(kits, overlay.hash());
+  let folder = join(kits, overlay.hash());
   makeFolder(kits);
   markAsUsed(folder);
   if (existsSync(folder)) return folder;
@@ -109,6 +112,8 @@ function buildKitIfMissing(kit: string, course: string, overlay: Overlay): strin
   try {
     overlay.writeTo(draft);
     runBuild(kit, [draft, course, ...overlay.labSources()]);
+    folder = join(kits, overlay.hash(readImportedFiles(draft)));
+    markAsUsed(folder);
     rename(draft, folder);
   } catch (error) {
     // Another command may have built the same kit in the meantime.

@@ -1,7 +1,10 @@
 /** An edit to a course's file takes effect in its next command, also in the child processes that play the runs. */
-import { appendFileSync, mkdirSync, symlinkSync } from "node:fs";
+import { spawn } from "node:child_process";
+import { appendFileSync, mkdirSync, readdirSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
-import { kitRoot } from "../../base/kit-root";
+import { setTimeout as sleep } from "node:timers/promises";
+import { COURSE_KITS, kitRoot } from "../../base/kit-root";
+import { builtPath } from "../../base/outputs";
 import { readText } from "../../base/read-text";
 import { runNode } from "../../cli/command.fixture";
 import { folderWith } from "../course-sources/course.fixture";
@@ -68,11 +71,65 @@ test("an edit to the settings", async () => {
   expect(await testReference()).toMatchObject({ code: 1, stdout: expect.stringMatching(/\b(1 ms|0\.001 s)/) });
 });
 
-test("an edit to the starter", async () => {
+test("an edit to a package that a test imports, which also regrades its lab part", async () => {
+  const publish = (title: string) =>
+    folderWith(
+      {
+        "package.json": '{ "name": "helpers", "version": "1.0.0" }',
+        "index.js": `exports.TITLE = "${title}";`,
+        "index.d.ts": "export const TITLE: string;",
+      },
+      join(course, "node_modules/helpers"),
+    );
+  const kitHash = (): string =>
+    readText(course, COURSE_KITS, readdirSync(join(course, COURSE_KITS))[0], builtPath("hashes.json"));
+  edit(TEST, 'export default scenario("ours"', 'import { TITLE } from "helpers";\nexport default scenario(TITLE');
+  publish("first title");
+  expect((await raftlab("list", "2a")).stdout).toContain("first title");
+  const first = kitHash();
+  publish("second title");
+  expect((await raftlab("list", "2a")).stdout).toContain("second title");
+  expect(kitHash()).not.toBe(first);
+});
+
+test("an edit to a test in watch mode, also after a mistake", async () => {
+  folderWith(FILES, course);
+  const args = ["test", "2a/ours", "--seed", "1", "--watch", "--impl", join(kitRoot(), "solutions-private/reference")];
+  const child = spawn(process.execPath, [join(course, "node_modules/raftlab", LAUNCHER), ...args], { cwd: course });
+  let printed = "";
+  for (const stream of [child.stdout, child.stderr]) stream.on("data", (chunk: Buffer) => (printed += String(chunk)));
+  const until = async (words: string): Promise<string> => {
+    while (!printed.includes(words) && child.exitCode === null) await sleep(50);
+    const text = printed;
+    printed = "";
+    return text;
+  };
+  try {
+    expect(await until("Waiting for a change in")).toMatch(/^Sandbox: [^]*Passed +ours/m);
+    edit(TEST, "servers: 3", "servers: three");
+    expect(await until("Waiting for a change in the tests")).toContain("Cannot find name 'three'");
+    edit(TEST, '"ours"', '"renamed"');
+    expect(await until("Ctrl-C: quit")).toMatch(/Passed +renamed/);
+  } finally {
+    child.kill();
+  }
+}, 300_000);
+
+test.each(["labs/2a/hidden", "labs/2a/scenarios/linked.ts"])("a broken link at %s stops a command", async (path) => {
+  symlinkSync("gone", join(course, path));
+  const { code, stderr } = await raftlab("list");
+  rmSync(join(course, path));
+  expect([code, stderr]).toEqual([1, expect.stringContaining(`${path} is a link to gone, which doesn't exist.`)]);
+});
+
+test("an edit to the starter, and a page of the course's own", async () => {
   edit("starter/raft.ts", "\nexport class", "\n// Our own hint.\nexport class");
+  const page = "# Ours\r\n\r\nThere is a leader within 9 s. Run `make watch-2a` tests. [Next](../2b/README.md)\r\n";
+  folderWith({ "labs/2a/README.md": page }, course);
   const out = folderWith({});
   expect(await raftlab("handout", out, "--labs", "2a")).toMatchObject({ code: 0 });
   expect(readText(out, "starter/raft.ts")).toContain("// Our own hint.");
+  expect(readText(out, "labs/2a/README.md")).toBe(page);
 });
 
 test.each([

@@ -12,6 +12,7 @@ import { BUNDLING } from "../bundling";
 import type { LabFiles } from "../course-sources/lab-files";
 import { ADDED_IMPORT, LAB_LIST, withLabs } from "../course-sources/lab-list";
 import { KIT } from "../course-sources/lab-source";
+import { listImportedFiles } from "./imported-packages";
 
 const PARAMETER = "raftlabLinkedCourse";
 
@@ -34,15 +35,17 @@ export class CourseLinker {
   /**
    * @param code declares `course`, which is a `LinkedCourse`
    * @param sourceMap a comment that maps the lines of `code`, and so those of a linked program, to the labs' files
+   * @param importedFiles the files of packages that `code` was made from
    */
   private constructor(
     private readonly code: string,
     readonly sourceMap: string,
+    readonly importedFiles: readonly string[],
   ) {}
 
   /** Bundles the labs in `root`. @throws esbuild's error if one of their files has an error */
   static async of(root: string, parts: readonly LabFiles[], settings: object, plugin: Plugin): Promise<CourseLinker> {
-    const { outputFiles } = await build({
+    const { outputFiles, metafile } = await build({
       ...BUNDLING.node,
       ...SOURCE_MAP_OPTIONS,
       entryPoints: [LAB_LIST],
@@ -52,6 +55,7 @@ export class CourseLinker {
       plugins: [withoutTester(root), withLabs(root, parts), plugin],
       banner: { js: "const runLabs = (require, module) => {" },
       write: false,
+      metafile: true,
     });
     const { text } = outputFiles[0];
     const mapAt = text.lastIndexOf("//# sourceMappingURL=");
@@ -62,7 +66,7 @@ const course = {
   loadLabs: (kit, added) =>
     runLabs((name) => ({ "${KIT}": kit, "${ADDED_IMPORT}": added })[name] ?? require(name), {}),
 };`;
-    return new CourseLinker(code, text.slice(mapAt));
+    return new CourseLinker(code, text.slice(mapAt), listImportedFiles(root, metafile));
   }
 
   /** Returns a built program with the course in it. The two get separate scopes, so that neither shadows a global. */

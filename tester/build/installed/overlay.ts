@@ -5,13 +5,14 @@
 import { statSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { BUILT, builtPath, outputsOfCourse, PRECOMPUTED, SITE_PARTS } from "../../base/outputs";
+import { isFolder, listFolder } from "../../base/disk";
 import { makeFolder } from "../../base/make-folder";
 import { packageFolder } from "../../base/packages";
 import { sha256 } from "../../base/platform/sha256";
-import { readFiles } from "../../base/read-text";
+import { readFiles, readTextOrEmpty } from "../../base/read-text";
 import { SETTINGS_FILE } from "../../base/kit-root";
 import { UsageError } from "../../base/usage-error";
-import { listFiles } from "../course-sources/list-files";
+import { checkIsNoBrokenLink, listFiles } from "../course-sources/list-files";
 import { listPackedFiles } from "./packed-files";
 import { readManifest, allDependencies } from "./find-course";
 import { Remembered } from "./remembered";
@@ -28,6 +29,13 @@ function isCopied(path: string): boolean {
   return !path.startsWith(BUILT) || COPIED_OUTPUTS.some((output) => path.startsWith(output));
 }
 
+/** @throws UsageError if a folder of tests is a submodule that this clone of the course has left empty */
+function checkSubmodulesArePresent(course: string): void {
+  for (const [, path] of readTextOrEmpty(course, ".gitmodules").matchAll(/^\s*path\s*=\s*((?:labs|starter)\b.*)$/gm))
+    if (isFolder(join(course, path)) && listFolder(join(course, path)).length === 0)
+      throw new UsageError(`${path} is an empty submodule. Get its files with git submodule update --init.`);
+}
+
 function hashOfFiles(files: Iterable<readonly [string, Buffer]>): string {
   return sha256([...files].flatMap(([path, bytes]) => [`${path}\0${bytes.length}\0`, bytes]));
 }
@@ -38,6 +46,7 @@ export class Overlay {
   private readonly own: ReadonlyMap<string, Buffer>;
   /** The paths of the installed package's files. */
   private readonly shipped: readonly string[];
+  private hashOfSources: string | undefined;
   private shippedFiles: ReadonlyMap<string, Buffer> | undefined;
   /**
    * The packages that the kit can resolve but the course can't, because they are nested or belong to a linked checkout.
@@ -48,6 +57,8 @@ export class Overlay {
     private readonly kit: string,
     private readonly course: string,
   ) {
+    checkIsNoBrokenLink(course, SETTINGS_FILE);
+    checkSubmodulesArePresent(course);
     const own = COURSE_FOLDERS.flatMap((folder) => listFiles(course, folder));
     this.shipped = withoutOverriddenLab(listPackedFiles(kit), own);
     const settings = generateCompleteSettings(kit, course);
@@ -63,9 +74,18 @@ export class Overlay {
     return (this.shippedFiles ??= new Map([...readFiles(kit, shipped.filter(isCopied)), ...readOmittedFiles(kit)]));
   }
 
-  /** Returns a hash that changes whenever the kit must be rebuilt. */
-  hash(): string {
-    return sha256([JSON.stringify(this.links), this.hashOfPackage(), hashOfFiles(this.own)]).slice(0, 12);
+  /**
+   * Returns a hash that changes whenever the kit must be rebuilt. It covers the packages that the last build of these
+   * files imported.
+   *
+   * @param imported their files, if a build has just listed them
+   */
+  hash(imported?: readonly string[]): string {
+    this.hashOfSources ??= sha256([JSON.stringify(this.links), this.hashOfPackage(), hashOfFiles(this.own)]);
+    const last = new Remembered(this.course, "imported-packages", this.hashOfSources);
+    if (imported?.length) last.set(imported.join("\n"));
+    const files = imported ?? last.get()?.split("\n") ?? [];
+    return sha256([this.hashOfSources, ...files.map((file) => `${readTextOrEmpty(file)}\0`)]).slice(0, 12);
   }
 
   /** Like git, this reads the package's files only if the system says that one of them has been written. */

@@ -9,6 +9,7 @@ import { WarmProcesses } from "../../../run/suite-in-children";
 import { INTERRUPTED } from "../../interrupt";
 import { endPage, print, whenPrinted } from "../../say";
 import { SUPERSEDED, type TestOptions } from "../test";
+import { Reloader } from "./reload";
 
 /** It must handle its own errors. */
 type Task = (signal: AbortSignal) => Promise<void>;
@@ -19,6 +20,8 @@ export class Session {
   /** Resolves when the latest task has finished. */
   private ended = Promise.resolve();
   private isEnding = false;
+  private latest: Task = () => Promise.resolve();
+  private readonly reloader = new Reloader(() => this.start(this.latest));
   private readonly onInterrupt = (): void => this.end();
 
   constructor({ sandbox, memory }: TestOptions) {
@@ -33,7 +36,13 @@ export class Session {
     this.controller.abort(SUPERSEDED);
     this.controller = new AbortController();
     const { signal } = this.controller;
-    this.ended = this.ended.then(() => (signal.aborted ? undefined : task(signal)));
+    this.latest = task;
+    this.ended = this.ended.then(() => (signal.aborted ? undefined : this.run(task, signal)));
+  }
+
+  /** No task runs with tests that have changed since they were loaded. */
+  private run(task: Task, signal: AbortSignal): Promise<void> {
+    return this.reloader.isStale ? this.reloader.reload(signal, () => this.warm.close()) : task(signal);
   }
 
   /** Handles the keys that quit or suspend. Quitting is how a watch mode should end, so make reports no error. */
