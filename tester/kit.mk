@@ -87,7 +87,7 @@ format-check: packages
 	@npm run --silent format:check
 
 docs: build #### regenerate the generated pages of the manual
-	@GOLDEN=write LONG_TESTS=1 $(JEST) tester/dev/docs/generated tester/build/handout/quoted-limits features/table \
+	@GOLDEN=write LONG_TESTS=1 $(JEST) tester/dev/docs/generated tester/build/handout/quoted-limits give-away/our-starter features/table \
 	  check-off/page
 
 messages: build

@@ -12,6 +12,7 @@ import {
   updateFolder,
   type FolderContents,
 } from "../base/written-folder";
+import { labNames } from "../course/registry";
 import { listFiles } from "./course-sources/list-files";
 import { sitePathOf } from "./handbook";
 import { checkNothingIsPrivate } from "./handout/private-contents";
@@ -22,6 +23,12 @@ function recordOlderSite(folder: string, contents: FolderContents): void {
   if (existsSync(join(folder, SUMS)) || !existsSync(join(folder, "kit.json.packed"))) return;
   const paths = ["labs", "docs/students", ...contents.keys()].flatMap((path) => listFiles(folder, path));
   writeWholeFile(join(folder, SUMS), formatChecksums(readFiles(folder, paths)));
+}
+
+/** Returns the lab parts of the site in a folder, or undefined if there is none. */
+export function readReleasedLabs(folder: string): string[] | undefined {
+  if (!existsSync(join(folder, "kit.json.packed"))) return undefined;
+  return labNames().filter((lab) => existsSync(join(folder, sitePathOf(`labs/${lab}/README.md`))));
 }
 
 /** Returns the lines to show the instructor. @param undeclared the course's files that aren't in `contents` */

@@ -23,15 +23,16 @@ import type { Shown } from "../base/text/shown";
 import { UsageError } from "../base/usage-error";
 import type { FolderContents } from "../base/written-folder";
 import { bundleInMemory } from "./bundling";
-import { parseLabList, buildRelease, type Release } from "./course-sources/release";
-import { collectReadings, listStarter } from "./handout/readings";
+import { buildRelease, chooseReleasedLabs, describeParts, type Release } from "./course-sources/release";
+import { checkOutputFolder, checkRelease } from "./give-away/check-release";
+import { collectReadings, describeUnstatedRules, listStarter } from "./handout/readings";
 import { describeUndeclared, findUndeclared } from "./handout/undeclared";
 import { renderHandbook, renderHandbookPages, renderEmbeddedPage, type HandbookPage } from "./handbook";
 import { LICENSES, Licenses } from "./licenses";
 import { readmesForPlayground } from "./site-readmes";
 import { siteFolder } from "./site-folder";
 import { keepReleasedHelpers } from "./site-helpers";
-import { writeSite } from "./site-output";
+import { readReleasedLabs, writeSite } from "./site-output";
 import { compressFile, prepareSiteParts } from "./site-parts";
 import { withoutNode } from "./without-node";
 
@@ -69,7 +70,7 @@ function listStarterSources(release: Release, folder: string, labs: readonly str
   );
 }
 
-/** Returns all data that the site needs besides its scripts. @throws UsageError if the starter contains a solution */
+/** Returns all data that the site needs besides its scripts. */
 export function collectSiteData(release: Release, readings: FolderContents): Kit {
   const { root } = release;
   const names = [...new Set([...defaultLabs(), ...labNames()])].filter((lab) => release.labs.includes(lab));
@@ -105,6 +106,16 @@ export function collectSiteData(release: Release, readings: FolderContents): Kit
     files: Object.fromEntries(RUNTIME_FILES.map((file) => [`/${file}`, readText(root, file)])),
     scenes: readJson(root, SCENES) as DemoScene[],
   };
+}
+
+/** Returns the editor's files by their paths in a handout. */
+function filesOfStarters(starters: Kit["starters"]): [string, Buffer][] {
+  return Object.entries(starters).flatMap(([folder, files]) =>
+    Object.entries(files).map(([name, text]): [string, Buffer] => [
+      posix.join("starter", folder, name),
+      Buffer.from(text),
+    ]),
+  );
 }
 
 function readExamples(folder: string): Kit["examples"] {
@@ -153,8 +164,9 @@ function collectDeclarations(root: string): Declarations {
 /**
  * Rebuilds the site, including the examples in `examplesFolder` if it is given.
  *
- * @param labs the lab parts as the user typed them; the usual ones by default
+ * @param labs the lab parts as the user typed them; by default, those of the earlier site or else the usual ones
  * @returns the site's folder, and what to tell the instructor
+ * @throws UsageError if the site would give a solution away, apart from the examples
  */
 export async function buildSite(
   root: string,
@@ -162,17 +174,19 @@ export async function buildSite(
   labs?: string,
 ): Promise<{ folder: string; notes: Shown[] }> {
   const examples = examplesFolder ? readExamples(examplesFolder) : {};
-  const release = buildRelease(root, parseLabList(labs));
+  const folder = join(projectRoot(), siteFolder(examplesFolder));
+  const before = readReleasedLabs(folder);
+  const release = buildRelease(root, chooseReleasedLabs(labs, before, folder));
   const readings = collectReadings(release);
   const kit = { ...collectSiteData(release, readings), examples };
+  const undeclared = findUndeclared(release);
+  const { starters, helpers } = keepReleasedHelpers(kit, folder, undeclared);
+  await checkRelease(release, new Map([...readings, ...filesOfStarters(starters)]));
   const parts = await prepareSiteParts(root);
   const licenses = new Licenses(root);
   const options = withoutNode(root);
   const plugins = [release.plugin, licenses.plugin, ...options.plugins];
   const [worker] = await bundleInMemory(root, [WORKER], { ...options, alias: parts.forWorker, plugins });
-  const folder = join(projectRoot(), siteFolder(examplesFolder));
-  const undeclared = findUndeclared(release);
-  const { starters, helpers } = keepReleasedHelpers(kit, folder, undeclared);
   const files = new Map<string, string | Buffer>([
     ...readFiles(parts.files, readdirSync(parts.files)),
     ...renderHandbook(readings),
@@ -186,7 +200,13 @@ export async function buildSite(
   ]);
   const contents = new Map([...files].map(([path, data]) => [path, Buffer.from(data)]));
   const others = undeclared.filter((path) => !helpers.includes(path));
-  const notes = [...writeSite(folder, contents, others), ...describeUndeclared(helpers, helpers, "starter/")];
+  if (existsSync(folder)) await checkOutputFolder(folder, contents, { via: "web", kept: others });
+  const notes = [
+    ...describeParts(release.labs, before),
+    ...writeSite(folder, contents, others),
+    ...describeUndeclared(helpers, helpers, "starter/"),
+    ...describeUnstatedRules(release, readings),
+  ];
   return { folder, notes };
 }
 

@@ -32,7 +32,7 @@ function importedFile(root: string, importer: string, imported: string): string 
   const found = [path, `${path.replace(/\.js$/, "")}.ts`, `${path}.d.ts`, `${path}/index.ts`].find((each) =>
     isFile(join(root, each)),
   );
-  if (found === undefined) throw new Error(`${importer} imports ${imported}, which doesn't exist`);
+  if (found === undefined) throw new UsageError(`${importer} imports ${imported}, which doesn't exist.`);
   return found;
 }
 
@@ -46,18 +46,18 @@ function importsIn(root: string, file: string, texts?: SourceTexts): string[] {
  * Returns `files`, and all files of the kit that they import directly or indirectly.
  *
  * @param texts replacement contents, keyed by path
- * @param within a path prefix; files without it are neither returned nor read
+ * @param within path prefixes; files without one are neither returned nor read
  * @throws UsageError if a file outside `hidden/` imports from there, even if it imports only a type
  */
 export function collectImportClosure(
   root: string,
   files: readonly string[],
   texts?: SourceTexts,
-  within = "",
+  within: readonly string[] = [""],
 ): Set<string> {
   const reached = new Set<string>();
   const visit = (file: string): void => {
-    if (reached.has(file) || !file.startsWith(within)) return;
+    if (reached.has(file) || !within.some((prefix) => file.startsWith(prefix))) return;
     reached.add(file);
     for (const each of importsIn(root, file, texts).filter(isOwn)) {
       const imported = importedFile(root, file, each);

@@ -29,6 +29,7 @@ export interface Settings {
   grading: Grading;
   /** The URL of the course's playground, or `""` if it has none. */
   playground: string;
+  givenAway?: readonly string[] | undefined;
 }
 
 const positiveInt = z.number().int().positive();
@@ -73,6 +74,7 @@ const settingsSchema = z.object({
     }),
   }),
   continuations: z.boolean().optional(),
+  givenAway: z.array(z.string()).optional(),
   playground: z.union([
     z.literal(""),
     z.url({ protocol: /^https?$/, error: "must be a URL that starts with https://" }),
@@ -87,11 +89,14 @@ function findInvalidDeadline({ grading }: Settings, otherZone?: Zone): string | 
 }
 
 /** Describes the first unknown test or lab part in the settings, if any. */
-function findUnknownName({ tests, grading }: Settings): string | undefined {
+function findUnknownName({ tests, grading, givenAway = [] }: Settings): string | undefined {
   const known = labNames().flatMap((lab) => everyTestOf(lab).map(fullName));
-  const test = Object.keys(tests).find((name) => !known.includes(name));
+  const test = [...Object.keys(tests), ...givenAway.filter((name) => name.includes("/"))].find(
+    (name) => !known.includes(name),
+  );
   if (test !== undefined) return `there is no test "${test}"; did you mean ${findNearestName(test, known)}?`;
-  const lab = [...Object.keys(grading.labs), ...Object.keys(grading.late.due)].find((name) => !isLab(name));
+  const given = givenAway.filter((name) => !name.includes("/"));
+  const lab = [...Object.keys(grading.labs), ...Object.keys(grading.late.due), ...given].find((name) => !isLab(name));
   return lab === undefined ? undefined : `there is no lab part "${lab}"; the lab parts are ${labNames().join(", ")}`;
 }
 

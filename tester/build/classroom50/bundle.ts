@@ -13,6 +13,7 @@ import { kitVersion } from "../../run/kit-identity";
 import { DECLARATIONS } from "../../submission/type-check/declarations";
 import { bundleInMemory, shippedPath } from "../bundling";
 import type { Release } from "../course-sources/release";
+import { checkRelease } from "../give-away/check-release";
 import { insideFiles } from "../inside-files";
 import { kitLock, manifestFiles, runtimeManifests } from "../runtime-lock";
 import { versionFiles } from "../version-files";
@@ -20,8 +21,9 @@ import { versionFiles } from "../version-files";
 const DOCKERFILE = "tester/build/classroom50/Dockerfile";
 const AUTOGRADER = "docs/instructors/recipes/classroom50-autograder.py";
 
-/** Returns the Docker build context of an image without hidden tests. */
+/** Returns the Docker build context of an image without hidden tests. @throws UsageError if it has a solution */
 export async function buildPublicImageFiles(release: Release): Promise<Map<string, string>> {
+  await checkRelease(release);
   const readReleaseFile = (path: string): string => readUnixText(release.root, path);
   // Build again, because the kit's own build includes all lab parts and the hidden tests.
   const built = await bundleInMemory(

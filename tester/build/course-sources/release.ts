@@ -11,6 +11,7 @@ import type { Plugin } from "esbuild";
 import { projectRoot } from "../../base/kit-root";
 import { realPath } from "../../base/real-path";
 import { sumBy } from "../../base/sum";
+import { joinShown, line, shownLine, type Shown } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import { OMITTED_TESTS_KEY, everyTestOf, labNames, labPart, mainProtocol, scenariosOf } from "../../course/registry";
 import { fullName, partsNamed, type ListedScenario } from "../../course/choose-tests";
@@ -60,6 +61,29 @@ export function parseLabList(typed: string | undefined): string[] {
   const names = typed.toLowerCase().match(/[^\s,]+/g);
   if (names === null) throw new UsageError("--labs needs a list of lab parts, such as 2a,2b.");
   return names.flatMap(partsNamed);
+}
+
+/**
+ * Returns the lab parts that a command asks for. A release grows only on request.
+ *
+ * @param before those that the earlier release in `folder` has, if there is one
+ * @throws UsageError
+ */
+export function chooseReleasedLabs(typed: string | undefined, before: string[] | undefined, folder: string): string[] {
+  if (typed !== undefined || before === undefined) return parseLabList(typed);
+  if (before.length === 0)
+    throw new UsageError(`${folder} has none of this course's lab parts. Name some with --labs.`);
+  return before;
+}
+
+/** Names a release's lab parts, and those that it adds to an earlier one. */
+export function describeParts(labs: readonly string[], before: readonly string[] = []): Shown[] {
+  const named = (some: readonly string[]): Shown => joinShown(some.map(shownLine), ", ");
+  const added = labs.filter((lab) => !before.includes(lab));
+  return [
+    line`Lab parts: ${named(labs)}.`,
+    ...(before.length > 0 && added.length > 0 ? [line`New: ${named(added)}.`] : []),
+  ];
 }
 
 /** A test that has been moved to `hidden/` since the last build is hidden too. */

@@ -13,6 +13,7 @@ const TYPES: Readonly<Record<keyof Settings, string>> = {
   tests: "Record<string, TestSettings>",
   grading: "Grading",
   playground: "string",
+  givenAway: "readonly string[]",
 };
 
 export const SETTING_NAMES = Object.keys(TYPES) as readonly (keyof Settings)[];

@@ -115,6 +115,18 @@ function hasJestTests(nodes: readonly AnyNode[]): boolean {
   return runsLab || calls.some((call) => ["test", "it", "describe"].includes(firstNameIn(call)));
 }
 
+/** Returns the lab parts that the file's calls of `todo` name. */
+export function listTodoParts({ tree }: ParsedSource): string[] {
+  const nodes = collect(tree.body, []);
+  const imported = aliasesOf(nodes, ["todo"]);
+  return callsOf(nodes, ["todo", ...imported])
+    .filter(({ callee }) => callee.type === "MemberExpression" || imported.includes(nameOf(callee)))
+    .flatMap(({ arguments: [first] }) => {
+      if (first?.type === "TemplateLiteral") return first.quasis[0].value.raw;
+      return first?.type === "Literal" ? String(first.value) : [];
+    });
+}
+
 /** @param parsed undefined if the file has a syntax error */
 export function factsOf(parsed: ParsedSource | undefined): SourceFacts {
   const statements: readonly AnyNode[] = parsed?.tree.body ?? [];

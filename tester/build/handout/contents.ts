@@ -13,6 +13,7 @@ import { readFiles, readJson, readText } from "../../base/read-text";
 import type { FolderContents } from "../../base/written-folder";
 import { DECLARATIONS } from "../../submission/type-check/declarations";
 import type { Release } from "../course-sources/release";
+import { checkRelease } from "../give-away/check-release";
 import { insideFiles } from "../inside-files";
 import { LAUNCHER } from "../lab-scripts";
 import { collectImportClosure } from "../sources";
@@ -86,11 +87,7 @@ function contentsOf(files: readonly HandoutFile[]): Map<string, Buffer> {
   return new Map(files.map(([path, data]) => [path, withUnixLineEnds(Buffer.from(data))]));
 }
 
-/**
- * Returns a handout's files, except for the tester's package and the files that install it.
- *
- * @throws UsageError if the starter contains a solution
- */
+/** Returns a handout's files, except for the tester's package and the files that install it. */
 export function collectReadableFiles(release: Release, { packed }: Pick<HandoutForm, "packed">): FolderContents {
   const { root } = release;
   const copied = [...COPIED_FILES, ...listStarter(release), ...listLabSources(release)];
@@ -107,9 +104,10 @@ export function collectReadableFiles(release: Release, { packed }: Pick<HandoutF
   return contents;
 }
 
-/** Returns every file of a handout. @throws UsageError if the starter contains a solution */
+/** Returns every file of a handout. @throws UsageError if one gives a solution away */
 export async function buildHandout(release: Release, form: HandoutForm): Promise<FolderContents> {
   const readable = collectReadableFiles(release, form);
+  await checkRelease(release, readable);
   const tester = await buildTesterPackage(release);
   return contentsOf([
     ...readable,

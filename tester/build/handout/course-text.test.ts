@@ -1,31 +1,26 @@
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import { bounds } from "../../../raftlab.config";
-import { dialects } from "../../protocols/protocols";
 import { kitRoot } from "../../base/kit-root";
-import { adaptToCourse, adaptToDialect } from "./course-text";
-
-const bytesOf = (file: string): Buffer => readFileSync(join(kitRoot(), file));
+import { readText } from "../../base/read-text";
+import { dialects } from "../../protocols/protocols";
+import { adaptToDialect, findUnstatedRule } from "./course-text";
 
 test.each(dialects.flatMap(({ name, readme }) => readme.map((change) => ({ name, ...change }))))(
   "$name changes what $file says",
-  ({ name, file, replace }) => {
-    const before = bytesOf(file);
-    const after = adaptToCourse(file, before, { bounds, raft: name as "raft" }).toString("utf8");
+  ({ name, file, find, replace }) => {
+    const before = readText(kitRoot(), file);
+    expect(before.replace(/\s+/g, " ").split(find.replace(/\s+/g, " "))).toHaveLength(2);
+    const after = adaptToDialect(file, before, name);
     expect(after).toContain(replace);
-    expect(after.length).not.toBe(before.toString("utf8").length);
+    expect(findUnstatedRule(file, after, name)).toBeUndefined();
   },
 );
 
-test("standard Raft leaves a page unchanged, and a dialect leaves source files unchanged", () => {
-  const page = bytesOf("labs/2a/README.md");
-  expect(adaptToCourse("labs/2a/README.md", page, { bounds, raft: "raft" })).toEqual(page);
-  const starter = bytesOf("starter/raft.ts");
-  expect(adaptToCourse("starter/raft.ts", starter, { bounds, raft: "raft-by-threes" })).toBe(starter);
+test("standard Raft leaves a page unchanged", () => {
+  const page = readText(kitRoot(), "labs/2a/README.md");
+  expect(adaptToDialect("labs/2a/README.md", page, "raft")).toBe(page);
 });
 
-test("it is an internal error if a handout lacks the text that a dialect replaces", () => {
-  expect(() => adaptToDialect("labs/2a/README.md", "Terms are terms.", "raft-by-threes")).toThrow(
-    "labs/2a/README.md must contain this text exactly once, so that the dialect raft-by-threes can replace it: - **A server's term never goes back.**",
-  );
+test("a page without our passage stays as it is, and lacks the dialect's rule", () => {
+  const args = ["labs/2a/README.md", "Terms are terms.", "raft-by-threes"] as const;
+  expect(adaptToDialect(...args)).toBe("Terms are terms.");
+  expect(findUnstatedRule(...args)).toBe(dialects.find(({ name }) => name === args[2])!.rule);
 });

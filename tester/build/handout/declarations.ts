@@ -37,7 +37,7 @@ const known = new Precomputed<[path: string, text: string][]>("declarations");
 
 /** Returns a `.d.ts` for each tester file that these types need, keyed by path. */
 export function generateDeclarations(root: string): Map<string, string> {
-  const sources = [...collectImportClosure(root, ENTRIES, undefined, "tester/")];
+  const sources = [...collectImportClosure(root, ENTRIES, undefined, ["tester/"])];
   const input = JSON.stringify([DECLARATIONS, sources.map((file) => [file, readText(root, file)])]);
   return new Map(known.get(input) ?? known.set(input, [...emitAll(root, sources)]));
 }

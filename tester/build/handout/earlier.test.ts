@@ -1,3 +1,4 @@
+import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { updateFolder } from "../../base/written-folder";
 import { defaultReleasedLabs } from "../course-sources/release";
@@ -13,8 +14,8 @@ function handoutWith(files: Record<string, string>): string {
 
 const packed = handoutWith({ "raftlab-0.3.0.tgz": "", "package.json": '{ "raftlab": { "hints": false } }' });
 
-test("--force keeps the lab parts, the form and the hints of a handout", () => {
-  expect(fillInFromEarlierHandout(packed, { force: true })).toEqual({
+test("without flags, a handout keeps its lab parts, its form and its hints", () => {
+  expect(fillInFromEarlierHandout(packed, {})).toEqual({
     before: ["2a"],
     asked: ["2a"],
     packed: true,
@@ -37,6 +38,12 @@ test("a flag overrides the earlier handout", () => {
 test("a new folder gets the defaults", () => {
   const choice = fillInFromEarlierHandout(join(packed, "new"), { force: true });
   expect(choice).toEqual({ before: [], asked: defaultReleasedLabs(), packed: true, hints: true });
+});
+
+test("a handout whose parts were all withdrawn doesn't get the whole course", () => {
+  const emptied = handoutWith({ "package.json": "{}" });
+  rmSync(join(emptied, "labs"), { recursive: true });
+  expect(() => fillInFromEarlierHandout(emptied, { force: true })).toThrow("Name some with --labs.");
 });
 
 test("a damaged package.json doesn't turn the hints on", () => {

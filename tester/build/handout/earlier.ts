@@ -9,7 +9,7 @@ import { readTextOrEmpty } from "../../base/read-text";
 import { SUMS } from "../../base/written-folder";
 import { UsageError } from "../../base/usage-error";
 import { labNames } from "../../course/registry";
-import { parseLabList } from "../course-sources/release";
+import { chooseReleasedLabs } from "../course-sources/release";
 
 export interface HandoutOptions {
   labs?: string;
@@ -43,7 +43,7 @@ function readHintsSetting(out: string): boolean {
  * Fills in the omitted options from the earlier handout in `out`, which any release may have written. @throws
  * UsageError
  */
-export function fillInFromEarlierHandout(out: string, { labs, force, packed, hints }: HandoutOptions): HandoutChoice {
+export function fillInFromEarlierHandout(out: string, { labs, packed, hints }: HandoutOptions): HandoutChoice {
   // The earlier handout's SHA256SUMS lists every file that was written, after its hash and two spaces. A lab's README
   // shows that it was a handout, and files in tester/ outside package/ show that it had the sources.
   const sums = readTextOrEmpty(out, SUMS);
@@ -51,7 +51,7 @@ export function fillInFromEarlierHandout(out: string, { labs, force, packed, hin
   const before = labNames().filter((lab) => isHandout && existsSync(join(out, "labs", lab, "README.md")));
   return {
     before,
-    asked: labs === undefined && force && before.length > 0 ? before : parseLabList(labs),
+    asked: chooseReleasedLabs(labs, isHandout ? before : undefined, out),
     packed: packed ?? (!isHandout || !/ {2}tester\/(?!package\/)/.test(sums)),
     hints: hints ?? (!isHandout || readHintsSetting(out)),
   };

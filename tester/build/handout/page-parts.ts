@@ -5,14 +5,20 @@
 import { posix } from "node:path";
 
 /** Matches a comment such as `<!-- needs 3a -->`, and the section or the paragraph after it. */
-const CONDITIONAL = /^<!-- needs ([\w -]+) -->\n\n(#+ [^]*?(?=^#+ |^<!-- needs |(?![^]))|[^]*?(?:\n\n|(?![^])))/gm;
+const CONDITIONAL =
+  /^\uFEFF?<!-- *needs ([\w ,-]+?) *-->\s*\n(#+ [^]*?(?=^#+ |^<!-- *needs |(?![^]))|[^]*?(?:\n[ \t\r]*\n|(?![^])))/gm;
 
 const LINK = /!?\[([^\]]*)\]\(([^):#\s]+)(?:#[^)\s]*)?\)/g;
 
 /** Drops the passages that need a lab part which isn't among these. */
 export function withoutOtherParts(text: string, labs: readonly string[]): string {
   const remaining = text.replace(CONDITIONAL, (_, needed: string, passage: string) =>
-    needed.split(" ").every((lab) => labs.includes(lab)) ? passage : "",
+    needed
+      .toLowerCase()
+      .split(/[ ,]+/)
+      .every((lab) => labs.includes(lab))
+      ? passage
+      : "",
   );
   return remaining === text ? text : `${remaining.trimEnd()}\n`;
 }

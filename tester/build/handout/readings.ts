@@ -2,6 +2,7 @@
  * Collects the readings, which are the released lab parts' READMEs, the students' manual, and the files that they link
  * to. It also generates the handout's README.
  */
+import { isUtf8 } from "node:buffer";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { defaultProtocol, labNames, labPart, labsAbout, mainProtocol, protocolOfLab } from "../../course/registry";
@@ -10,7 +11,8 @@ import { LAB_LIST } from "../course-sources/lab-list";
 import { titleOfProtocol, type Release } from "../course-sources/release";
 import { collectImportClosure } from "../sources";
 import { linksIn } from "./links";
-import { adaptToCourse } from "./course-text";
+import { adaptToDialect, findUnstatedRule } from "./course-text";
+import { withBounds } from "./quoted-limits";
 import { adaptCodeToProtocol, adaptServicePage } from "./on-protocol";
 import { partsLinkedIn, withExample, withOwnTestsIn, withoutDeadLinks, withoutOtherParts } from "./page-parts";
 import {
@@ -21,6 +23,8 @@ import {
   selectStarterFiles,
   withDependencies,
 } from "./starter";
+import { courseFolder } from "../../base/kit-root";
+import { line, shownLine, type Shown } from "../../base/text/shown";
 import { isFile } from "../../base/disk";
 import { UsageError } from "../../base/usage-error";
 import { readText } from "../../base/read-text";
@@ -66,11 +70,25 @@ function isPage(path: string): boolean {
   return path.endsWith(".md");
 }
 
+/** Whether the course has written this page itself. Only its marks then have an effect. */
+function isOwnPage(path: string): boolean {
+  const course = courseFolder();
+  return course !== undefined && existsSync(join(course, path));
+}
+
+/** Changes a page's text, and keeps its bytes. An edit's patterns are ASCII, and the page needn't be in UTF-8. */
+function editPage(bytes: Buffer, edit: (text: string) => string): Buffer {
+  const encoding = isUtf8(bytes) ? "utf8" : "latin1";
+  return Buffer.from(edit(bytes.toString(encoding)), encoding);
+}
+
 /** Returns a page as the release's students get it, but with all its links. */
 function adaptPage(release: Release, path: string, text: string): string {
+  const marked = withoutOtherParts(withBounds(text, release.settings.bounds), release.labs);
+  if (isOwnPage(path)) return marked;
   const first = firstLab(release);
   // A plain `make watch` begins with the first part.
-  const adapted = withoutOtherParts(text, release.labs).replaceAll(
+  const adapted = adaptToDialect(path, marked, release.settings.raft).replaceAll(
     `\`make watch-${first}\` tests`,
     "`make watch` tests",
   );
@@ -86,10 +104,10 @@ function adaptPage(release: Release, path: string, text: string): string {
 
 /** @throws UsageError if a page links into hidden/ */
 function collectFiles(release: Release): Map<string, Buffer> {
-  const { root, labs, settings } = release;
+  const { root, labs } = release;
   const read = (path: string): Buffer => {
-    const bytes = adaptToCourse(path, readFileSync(join(root, path)), settings);
-    const adapted = isPage(path) ? Buffer.from(adaptPage(release, path, bytes.toString("utf8"))) : bytes;
+    const bytes = readFileSync(join(root, path));
+    const adapted = isPage(path) ? editPage(bytes, (text) => adaptPage(release, path, text)) : bytes;
     const secret = linksIn(path, adapted).find(isSecret);
     if (secret === undefined) return adapted;
     throw new UsageError(
@@ -109,10 +127,10 @@ function collectFiles(release: Release): Map<string, Buffer> {
 /** Returns the paths of the public tests and laws, of the code that the pages link to, and of what these import. */
 export function listLabSources(release: Release): string[] {
   const roots = [LAB_LIST, ...[...collectFiles(release).keys()].filter((path) => path.endsWith(".ts"))];
-  return [...collectImportClosure(release.root, roots, release.texts, "labs/")].filter((path) => path !== LAB_LIST);
+  return [...collectImportClosure(release.root, roots, release.texts, ["labs/"])].filter((path) => path !== LAB_LIST);
 }
 
-/** Returns the starter's paths, with those that the pages link to. @throws UsageError if a file has a solution */
+/** Returns the starter's paths, with those that the pages link to. */
 export function listStarter(release: Release): string[] {
   return selectStarterFiles(release, [...collectFiles(release).keys()].filter(isStudentFile));
 }
@@ -121,9 +139,22 @@ export function listStarter(release: Release): string[] {
 export function collectReadings(release: Release): Map<string, Buffer> {
   const files = collectFiles(release);
   const paths = [...files.keys()];
-  for (const page of paths.filter(isPage))
-    files.set(page, Buffer.from(withoutDeadLinks(page, files.get(page)!.toString("utf8"), paths)));
+  for (const page of paths.filter((path) => isPage(path) && !isOwnPage(path)))
+    files.set(
+      page,
+      editPage(files.get(page)!, (text) => withoutDeadLinks(page, text, paths)),
+    );
   return files;
+}
+
+/** Reminds the instructor of her dialect's rule, if her page has replaced the one that states it. */
+export function describeUnstatedRules({ settings }: Release, readings: ReadonlyMap<string, Buffer>): Shown[] {
+  return [...readings]
+    .filter(([path]) => isPage(path))
+    .flatMap(([path, bytes]) => {
+      const rule = findUnstatedRule(path, bytes.toString("utf8"), settings.raft);
+      return rule === undefined ? [] : line`Your ${shownLine(path)} must state your dialect's rule: ${shownLine(rule)}`;
+    });
 }
 
 /** Returns the lab parts that the release lacks, although its parts build on them or its lab pages link to them. */

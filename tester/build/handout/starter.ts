@@ -1,6 +1,6 @@
 /**
- * Chooses the starter files that a handout gets for the released lab parts, and checks that they contain no solution.
- * Here, a lab part's `gaps` are the starter files that students must complete.
+ * Chooses the starter files that a handout gets for the released lab parts. Here, a lab part's
+ * `gaps` are the starter files that students must complete.
  *
  * Students get only the files that a lab part declares, and what those import: its gaps, and the files that its tests
  * load. Any other file in starter/ may be a solution. A part that depends on an unreleased one brings the files of
@@ -9,7 +9,6 @@
 import { existsSync } from "node:fs";
 import { join, posix } from "node:path";
 import { isFile } from "../../base/disk";
-import { readText } from "../../base/read-text";
 import { UsageError } from "../../base/usage-error";
 import {
   defaultProtocol,
@@ -34,7 +33,7 @@ export function isStudentFile(path: string): boolean {
 }
 
 /** Returns the path that a file of Raft's starter has in another protocol's starter. */
-function inStarterOf(protocol: string, file: string): string {
+export function inStarterOf(protocol: string, file: string): string {
   return file.replace(`${STARTER}/`, `${STARTER}/${protocol}/`);
 }
 
@@ -53,22 +52,9 @@ export function withDependencies(labs: readonly string[], protocol?: string): st
   return [...all].sort();
 }
 
-/** Returns the lab parts, released or not, whose `todo` calls a starter file lacks. It may contain their solution. */
-export function listSolvedParts(file: string, text: string): string[] {
-  const lacksTodo = (lab: string) => !new RegExp(`todo\\(\\s*["'\`]${lab}["'\`]`).test(text);
-  const folder = posix.basename(posix.dirname(file));
-  const isThisFile = (gap: string): boolean => gap === file || inStarterOf(folder, gap) === file;
-  return labNames().filter((lab) => labPart(lab).gaps.some(isThisFile) && lacksTodo(lab));
-}
-
-function checkHasTodos(root: string, file: string): void {
+function checkExists(root: string, file: string): void {
   if (!existsSync(join(root, file)))
     throw new UsageError(`A lab part lists ${file} as a starter file, but that file doesn't exist.`);
-  const solved = listSolvedParts(file, readText(root, file));
-  if (solved.length > 0)
-    throw new UsageError(
-      `${file} has no todo() left for lab ${solved.join(", ")}. Restore the starter, so that students don't get a solution.`,
-    );
 }
 
 /**
@@ -127,15 +113,13 @@ export function isWithheld(release: Release, path: string): boolean {
  * Returns the starter's paths.
  *
  * @param linked more starter files, which the students' pages link to
- * @throws UsageError if a file contains a solution
+ * @throws UsageError if a file is missing
  */
 export function selectStarterFiles(release: Release, linked: readonly string[] = []): string[] {
   const { root } = release;
   const needed = listNeeded(release);
   const beside = listDeclared(root).filter((path) => needed.map(unitOf).includes(unitOf(path)));
-  for (const file of beside) checkHasTodos(root, file);
+  for (const file of beside) checkExists(root, file);
   const reached = collectImportClosure(root, [SETTINGS, ...beside, ...linked]);
-  const files = [...reached].filter((path) => path.startsWith(`${STARTER}/`));
-  for (const file of files) checkHasTodos(root, file);
-  return files;
+  return [...reached].filter((path) => path.startsWith(`${STARTER}/`));
 }

@@ -43,12 +43,12 @@ test("the handout doesn't depend on the kit's path, and isn't built if starter/ 
     cpSync(join(kitRoot(), builtPath(file)), join(kit, builtPath(file)));
   const make = (folder: string) =>
     runNode([join(kit, builtPath("cli.js")), "handout", join(scratch, folder), "--no-packed"]);
-  expect((await make("again")).stdout.split("\n")[1]).toBe(stdout.split("\n")[1]);
+  expect((await make("again")).stdout.split("\n").at(-2)).toBe(stdout.split("\n").at(-2));
 
   const raft = join(kit, "starter/raft.ts");
   writeFileSync(raft, readFileSync(raft, "utf8").replaceAll('todo("2b"', 'solved("2b"'));
   expect(await make("third")).toMatchObject({
-    stderr: expect.stringMatching(/^raftlab: starter\/raft\.ts has no todo\(\) left for lab 2b\. Restore the starter/),
+    stderr: expect.stringMatching(/^raftlab: Nothing was written\. starter\/raft\.ts has no todo\(\) left for lab 2b,/),
     code: 1,
   });
 });

@@ -49,7 +49,9 @@ async function expectPlainJest(cwd: string): Promise<void> {
 }
 
 test("the command prints the file count and one combined hash", () => {
-  expect(stdout).toMatch(/: \d+ files, \d+ KiB\. .* make watch\n.* hash of all their files:\n {2}[0-9a-f]{64}\n$/);
+  expect(stdout).toMatch(
+    /: \d+ files, \d+ KiB\. .* make watch\nLab parts: 1a, .*\n.* hash of all their files:\n {2}[0-9a-f]{64}\n$/,
+  );
   expect(stdout).toContain(`: ${paths.length - 1} files,`);
   expect(existsSync(join(out, "starter/raft.ts"))).toBe(true);
 });

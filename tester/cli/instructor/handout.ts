@@ -14,11 +14,12 @@ import {
 } from "../../base/written-folder";
 import { listFiles } from "../../build/course-sources/list-files";
 import { buildHandout } from "../../build/handout/contents";
-import { findMissingParts } from "../../build/handout/readings";
-import { checkNoSolutionStays, checkNothingIsPrivate } from "../../build/handout/private-contents";
+import { checkOutputFolder } from "../../build/give-away/check-release";
+import { describeUnstatedRules, findMissingParts } from "../../build/handout/readings";
+import { checkNothingIsPrivate } from "../../build/handout/private-contents";
 import { describeUndeclared, findUndeclared } from "../../build/handout/undeclared";
 import { isStudentFile } from "../../build/handout/starter";
-import { buildRelease, defaultReleasedLabs, type Release } from "../../build/course-sources/release";
+import { buildRelease, describeParts, type Release } from "../../build/course-sources/release";
 import { fillInFromEarlierHandout, type HandoutOptions } from "../../build/handout/earlier";
 import { scenariosOf } from "../../course/registry";
 import { EXIT } from "../../run/outcome";
@@ -43,7 +44,7 @@ function describeUnusedSources(
   contents: ReadonlyMap<string, unknown>,
   unreplaced: readonly UserChangedFile[],
 ): Shown[] {
-  const added = listFiles(out, "labs").filter((path) => !contents.has(path));
+  const added = listFiles(out, "labs", () => undefined).filter((path) => !contents.has(path));
   const paths = new Set([...unreplaced.map(({ path }) => path), ...added]);
   const unused = [...paths].filter((path) => /^(labs|tester)\/.*(?<!\.test)\.ts$/.test(path));
   if (unused.length === 0) return [];
@@ -59,7 +60,6 @@ function describeRelease(release: Release, requested: readonly string[]): Shown[
   const missing = findMissingParts(release);
   const hidden = labs.flatMap((lab) => scenariosOf(lab)).filter(({ isHidden }) => isHidden).length;
   return [
-    ...(labs.join() !== defaultReleasedLabs().join() ? [line`Lab parts: ${named(labs)}.`] : []),
     ...(carriedOver.length > 0 ? [line`Kept from the earlier handout: ${named(carriedOver)}.`] : []),
     ...(missing.length > 0
       ? [line`The handout is missing lab parts that these need or link to: ${named(missing)}.`]
@@ -90,13 +90,16 @@ async function writeHandout(out: string, options: HandoutOptions): Promise<void>
   const undeclared = findUndeclared(release);
   const staying = readWrittenFiles(out, undeclared);
   if (process.stderr.isTTY) sayToStderr(line`Building the students' tester ...`);
-  const contents = new Map([...staying, ...(await buildHandout(release, choice))]);
-  checkNoSolutionStays(out, contents);
+  const built = await buildHandout(release, choice);
+  await checkOutputFolder(out, built, { via: "git", kept: undeclared });
+  const contents = new Map([...staying, ...built]);
   const { hash, kept } = updateFolder(out, contents, { force, isGivenOnce: isStudentFile });
   const size = Math.round(sumBy([...contents.values()], ({ length }) => length) / 1_024);
   say(line`${shownLine(out)}: ${contents.size} files, ${size} KiB. Students start there with: make watch`);
   for (const each of [
+    ...describeParts(release.labs, before),
     ...describeRelease(release, asked),
+    ...describeUnstatedRules(release, contents),
     ...describeUndeclared(undeclared, [...staying.keys()], out),
     ...describeUnreplacedFiles(out, kept),
     ...describeUnusedSources(out, contents, kept),

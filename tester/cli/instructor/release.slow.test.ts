@@ -35,6 +35,7 @@ test("a later handout adds what its parts need, and neither step has the hidden 
   expect(second.stdout).toContain(
     "earlier handout: 2a.\nThe handout is missing lab parts that these need or link to: 2b, 2c.\n",
   );
+  expect(second.stdout).toContain("Lab parts: 2a, 3a, px-1.\nNew: 3a, px-1.\n");
   expect(second.stdout).toContain("starter/raft.ts (the kit's new version is starter/raft.ts.new)");
   const has = (path: string) => existsSync(join(out, path));
   const wanted = ["starter/server.ts", "starter/px/client.ts", "labs/2b/scenarios", "labs/3a/lab.ts"];

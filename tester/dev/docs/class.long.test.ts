@@ -23,7 +23,7 @@ describe("tas.md", () => {
 
   test("a fix is compared with the graded files", () => {
     expect(run(replayCopy, 1)).toContain(BUG);
-    cpSync(join(kitRoot(), "solutions-private/reference/raft.ts"), join(course, "check-grace/raft.ts"));
+    cpSync(join(kitRoot(), "solutions-private/reference/raft.ts"), join(course, "grades/check-grace/raft.ts"));
     expect(run(fixed)).toContain("Fixed.");
   });
 });
