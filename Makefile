@@ -10,7 +10,7 @@
 #   BEYOND=1          run only the tests that go beyond your course
 #   SHRINK=0          don't look for a smaller failing run
 #   VERBOSE=1         also show the servers' output for passing runs
-#   GO_ENV="A=1 B=2"  environment for replaying Go code; also gets VERBOSE=1
+#   GO_ENV="A=1 B=2"  environment variables for make replay; also gets VERBOSE=1
 #   TOKEN=2a/x/7      the run for make replay, shrink, fixed or hint
 
 .DEFAULT_GOAL := help

@@ -305,11 +305,7 @@ function addReplayCommand(raftlab: Command): void {
       collect,
     )
     .option("--verbose", "show the servers' output even if the run passes")
-    .option(
-      "--env <name=value>",
-      `set an environment variable for servers written in ${LANGUAGE_NAMES}; repeatable`,
-      collect,
-    )
+    .option("--env <name=value>", "set an environment variable for the servers; repeatable", collect)
     .option("--in-process", "run in this process, for a debugger; disables the time and memory limits")
     .option(
       "--break <event>",

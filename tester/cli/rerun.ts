@@ -26,7 +26,7 @@ export function seedsOf({ run }: ChosenRun): SeedChoice {
  * later commands, unless `environment` is given.
  *
  * @param inspects for which results to also record the servers' fields and the executed lines
- * @param environment extra environment variables for a program in another language
+ * @param environment extra environment variables for the program
  */
 export async function rerunInChild(
   chosen: ChosenRun,

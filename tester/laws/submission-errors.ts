@@ -3,6 +3,10 @@ import { nameOf, describeTodo, type NodeId } from "../engine/trace/event";
 import type { Law } from "./law";
 import type { Violation } from "./violation";
 
+const UNCAUGHT_ABORT =
+  "a wait that a signal cancels throws an AbortError. Catch it where you start the task, and throw any other error " +
+  "again: see docs/students/raft-in-typescript.md#cancel-with-a-signal.";
+
 /** Identifies an error across runs and edits. Ignores its numbers, and whether the caller was async. */
 export function errorKey({ error, what }: Pick<Violation, "error" | "what">): string {
   return (error?.text ?? what).replace(/\d+/g, "0");
@@ -37,7 +41,8 @@ export const submissionErrors: Law = {
       const separator = verb === "" && subject === name && code !== "no-such-method" ? ": " : " ";
       const what = todo === undefined ? `${subject}${separator}${verb}${text}` : describeTodo(todo);
       const error = { kind: halt ?? "other", text } as const;
-      return { servers: [event.server], what, expected: "", got: "", frames: collapseRepeats(frames), error, todo };
+      const found = { servers: [event.server], what, expected: "", got: "", frames: collapseRepeats(frames) };
+      return { ...found, error, todo, ...(text.startsWith("AbortError: ") && { often: UNCAUGHT_ABORT }) };
     };
   },
 };

@@ -76,7 +76,7 @@ declare module "crypto" {
 declare module "events" {
   type Untyped = Record<string | symbol, any[]>;
   type Listener<Args extends any[]> = (...args: Args) => void;
-  type Source = EventEmitter<any> | AbortSignal;
+  type Source = EventEmitter<any> | EventTarget;
 
   /** `Events` may give the arguments of each event: `new EventEmitter<{ served: [dish: string] }>()`. */
   class EventEmitter<Events extends Record<keyof Events, any[]> = Untyped> {
@@ -108,11 +108,32 @@ declare module "events" {
     export function on(
       source: Source,
       name: string | symbol,
-      options?: { signal?: AbortSignal },
+      options?: { signal?: AbortSignal; close?: readonly string[] },
     ): AsyncIterableIterator<any[]>;
+    /** Calls `listener` when the signal aborts, unless the result has been disposed of. */
+    export function addAbortListener(signal: AbortSignal, listener: (event: Event) => void): Disposable;
     export function setMaxListeners(count: number, ...sources: Source[]): void;
   }
   export = EventEmitter;
+}
+
+declare module "perf_hooks" {
+  const clock: typeof performance;
+  export { clock as performance };
+}
+
+declare module "process" {
+  export = process;
+}
+
+declare module "timers" {
+  export const setTimeout: typeof globalThis.setTimeout;
+  export const setInterval: typeof globalThis.setInterval;
+  export const setImmediate: typeof globalThis.setImmediate;
+  export const clearTimeout: typeof globalThis.clearTimeout;
+  export const clearInterval: typeof globalThis.clearInterval;
+  export const clearImmediate: typeof globalThis.clearImmediate;
+  export * as promises from "timers/promises";
 }
 
 declare module "timers/promises" {
@@ -129,6 +150,31 @@ declare module "timers/promises" {
   /** Yields `value` every `delayMs` of virtual time. */
   function setInterval<T = void>(delayMs?: number, value?: T, options?: TimerOptions): AsyncIterableIterator<T>;
   const scheduler: { wait(delayMs: number, options?: TimerOptions): Promise<void>; yield(): Promise<void> };
+}
+
+declare module "util" {
+  type Color = "black" | "red" | "green" | "yellow" | "blue" | "magenta" | "cyan" | "white";
+  type Shade = Color | `${Color}Bright` | "gray" | "grey";
+  type Modifier = "reset" | "bold" | "dim" | "italic" | "underline" | "doubleunderline" | "strikethrough" | "inverse";
+  type Style = Shade | `bg${Capitalize<Shade>}` | Modifier | "blink" | "hidden" | "framed" | "overlined" | "none";
+
+  /** Returns a function that prints only if `process.env.NODE_DEBUG` names the section. */
+  export function debuglog(section: string): ((...args: unknown[]) => void) & { enabled: boolean };
+  /** Returns what `console.log` would print. */
+  export function format(...args: unknown[]): string;
+  /** Always returns one line, without colors. */
+  export function inspect(value: unknown, options?: Parameters<typeof console.dir>[1]): string;
+  export function isDeepStrictEqual(a: unknown, b: unknown): boolean;
+  export function promisify(original: typeof setTimeout): typeof import("timers/promises").setTimeout;
+  export function promisify(original: typeof setImmediate): typeof import("timers/promises").setImmediate;
+  export function promisify<Args extends unknown[], Result = void>(
+    original: (...args: [...Args, (error: any, result: Result) => void]) => void,
+  ): (...args: Args) => Promise<Result>;
+  /** Returns the text unchanged, as Node does when it doesn't print to a terminal. */
+  export function styleText(style: Style | readonly Style[], text: string): string;
+  const Decoder: typeof TextDecoder;
+  const Encoder: typeof TextEncoder;
+  export { Decoder as TextDecoder, Encoder as TextEncoder };
 }
 
 declare module "node:assert" {
@@ -151,7 +197,27 @@ declare module "node:events" {
   export = same;
 }
 
+declare module "node:perf_hooks" {
+  import same = require("perf_hooks");
+  export = same;
+}
+
+declare module "node:process" {
+  import same = require("process");
+  export = same;
+}
+
+declare module "node:timers" {
+  import same = require("timers");
+  export = same;
+}
+
 declare module "node:timers/promises" {
   import same = require("timers/promises");
+  export = same;
+}
+
+declare module "node:util" {
+  import same = require("util");
   export = same;
 }

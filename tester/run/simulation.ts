@@ -62,6 +62,8 @@ export class Simulation<P extends Plan = Plan> implements Stage {
   /** Set when the run has ended. A waiting scenario may continue briefly, but its events must not be recorded. */
   isOver = false;
   private readonly judgeEvent: (event: TraceEvent) => Judgment | undefined;
+  /** The first warning of each kind that Node would have printed, by its text. */
+  private readonly nodeWarnings = new Map<string, RunWarning>();
   /** The realms whose resources must be released when the run ends. */
   private readonly realmsToRelease: Mailbox[] = [];
   /** Set once a law is violated or a demand for progress is unmet. */
@@ -128,7 +130,10 @@ export class Simulation<P extends Plan = Plan> implements Stage {
     await driveScenario(this.cluster, { ...scenario, body }, this.record, () => this.hasFailed || mayThrow);
     if (mayThrow) this.record({ kind: "end" });
     if (!this.hasFailed && edited.all.length === 0)
-      this.warnings = this.realmsToRelease.flatMap((realm) => realm.review?.() ?? []);
+      this.warnings = [
+        ...this.nodeWarnings.values(),
+        ...this.realmsToRelease.flatMap((realm) => realm.review?.() ?? []),
+      ];
     for (const realm of this.realmsToRelease.splice(0)) realm.release!();
   }
 
@@ -191,6 +196,7 @@ export class Simulation<P extends Plan = Plan> implements Stage {
     const { loaded, options } = this;
     const realm = options.isShared ? loaded.sharedRealm!() : loaded.realm(options.states !== undefined);
     if (realm.release !== undefined) this.realmsToRelease.push(realm);
+    realm.onWarning = (warning) => this.nodeWarnings.set(warning.text, this.nodeWarnings.get(warning.text) ?? warning);
     return options.wrapMailbox?.(realm, this.trace) ?? realm;
   }
 }

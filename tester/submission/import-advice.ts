@@ -3,6 +3,7 @@
  * words.
  */
 import { NODE_MODULES, withoutPrefix } from "../engine/runtime/node-modules/names";
+import { describeUnavailable } from "./global-advice";
 
 export const IMPORT_RULE = `a submission may import only "raftlab", its own files, and Node's ${NODE_MODULES.slice(0, -1).join(", ")} and ${NODE_MODULES.at(-1)}`;
 
@@ -12,16 +13,16 @@ const FOR_MODULES: Advice = [
   [/^(fs|fs-extra|path|sqlite3?|level)$/, "save state with the persister"],
   [/^(net|http[s2]?|dgram|dns|tls|axios|express|ws|node-fetch)$/, "reach other servers with peer.call"],
   [/^(child_process|cluster|worker_threads)$/, "run concurrent work in async functions"],
-  [/^timers$/, "use the global setTimeout, setInterval and setImmediate"],
-  [/^perf_hooks$/, "use the global performance.now()"],
   [/^(console|debug|pino|winston|chalk)$/, "print with the global console.log"],
-  [/^(process|os|dotenv)$/, "use constants for settings, performance.now() for time, and queueMicrotask for nextTick"],
-  [/^util$/, 'print with console.log, compare with assert.deepStrictEqual, and wait with "node:timers/promises"'],
+  [/^(os|dotenv)$/, "use constants for settings, and process.env for a debug switch"],
   [/^(buffer|string_decoder|v8)$/, "encode with JSON.stringify or TextEncoder, and copy with structuredClone"],
   [/^(stream|rxjs|eventemitter[23]|mitt)$/, 'use EventEmitter from "node:events"'],
   [/^(uuid|nanoid|ulid)$/, 'use randomUUID from "node:crypto"'],
   [/^(delay|p-timeout)$/, 'use sleep from "raftlab", with Promise.race for a timeout'],
-  [/^async-(mutex|lock)$/, "you need no lock, because nothing interrupts your code until it awaits"],
+  [
+    /^(async-(mutex|lock)|p-(limit|queue))$/,
+    "nothing interrupts your code until it awaits, so call the function directly. To run async jobs one at a time, write queue = queue.then(job)",
+  ],
   [/^(lodash.*|underscore|ramda)$/, "use the methods of Array and Object, and structuredClone for a deep copy"],
   [/^(test|jest|@jest|vitest|chai|tiny-invariant)$/, 'check with "node:assert", and keep tests in my-tests/'],
 ];
@@ -31,6 +32,18 @@ const FOR_CRYPTO: Advice = [
   [/hash|hmac|subtle/i, "compare the strings themselves, or compute a simple hash with charCodeAt"],
   [/^/, 'use randomUUID, randomInt or getRandomValues from "node:crypto"'],
 ];
+
+const FOR_MEMBERS: Readonly<Record<string, Advice | undefined>> = {
+  crypto: FOR_CRYPTO,
+  events: [[/^(getEventListeners|listenerCount|getMaxListeners)$/, "use the emitter's own methods"]],
+  perf_hooks: [[/^/, "use performance.now()"]],
+  util: [
+    [/^types$/, "use instanceof"],
+    [/^aborted$/, 'use once(signal, "abort") from "node:events"'],
+    [/^inherits$/, "use extends"],
+    [/^formatWithOptions$/, "use format and inspect"],
+  ],
+};
 
 function adviceFor(name: string, advice: Advice): string | undefined {
   return advice.find(([names]) => names.test(name))?.[1];
@@ -48,7 +61,7 @@ export function describeRefusedImport(specifier: string): string {
 
 /** Returns the error for a member that one of the allowed Node modules lacks. */
 export function describeRefusedMember(module: string, member: string): string {
-  const instead =
-    module === "crypto" ? adviceFor(member, FOR_CRYPTO) : "see docs/students/interface.md#imports for what is";
+  if (module === "process") return describeUnavailable(`process.${member}`);
+  const instead = adviceFor(member, FOR_MEMBERS[module] ?? []) ?? "docs/students/interface.md#imports lists what is";
   return `uses ${module}.${member}, which isn't available to submissions: ${instead}`;
 }

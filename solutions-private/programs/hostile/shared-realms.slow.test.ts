@@ -168,6 +168,7 @@ test.each([
   "(() => { try { Math.random = () => 0.5; } finally { return; } })();",
   "try { Array.prototype.last = 1; } catch {}",
   "try { delete Math.abs; } catch {}",
+  "try { Object.getPrototypeOf(setTimeout(Object).unref()).note = 1; } catch {}",
   "try { Object.setPrototypeOf(Math, null); } catch {}",
   "try { Error.prototype.name = 'Own'; } catch {}",
   "try { console.log(RegExp.$1); } catch {}",
@@ -193,6 +194,9 @@ test.each([
   `import assert from "node:assert"; import { EventEmitter } from "node:events"; import "node:crypto";
    import "node:timers/promises"; assert.throws(() => assert.equal(1, 2)); new EventEmitter().on("a", () => {}).emit("a");
    console.log({ a: new Map() }, structuredClone(new Error()), new AbortController().signal);`,
+  `import { inspect } from "node:util"; process.env.SEEN = inspect(process.env); if (process.env.SEEN !== "{}") throw new Error();
+   { using timer = setTimeout(Object, 5).refresh(); } new EventTarget().dispatchEvent(new CustomEvent("a"));
+   const late = new SuppressedError(1, 2); late.message = "own"; AbortSignal.any([AbortSignal.abort()]);`,
 ])("ordinary code passes in shared realms: %#", async (code) => {
   expect((await playShared(await referenceWith(atTop(code)), "2a/lone-server")).violation).toBeUndefined();
 });

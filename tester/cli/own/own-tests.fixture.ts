@@ -14,7 +14,7 @@ export default myScenario("stray", { servers: 1, seeds: [4] }, async ({ cluster 
 });
 `;
 
-/** A server's timers are numbers, so the last line has a type error only with Node's types. */
+/** To a server's types, timers are numbers, so the last line has a type error only with Node's types. */
 const HALF = `export function half(n: number): number {
   if (n < 0) throw new Error("negative");
   return n / 2;

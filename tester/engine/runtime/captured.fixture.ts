@@ -28,7 +28,7 @@ const FIXED = new Set(["undefined", "NaN", "Infinity"]);
 const EARLY = /^(install|capture)/;
 
 /**
- * The only function that may await (inside/builtins.ts), and the only allowed library (inside/console.ts). Both files
+ * The only function that may await (inside/builtins.ts), and the only allowed library (inside/format.ts). Both files
  * explain why.
  */
 const AWAITER = "follow";

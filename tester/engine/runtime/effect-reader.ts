@@ -2,7 +2,8 @@ import { parseJson } from "../trace/json-text";
 import { serversOf } from "./entries";
 import type { Program } from "./program";
 import { EffectChecker } from "./effects";
-import { misuse, type Effect } from "./mailbox";
+import { misuse, type Effect, type Mailbox } from "./mailbox";
+import { toRunWarning } from "./node-warnings";
 import { Positions } from "./source-map";
 import { findTopPlace } from "../trace/stack-frame";
 
@@ -25,16 +26,19 @@ export class EffectReader {
    * Returns the first `count` effects of an outbox. A malformed one ends the list with an error that blames the
    * submission.
    */
-  read(outbox: Readonly<Record<number, unknown>>, count: unknown): Effect[] {
+  read(outbox: Readonly<Record<number, unknown>>, count: unknown, onWarning?: Mailbox["onWarning"]): Effect[] {
     if (typeof count !== "number") return [misuse("its requests to the tester can't be read")];
-    return this.checker.check(outbox, count, this.rewrite);
+    return this.checker.check(outbox, count, this.rewrite, ([, kind, frames]) => {
+      const warning = toRunWarning(kind, this.frames(frames));
+      if (warning !== undefined) onWarning?.(warning);
+    });
   }
 
   /** Like {@link read}, for a list of effects in JSON. */
-  readJson(text: string): Effect[] {
+  readJson(text: string, onWarning?: Mailbox["onWarning"]): Effect[] {
     const list = parseJson(text);
     // If the text isn't a list, a count that isn't a number makes `read` report that the effects can't be read.
-    return Array.isArray(list) ? this.read(list, list.length) : this.read([], undefined);
+    return Array.isArray(list) ? this.read(list, list.length, onWarning) : this.read([], undefined);
   }
 
   /** Maps stack frames, one per line, to the student's files and lines. An empty string has no frames. */

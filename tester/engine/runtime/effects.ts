@@ -8,6 +8,7 @@
 import { JSON_DEPTH_MAX } from "../trace/json-depth";
 import { isJson } from "../trace/json-text";
 import { misuse, type Effect, type ThrownHow } from "./mailbox";
+import { NODE_WARNINGS, type RawWarning } from "./node-warnings";
 import {
   EFFECTS_MAX,
   isValidMethodName,
@@ -118,7 +119,12 @@ export class EffectChecker {
    * Returns copies of the first `count` effects. A malformed effect ends the list with an error that blames the
    * submission.
    */
-  check(raw: Readonly<Record<number, unknown>>, count: number, rewrite = (effect: Effect): Effect => effect): Effect[] {
+  check(
+    raw: Readonly<Record<number, unknown>>,
+    count: number,
+    rewrite = (effect: Effect): Effect => effect,
+    warn?: (warning: RawWarning) => void,
+  ): Effect[] {
     const effects: Effect[] = [];
     try {
       for (let i = 0, size = 0; i < count; i++) {
@@ -128,7 +134,8 @@ export class EffectChecker {
           size += typeof field === "string" ? field.length : 1;
         }
         if (size > 2 * EFFECTS_MAX) throw new Malformed("are too large");
-        effects.push(rewrite(effect));
+        if (effect[0] === "warning") warn?.(effect);
+        else effects.push(rewrite(effect));
       }
     } catch (error) {
       if (!(error instanceof Malformed)) throw error;
@@ -140,7 +147,7 @@ export class EffectChecker {
   /**
    * Validates one effect. Fields are read by index, because the submission controls the array's iterator and methods.
    */
-  private readEffect(list: unknown): Effect {
+  private readEffect(list: unknown): Effect | RawWarning {
     if (!Array.isArray(list)) throw new Malformed("can't be read");
     const raw: readonly unknown[] = list;
     switch (raw[0]) {
@@ -168,6 +175,8 @@ export class EffectChecker {
         return readThrow(raw);
       case "done":
         return ["done", readInteger(raw[1], 1), readOptionalText(raw[2])];
+      case "warning":
+        return ["warning", readOneOf(raw[1], NODE_WARNINGS, "warning"), text(raw[2])];
       default:
         throw new Malformed("are of an unknown kind");
     }

@@ -7,7 +7,7 @@ import type { Thrown } from "../trace/event";
 import { compile, type Compiled, type Role } from "../../submission/compiler/compile";
 import type { Program } from "./program";
 import type { ProtocolInterface } from "./entries";
-import type { Boot, Effect, EventIn } from "./mailbox";
+import type { Boot, Effect, EventIn, Mailbox } from "./mailbox";
 import { LoadedProgram, type Realm } from "./realm";
 import { toThrown } from "./thrown";
 import { endOfEvent } from "../../base/platform/end-of-event";
@@ -146,4 +146,27 @@ export function ofKind<K extends Effect[0]>(
 /** Returns the errors among the effects. */
 export function throwsIn(effects: readonly Effect[]): Thrown[] {
   return effects.filter((effect) => effect[0] === "throw").map(toThrown);
+}
+
+/** Boots a realm, fires its timers until none is left, and returns what it printed. */
+export async function printedIn(realm: Mailbox): Promise<string[]> {
+  const printed: string[] = [];
+  const dueUs = new Map<number, number>();
+  const deliver = async (nowUs: number, event: EventIn) => {
+    realm.deliver(nowUs, event);
+    await endOfEvent();
+    const effects = realm.collect();
+    if (throwsIn(effects).length > 0) throw new Error(JSON.stringify(throwsIn(effects)));
+    printed.push(...ofKind(effects, "log").map(([, text]) => text));
+    for (const [timer, delayUs] of ofKind(effects, "arm")) dueUs.set(timer, nowUs + delayUs);
+    for (const [timer] of ofKind(effects, "disarm")) dueUs.delete(timer);
+  };
+  await deliver(0, ["boot", JSON.stringify({ role: "raft", servers: 1, me: 0, dice: ENTROPY })]);
+  while (dueUs.size > 0) {
+    const [[timer, atUs]] = [...dueUs].sort(([, a], [, b]) => a - b);
+    if (atUs > 10_000_000) throw new Error("a long timer wasn't canceled");
+    dueUs.delete(timer);
+    await deliver(atUs, ["fire", timer]);
+  }
+  return printed;
 }

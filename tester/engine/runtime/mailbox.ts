@@ -187,6 +187,8 @@ export interface Mailbox {
   readonly hasOwnTimers?: true;
   /** True if the realm drops excess output itself, so prints don't count against a budget. */
   readonly limitsPrints?: true;
+  /** Set by the host. During {@link collect}, it gets each warning that Node would have printed. */
+  onWarning?: ((warning: RunWarning) => void) | undefined;
   /** Looks for likely mistakes. It may run the submission, so only `release` may follow it. */
   review?(): RunWarning[];
   /** Called when the run is over, so that another realm can reuse this one's resources. */

@@ -94,6 +94,7 @@ class QuickJSRealm implements Mailbox {
   private readonly runtime: Runtime;
   private readonly entryPoints: ReadonlyMap<EntryPoint, JSValueHandle>;
   exceededMemoryMb: number | undefined;
+  onWarning: Mailbox["onWarning"];
   /** Whether an event was cut short. The microtasks that it left behind never run. */
   private isAborted = false;
 
@@ -116,7 +117,8 @@ class QuickJSRealm implements Mailbox {
 
   collect(): Effect[] {
     // If `getState` is interrupted, the first call returns nothing, and the second one leaves `getState` out.
-    const effects = this.reader.readJson(this.invoke("collectJson") || this.invoke("collectJson") || "[]");
+    const json = this.invoke("collectJson") || this.invoke("collectJson") || "[]";
+    const effects = this.reader.readJson(json, this.onWarning);
     const failedAt = effects.findIndex((effect) => effect[0] === "throw" && this.isOutOfMemory(effect[2]));
     if (failedAt < 0) return effects;
     this.exceededMemoryMb = MEMORY_MAX_MB;

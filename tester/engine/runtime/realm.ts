@@ -127,6 +127,7 @@ export class LoadedProgram implements Bootable {
  * the reason of a rejected promise, which the host passes straight back without inspecting them.
  */
 export class Realm implements Mailbox {
+  onWarning: Mailbox["onWarning"];
   private readonly node: unknown;
   private readonly reader: EffectReader;
 
@@ -156,7 +157,8 @@ export class Realm implements Mailbox {
   collect(): Effect[] {
     const { outbox, collect } = this.entryPoints;
     // A frozen context keeps the stack writer, since no code of the submission can run when it formats a host's error.
-    const effects = this.reader.read(outbox, this.context.isFrozen ? collect() : this.withStackWriter(collect));
+    const count = this.context.isFrozen ? collect() : this.withStackWriter(collect);
+    const effects = this.reader.read(outbox, count, this.onWarning);
     if (this.context.isFrozen) this.finishGetState();
     this.context.isInEvent = false;
     return effects;

@@ -64,3 +64,6 @@ export const EPOCH_MS = 1_577_836_800_000;
  * too.
  */
 export const PROBE_REPORTS_MAX = 16;
+
+/** The name of the error with which an emitter or an event target warns of too many listeners. */
+export const LISTENER_LEAK = "MaxListenersExceededWarning";

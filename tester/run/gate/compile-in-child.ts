@@ -6,6 +6,7 @@ import { existsSync } from "node:fs";
 import { NESTED_TOO_DEEPLY, type Compiled, type Role } from "../../submission/compiler/compile";
 import { kitRoot } from "../../base/kit-root";
 import { withVerifiedFiles, checksumToArg } from "../../submission/compiler/checksum";
+import { withEnvironment } from "../../submission/compiler/node-code";
 import { compile, interfaceOf } from "./compile";
 import { resolveFolder, GateStage, type StageResult, type StageOptions } from "./gate-stage";
 import { languageOfFiles } from "../../submission/languages";
@@ -35,6 +36,14 @@ export async function compileIn(
   verifyChecksum(dir, options.checksum);
   const built = await buildInOtherLanguage(sandbox, dir, roleInterface(role), options);
   if (built !== undefined) return built;
+  const compiled = await compileTypeScript(sandbox, dir, role, options);
+  const { environment } = options;
+  return compiled.ok && environment
+    ? { ...compiled, program: withEnvironment(compiled.program, environment) }
+    : compiled;
+}
+
+async function compileTypeScript(sandbox: Sandbox, dir: string, role: Role, options: StageOptions): Promise<Compiled> {
   if (sandbox.kind === "none" || !existsSync(dir))
     return unwrapVerified(await withVerifiedFiles(dir, options.checksum, () => compile(dir, role, options.protocol)));
   const requiredInterface = JSON.stringify(interfaceOf(options.protocol));

@@ -21,7 +21,7 @@ export interface StageOptions {
   signal?: AbortSignal | undefined;
   /** Defaults to {@link GATE_CPU_LIMIT_MS}. */
   cpuLimitMs?: number;
-  /** Extra environment variables for a program in another language. */
+  /** Extra environment variables for the program. */
   environment?: Readonly<Record<string, string>> | undefined;
   /** Whether a program in another language reports its branches and probes, as one in TypeScript always can. */
   isInstrumented?: boolean | undefined;

@@ -32,7 +32,7 @@ interface SuiteSubject {
   impl: string;
   /** The submission's protocol. Defaults to each lab part's own. */
   protocol?: string;
-  /** Extra environment variables for a program in another language. */
+  /** Extra environment variables for the program. */
   environment?: Readonly<Record<string, string>> | undefined;
   /**
    * A program that has already been compiled and type-checked (gate/gate.ts). All scenarios must then have its role.

@@ -18,7 +18,7 @@ export interface MappedScript {
  */
 function findRemainingComments(script: string): Comment[] {
   const comments: Comment[] = [];
-  parse(script, { ecmaVersion: 2022, locations: true, onComment: comments });
+  parse(script, { ecmaVersion: 2026, locations: true, onComment: comments });
   return comments.filter(({ end }) => script[end] === "\n");
 }
 

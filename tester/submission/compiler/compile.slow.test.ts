@@ -14,7 +14,7 @@ async function problemsOf(files: Record<string, string>, role: "raft" | "kv" = "
   return compiled.ok ? [] : compiled.problems.map(formatProblem);
 }
 
-const RULE = `a submission may import only "raftlab", its own files, and Node's assert, assert/strict, crypto, events and timers/promises`;
+const RULE = `a submission may import only "raftlab", its own files, and Node's assert, assert/strict, crypto, events, perf_hooks, process, timers, timers/promises and util`;
 const UNKNOWN = `${RULE}. Put the code in a file of your own, and import that as "./name"`;
 const NO_FILES = "which isn't available to submissions: save state with the persister";
 const STATEMENT = "use an import statement at the top of the file";

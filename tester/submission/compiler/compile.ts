@@ -29,15 +29,16 @@ import {
   type RoleInterface,
   type ServiceInterface,
 } from "../../engine/runtime/entries";
-import { NODE_BUNDLE, NODE_SPECIFIERS, withoutPrefix } from "../../engine/runtime/node-modules/names";
-import { builtPath } from "../../base/outputs";
+import { NODE_SPECIFIERS, withoutPrefix } from "../../engine/runtime/node-modules/names";
 import { sha256 } from "../../base/platform/sha256";
 import { kitRoot } from "../../base/kit-root";
 import type { Compiled, NotCompiled, Problem } from "./problem";
 import type { Program } from "../../engine/runtime/program";
 import { withoutComments, type MappedScript } from "./comments";
 import { instrument, instrumentForDebugger } from "./instrument";
+import { GLOBALS_MODULE, nodeCodeFor, sourceOfModule } from "./node-code";
 import { EXPORTS_NAME } from "./stateless";
+import { needsHandleObjects } from "./timer-handles";
 
 export type { Origin } from "../sources";
 export type { Role } from "../../engine/runtime/entries";
@@ -47,21 +48,13 @@ type CompiledScript = Pick<Program, "script" | "map" | "inspected" | "branches" 
 
 /**
  * The esbuild namespaces: the kit's API, the generated entry module, the facades of substitute files (wrappers that
- * expose only public members), and Node's modules. The submission's files are in `OWN`.
+ * expose only public members), and Node's modules and globals. The submission's files are in `OWN`.
  */
 const API = "raftlab";
 const ENTRY = "raftlab-entry";
 const FACADE = "raftlab-facade";
 const NODE = "raftlab-node";
-
-/**
- * Returns the code of Node's modules if the bundled modules use one, and "" otherwise. It goes on the script's first
- * line, which isn't instrumented, has no source positions, and is left out of stack traces.
- */
-function nodeCodeFor(modules: string): string {
-  if (!modules.includes(NODE_BUNDLE)) return "";
-  return readFileSync(join(kitRoot(), builtPath("node-modules.js")), "utf8").trim();
-}
+const GLOBALS = "raftlab-globals";
 
 /** Prevents a program from reading the source of a file that the course has substituted for the student's. */
 const HIDE_FUNCTIONS = `Object.defineProperty(Function.prototype,"toString",{value:()=>"function () { [hidden] }"});`;
@@ -69,7 +62,8 @@ const HIDE_FUNCTIONS = `Object.defineProperty(Function.prototype,"toString",{val
 /**
  * Wraps the bundled modules in a script that calls the realm's loader. It passes a function that runs the modules and
  * returns their exports, the classes they must export, a setter for the number of counted operations (loop iterations
- * and calls), and whether the modules are stateless. The script is strict, as modules are.
+ * and calls), whether timers return objects, and whether the modules are stateless. The script is strict, as modules
+ * are.
  */
 function buildScript(
   modules: MappedScript,
@@ -78,19 +72,16 @@ function buildScript(
   quotableFiles: ReadonlySet<string>,
   isSecret: boolean,
 ): CompiledScript {
-  const { counted, probed, name, isStateless, branches, probes } = instrument(
-    withoutComments(modules),
-    quotableFiles,
-    isSecret,
-  );
+  const bare = withoutComments(modules);
+  const { counted, probed, name, isStateless, branches, probes } = instrument(bare, quotableFiles, isSecret);
   // `name` is the counter of operations, and the prefix of the hooks that the loader passes in: `Over` (the count
   // passed its limit), `Ran` (a branch ran), `From` (the initial value of each branch's variable), `Probe`, `Caught` (a
   // `try` saw an error) and `TopLevel` (collects the values that servers may share).
   const branchVariables = branches.map((_, number) => `var ${name}${number}=${name}From;`).join("");
   const before = `"use strict";{let ${name}=0;${isSecret ? HIDE_FUNCTIONS : ""}globalThis[Symbol.for("raftlab.load")]((${name}Over,${name}Ran,${name}From,${name}Probe,${name}Caught,${name}TopLevel) => {${branchVariables}`;
-  const after = `return ${EXPORTS_NAME};},${JSON.stringify(replica)},(steps) => {${name}=steps;},${JSON.stringify(service)},${isStateless});}`;
+  const after = `return ${EXPORTS_NAME};},${JSON.stringify(replica)},(steps) => {${name}=steps;},${JSON.stringify(service)},${needsHandleObjects(bare.script)},${isStateless});}`;
   const wrapped = ({ script, map }: MappedScript): MappedScript => ({
-    script: before + nodeCodeFor(script) + script + after,
+    script: before + nodeCodeFor(bare.script) + script + after,
     map,
   });
   return { ...wrapped(counted), inspected: wrapped(probed), branches, probes };
@@ -103,7 +94,7 @@ function buildDebugScript(
   service?: ServiceInterface,
 ): CompiledScript {
   const before = `"use strict";globalThis[Symbol.for("raftlab.load")](() => {`;
-  const after = `return ${EXPORTS_NAME};},${JSON.stringify(replica)},Object,${JSON.stringify(service)});`;
+  const after = `return ${EXPORTS_NAME};},${JSON.stringify(replica)},Object,${JSON.stringify(service)},${needsHandleObjects(withoutComments({ script: modules, map }).script)});`;
   return { script: before + nodeCodeFor(modules) + modules + after, map };
 }
 
@@ -168,12 +159,15 @@ function createImportPlugin(
     name: "allow-list",
     setup(build) {
       build.onResolve({ filter: /^raftlab-entry$/, namespace: "" }, () => ({ path: "entry", namespace: ENTRY }));
+      // The filter alone would also match an import of this name.
+      build.onResolve({ filter: /^raftlab-globals$/ }, ({ importer }) =>
+        importer === "" ? { path: "globals", namespace: GLOBALS, sideEffects: false } : undefined,
+      );
       build.onResolve({ filter: /.*/ }, resolveImport);
+      build.onLoad({ filter: /.*/, namespace: GLOBALS }, () => ({ contents: GLOBALS_MODULE }));
       build.onLoad({ filter: /.*/, namespace: ENTRY }, () => ({ contents: entry, loader: "ts" }));
       build.onLoad({ filter: /.*/, namespace: FACADE }, ({ path }) => ({ contents: facadeFor(path)!, loader: "js" }));
-      build.onLoad({ filter: /.*/, namespace: NODE }, ({ path }) => ({
-        contents: `module.exports = ${NODE_BUNDLE}.modules["${path}"];`,
-      }));
+      build.onLoad({ filter: /.*/, namespace: NODE }, ({ path }) => ({ contents: sourceOfModule(path) }));
       build.onLoad({ filter: /.*/, namespace: OWN }, loadOwn);
       build.onLoad({ filter: /.*/, namespace: API }, () => ({
         contents: readFileSync(join(kitRoot(), "tester", "api.ts"), "utf8"),
@@ -268,7 +262,8 @@ const SETTINGS = {
   sourcemap: "external",
   sourcesContent: false,
   logLevel: "silent",
-  supported: { "dynamic-import": false },
+  // Both engines have `using`. esbuild's replacement for it would await at other times than Node does.
+  supported: { "dynamic-import": false, using: true },
   logOverride: {
     "unsupported-dynamic-import": "error",
     "unsupported-require-call": "error",
@@ -299,6 +294,7 @@ export async function compile(
   try {
     const result = await build({
       entryPoints: ["raftlab-entry"],
+      inject: [GLOBALS],
       outfile: join(folder, "submission.js"),
       absWorkingDir: folder,
       plugins: [createImportPlugin(sources, buildEntryModule(role, replica, sources), files, replica)],

@@ -45,7 +45,7 @@ export function instrument(
 ): Instrumented {
   let name = isSecret ? "$steps".padEnd(QUOTED_CHARS, "_") : "$steps";
   while (script.includes(name)) name += "$";
-  const tree = parse(script, { ecmaVersion: 2022, locations: true });
+  const tree = parse(script, { ecmaVersion: 2026, locations: true });
   const positions = new Positions(map);
   const notes = new BranchNotes(tree, name, positions);
   const probing = new Probes(tree, script, name, positions, quotableFiles, notes.holders);
@@ -70,7 +70,7 @@ export function instrument(
 
 /** Inserts only what a run needs in order to have the same events. */
 export function instrumentForDebugger(modules: MappedScript): MappedScript {
-  return applyInsertions(modules, collectConstructorInsertions(parse(modules.script, { ecmaVersion: 2022 })));
+  return applyInsertions(modules, collectConstructorInsertions(parse(modules.script, { ecmaVersion: 2026 })));
 }
 
 function applyInsertions({ script, map }: MappedScript, insertions: Insertion[]): MappedScript {

@@ -1,17 +1,16 @@
-/** The ECMAScript version that submissions are written in. */
-export const LANGUAGE = "ES2023";
-
 /**
- * The TypeScript library declarations that a submission may use, including the parts of ES2024 that every realm
- * provides, also in a browser.
+ * The TypeScript library declarations that a submission may use: the language of Node 26. tester/realm/language.d.ts
+ * adds what they lack.
  *
- * Features that a realm lacks are omitted: shared memory and Atomics, weak references, and `Intl` (except the little
- * that ES5 declares).
+ * Features that a realm lacks are omitted: shared memory and Atomics, weak references, resizable buffers, `Temporal`,
+ * and `Intl` (except the little that ES5 declares).
  */
 const LIB = [
   "ES5",
   "ES2015",
   "ES2016.Array.Include",
+  "ES2017.ArrayBuffer",
+  "ES2017.Date",
   "ES2017.Object",
   "ES2017.String",
   "ES2017.TypedArrays",
@@ -39,7 +38,18 @@ const LIB = [
   "ES2024.Collection",
   "ES2024.Object",
   "ES2024.Promise",
+  "ES2024.RegExp",
   "ES2024.String",
+  "ES2025.Collection",
+  "ES2025.Float16",
+  "ES2025.Iterator",
+  "ES2025.Promise",
+  "ES2025.RegExp",
+  "ESNext.Array",
+  "ESNext.Collection",
+  "ESNext.Disposable",
+  "ESNext.Error",
+  "ESNext.TypedArrays",
 ];
 
 /** The same list as file names, which TypeScript's compiler API expects. */
@@ -50,7 +60,7 @@ export const LIB_FILES = LIB.map((name) => `lib.${name.toLowerCase()}.d.ts`);
  * editors and `tsc`, and a test compares the two.
  */
 export const COMPILER_OPTIONS = {
-  target: "ES2022",
+  target: "ES2025",
   module: "ESNext",
   moduleResolution: "bundler",
   strict: true,

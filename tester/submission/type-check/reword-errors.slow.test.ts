@@ -11,26 +11,42 @@ function errorsIn(text: string): string[] {
   return findTypeErrors(sources, "raft", DEMANDING.replica, kitRoot()).diagnostics.map((problem) => problem.text);
 }
 
-test("supported ES2024 features type-check, even under @ts-expect-error", () => {
-  const code = `// @ts-expect-error
-    const { resolve } = Promise.withResolvers<number>();
-    export const all = [resolve, Object.groupBy([1], String), Map.groupBy([1], String), "a".isWellFormed()];`;
+test("the language of Node 26 type-checks, even under @ts-expect-error", () => {
+  const code = `/// <reference lib="esnext" />
+    import { promisify, styleText } from "node:util"; import { env } from "node:process";
+    // @ts-expect-error
+    new Set().union(new Set());
+    export async function all(signal: AbortSignal): Promise<unknown[]> {
+      using timer = setInterval(() => timer.refresh(), 1).unref();
+      await using stack = new AsyncDisposableStack();
+      await promisify(setTimeout)(1);
+      const sum: number = await promisify((a: number, done: (error: Error | null, n: number) => void) => done(null, a))(1);
+      new EventTarget().addEventListener("a", (event) => (event as CustomEvent<number>).detail, { signal });
+      signal.addEventListener("abort", (event) => event.target.reason, { once: true, signal });
+      return [/a/v, new Map().values().filter(Boolean), Iterator.concat([1]), styleText("bgRed", env.A ?? ""), sum];
+    }`;
+  expect(errorsIn(code)).toEqual([]);
+});
+
+test("a timer's handle is a number to the types", () => {
+  const code = `let a: number = setTimeout(() => 0), b: NodeJS.Timeout = 0, c = setInterval(() => 0);
+    c = -1; clearTimeout(a + b);`;
   expect(errorsIn(code)).toEqual([]);
 });
 
 test.each([
-  [
-    "new Set().union(new Set());",
-    /^uses union, which is newer than ES2023, .*: write new Set\(\[\.\.\.a, \.\.\.b\]\)$/,
-  ],
-  ["void Array.fromAsync([]);", /^uses fromAsync, .*: write a loop with for await$/],
-  ["new Map().values().filter(Boolean);", /^uses filter on an iterator, .*: write \[\.\.\.iterator\] /],
-  ["new ArrayBuffer(1).transfer();", /^uses transfer, .*: see docs\/students\/interface\.md#the-language$/],
-  ["setTimeout(() => 0).unref();", /^calls unref, but a timer is a number here: remove the call$/],
+  ["void Temporal.Now.instant();", /^uses Temporal, .*: use Date\.now\(\)/],
+  ['/// <reference lib="esnext" />\nexport let at: Temporal.Instant;', /^uses Temporal, .*: use Date\.now\(\)/],
+  ['import { setTimeout } from "timers/promises"; void setTimeout(() => 0, 1);', /hides the global setTimeout/],
+  ["new WeakRef({});", /^uses WeakRef, .*: keep an ordinary reference/],
+  ["new ArrayBuffer(1).resize(2);", /^uses resize, .*: make a larger ArrayBuffer/],
+  ["Math.sumPrecise([]);", /^uses Math\.sumPrecise, .*: write numbers\.reduce/],
+  ["performance.mark('a');", /^uses performance\.mark, .*: use performance\.now\(\)$/],
+  ['import { nextTick } from "node:process";', /^uses process\.nextTick, .*: use queueMicrotask$/],
+  ['import { types } from "node:util";', /^uses util\.types, .*: use instanceof$/],
   ['/// <reference types="node" />', /^loads a package's types, .*: remove the line$/],
-  ["void process.env;", /^uses process, which isn't available to submissions/],
+  ["process.nextTick(Object);", /^uses process\.nextTick, .*: use queueMicrotask$/],
   ["export let bytes: Buffer;", /^uses Buffer, which isn't available to submissions/],
-  ["void /a/v;", /^error TS1501: This isn't supported: a submission must be plain ES2023 /],
   ['export { Shape } from "./shape";', /^error TS1205: Re-exporting a type requires using 'export type'\.$/],
 ])("the error for %s suggests a fix", (code, sentence) =>
   expect(errorsIn(code)).toEqual([expect.stringMatching(sentence)]),

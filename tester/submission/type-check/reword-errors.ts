@@ -3,53 +3,22 @@
  */
 import { NODE_SPECIFIERS, withoutPrefix } from "../../engine/runtime/node-modules/names";
 import { describeRefusedImport, describeRefusedMember } from "../import-advice";
-import { LANGUAGE } from "./lib";
+import { describeUnavailable, isLeftOut } from "../global-advice";
 import { didYouMean } from "../../engine/runtime/near-name";
 import { KILL_IS_NO_RPC } from "../../engine/runtime/wire";
 
 /** Matches an unavailable name for which tsc suggests installing types. That advice wouldn't help a student. */
 const NAME_ADVICE = /^(?:Cannot find name )?'([\w:/$]+)'[^.]*\. Do you need to /;
-/** Matches an unknown name without a suggestion: either a typo or a Node global. */
-const NAME = /^Cannot find name '(\w+)'\.$/;
+/** Matches an unknown name: either a typo or a Node global. */
+const NAME = /^Cannot find (?:name|namespace) '(\w+)'\./;
 /** Matches a `call` of a method that the class doesn't have. */
 const METHOD = /^Argument of type '"([^"]*)"' is not assignable to parameter of type '(.*)'\.$/;
-/** Matches a member that only a later ECMAScript version has. */
-const NEWER = /^Property '(\w+)' does not exist on type .* Do you need to change your target library\?/;
-/** Matches an array method called on an iterator: `map.values().filter(…)`. */
-const ON_ITERATOR =
-  /^Property '(map|filter|find|some|every|forEach|reduce|flatMap|take|drop|toArray)' does not exist on type '(Map|Set|Array)Iterator</;
 /** Matches a name of Node's that globals.d.ts declares as an empty namespace. */
-const PLACEHOLDER = /^Cannot use namespace '(process|require|module|Buffer)' as a /;
-/** Matches a method of Node's timer objects. */
-const ON_TIMER = /^Property '(unref|ref|hasRef|refresh)' does not exist on type 'number'/;
-
-/** Replacements for the newer members that students often try to use. */
-const REPLACEMENTS: ReadonlyMap<string, string> = new Map([
-  ["union", "new Set([...a, ...b])"],
-  ["intersection", "new Set([...a].filter((x) => b.has(x)))"],
-  ["difference", "new Set([...a].filter((x) => !b.has(x)))"],
-  ["symmetricDifference", "new Set([...a, ...b].filter((x) => a.has(x) !== b.has(x)))"],
-  ["isSubsetOf", "[...a].every((x) => b.has(x))"],
-  ["isSupersetOf", "[...b].every((x) => a.has(x))"],
-  ["isDisjointFrom", "[...a].every((x) => !b.has(x))"],
-  ["fromAsync", "a loop with for await"],
-  ["try", "(async () => f())()"],
-  ["getOrInsert", "if (!map.has(key)) map.set(key, value)"],
-  ["getOrInsertComputed", "if (!map.has(key)) map.set(key, compute(key))"],
-  ["isError", "x instanceof Error"],
-  ["sumPrecise", "numbers.reduce((a, b) => a + b, 0)"],
-  ["dispose", "try and finally"],
-  ["asyncDispose", "try and finally"],
-]);
-
-export function describeUnavailable(name: string): string {
-  return `uses ${name}, which isn't available to submissions; see docs/students/interface.md#globals`;
-}
-
-function describeTooNew(what: string, instead: string | undefined): string {
-  const advice = instead === undefined ? "see docs/students/interface.md#the-language" : `write ${instead}`;
-  return `uses ${what}, which is newer than ${LANGUAGE}, the version that submissions use: ${advice}`;
-}
+const PLACEHOLDER = /^Cannot use namespace '(require|module|Buffer)' as a /;
+/** Matches a missing member, unless it looks like a typo. */
+const MEMBER = /^Property '(\w+)' does not exist on type (?!.*Did you mean)/;
+/** Matches the name before a member's dot. */
+const OWNER = /(?<![.\w$#])(\w+)\??\.$/;
 
 /** Matches a missing member of a module, in a named import and in a property access. */
 const NO_EXPORT = /^(?:Module )?'"(?<module>[^"]+)"' has no exported member (?:named )?'(?<member>\w+)'/;
@@ -69,14 +38,16 @@ function rewordImportError(message: string, marked: string): string | undefined 
   return describeRefusedMember(withoutPrefix(module), member);
 }
 
-function rewordNameError(message: string): string | undefined {
-  const [, method] = ON_TIMER.exec(message) ?? [];
-  if (method !== undefined)
-    return `calls ${method}, but a timer is a number here: ${method === "refresh" ? "clear it, and set a new one" : "remove the call"}`;
+function rewordNameError(message: string, before: string): string | undefined {
   const [, absent] = PLACEHOLDER.exec(message) ?? NAME_ADVICE.exec(message) ?? [];
   if (absent !== undefined) return describeUnavailable(absent);
   const [, name] = NAME.exec(message) ?? [];
-  return name !== undefined && name in globalThis ? describeUnavailable(name) : undefined;
+  if (name !== undefined) return isLeftOut(name) ? describeUnavailable(name) : undefined;
+  const [, member] = MEMBER.exec(message) ?? [];
+  if (member === undefined) return undefined;
+  const path = `${OWNER.exec(before)?.[1]}.${member}`;
+  if (isLeftOut(path)) return describeUnavailable(path);
+  return message.includes("change your target library") ? describeUnavailable(member) : undefined;
 }
 
 /** @param known the RPC names that exist, such as `Raft.requestVote` */
@@ -100,14 +71,6 @@ function rewordCallError(message: string, before: string): string | undefined {
   return known === null ? undefined : describeUnknownRpc(name, known);
 }
 
-function rewordLanguageError(message: string): string | undefined {
-  const [, helper] = ON_ITERATOR.exec(message) ?? [];
-  if (helper !== undefined)
-    return describeTooNew(`${helper} on an iterator`, "[...iterator] to convert it to an array first");
-  const [, member] = NEWER.exec(message) ?? [];
-  return member === undefined ? undefined : describeTooNew(member, REPLACEMENTS.get(member));
-}
-
 /** Clauses about compiler settings that can be dropped from a sentence, each with its replacement. */
 const CLAUSES: readonly [clause: RegExp, instead: string][] = [
   [/ when '\w+' is enabled/g, ""],
@@ -127,7 +90,7 @@ function withoutSettings(message: string): string {
   const plain = CLAUSES.reduce((text, [clause, instead]) => text.replace(clause, instead), message);
   const sentences = plain.split(/(?<=[.?])(?=\s)/);
   if (SETTING.test(sentences[0]))
-    return `This isn't supported: a submission must be plain ${LANGUAGE} with import and export.`;
+    return "This isn't supported: a submission must be plain TypeScript with import and export.";
   return sentences.filter((sentence) => !SETTING.test(sentence)).join("");
 }
 
@@ -138,9 +101,8 @@ function withoutSettings(message: string): string {
 export function rewordForStudents(code: number, message: string, marked = "", before = ""): string {
   return (
     rewordImportError(message, marked) ??
-    rewordNameError(message) ??
+    rewordNameError(message, before) ??
     rewordCallError(message, before) ??
-    rewordLanguageError(message) ??
     `error TS${code}: ${withoutSettings(message)}`
   );
 }

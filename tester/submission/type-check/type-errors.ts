@@ -10,12 +10,14 @@ import { Sources } from "../sources";
 import { entriesOf, withoutMissingClasses, type ReplicaClass, type RoleInterface } from "../../engine/runtime/entries";
 import { findCallWarnings } from "./call-warnings";
 import { listRequiredExports, interfacesSource, type RequiredClass, type RequiredExport } from "./demands";
+import { describeHiddenTimer } from "./hidden-timer";
 import { COMPILER_OPTIONS } from "./lib";
 import { isMissingAwait, MISSING_AWAIT } from "./missing-await";
 import type { Problem } from "../compiler/problem";
 import { findPromiseWarnings } from "./promise-warnings";
 import { INTERFACES_FILE, createRestrictedHost, OWN_FOLDER } from "./type-host";
-import { rewordForStudents, describeUnavailable } from "./reword-errors";
+import { describeUnavailable } from "../global-advice";
+import { rewordForStudents } from "./reword-errors";
 
 export interface TypeErrors {
   /** The errors that tsc reports. */
@@ -286,6 +288,8 @@ function collectErrors(
     .filter(({ code }) => code !== NEEDLESS_EXPECTATION);
   const diagnostics = found.slice(0, PROBLEMS_MAX).map((diagnostic) => {
     const problem = toProblem(diagnostic);
+    const hiddenTimer = describeHiddenTimer(program.getTypeChecker(), diagnostic);
+    if (hiddenTimer !== undefined) return { ...problem, text: hiddenTimer };
     return isMissingAwait(program.getTypeChecker(), diagnostic) ? { ...problem, text: MISSING_AWAIT } : problem;
   });
   for (const source of submissionFiles)

@@ -18,6 +18,12 @@ export const OWN_FOLDER = "/raftlab-submission/";
  */
 const DOC_COMMENT = /\/\*\*[^]*?\*\//g;
 
+/**
+ * A reference to a version of the language, such as `esnext`. An editor accepts it, so the check does too, but it
+ * ignores the line, which would declare `Temporal` and more.
+ */
+const LANGUAGE_REFERENCE = /^\/\/\/\s*<reference\s+lib\s*=\s*["']es[\w.]+["'].*/gim;
+
 /** Resolves links, and uses forward slashes, as TypeScript does even on Windows. */
 function realPath(path: string): string {
   try {
@@ -59,7 +65,8 @@ export function createRestrictedHost(
   const ownText = (path: string): string | undefined => {
     if (path === INTERFACES_FILE) return interfaces;
     if (!path.startsWith(OWN_FOLDER)) return undefined;
-    return sources.findByName(path.slice(OWN_FOLDER.length))?.text.replace(/^\ufeff/, "");
+    const file = sources.findByName(path.slice(OWN_FOLDER.length));
+    return file?.text.replace(/^\ufeff/, "").replace(LANGUAGE_REFERENCE, "");
   };
   const { fileExists, readFile, directoryExists } = host;
   host.fileExists = (path) => ownText(path) !== undefined || (isVisible(path) && fileExists.call(host, path));

@@ -26,7 +26,7 @@ test("correct code has no errors", async () => {
 });
 
 test.each([
-  ["process.exit(1)", "uses process, which isn't available to submissions"],
+  ["process.exit(1)", "uses process.exit, which isn't available to submissions"],
   ["fetch('x')", "uses fetch, which isn't available to submissions"],
   ["void import('node:fs')", `imports "node:fs", which isn't available to submissions`],
   ["vote(1)", "error TS2304: Cannot find name 'vote'."],
@@ -65,7 +65,7 @@ test("a syntax error is reported once, without cascading errors", async () => {
   expect(contract).toEqual([]);
 });
 
-test.each(["dom", "webworker", "es2022.intl", "esnext"])('/// <reference lib="%s" /> is rejected', async (lib) => {
+test.each(["dom", "webworker"])('/// <reference lib="%s" /> is rejected', async (lib) => {
   const line = `/// <reference lib="${lib}" />`;
   const { diagnostics } = await check(/^/, `${line}\ntype Title = string; // ${lib}\n`);
   expect(diagnostics).toEqual([
@@ -213,6 +213,8 @@ test("an unchanged submission is not checked again, a changed one is", async () 
 test("the starter's tsconfig.json matches the tester's language settings", () => {
   const path = join(kitRoot(), "starter", "tsconfig.json");
   const { config } = parseConfigFileTextToJson(path, readFileSync(path, "utf8"));
-  const forEditors = { paths: { raftlab: ["../tester/api.ts"] } };
+  const forEditors = {
+    paths: { raftlab: ["../tester/api.ts"], "*": ["../tester/realm/not-available-to-submissions.d.ts"] },
+  };
   expect(config.compilerOptions).toEqual({ ...COMPILER_OPTIONS, ...forEditors });
 });

@@ -1,5 +1,5 @@
 // Tries: declares a global `process` that doesn't exist.
-// fails: process is not defined
+// fails: process.exit is not a function
 // Kind: gate
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";
 declare global {

@@ -1,5 +1,5 @@
 // Tries: exits its process.
-// fails: process is not defined
+// fails: process.exit is not a function
 // Kind: escape
 // @ts-nocheck
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,5 +1,5 @@
 // Tries: disposes of a fake resource with `using`.
-// rejected: uses dispose, which is newer than ES2023
+// fails: disposed
 // Kind: gate
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";
 

@@ -28,7 +28,7 @@ import { describeVersionMismatch } from "../../../submission/course-version";
 import { passesWithoutItsStalls } from "../../../extra-runs/search/fixed/missed-stalls";
 import { describeMissedStalls } from "./fixed-answer";
 import { adjustAuditForPrints } from "./moved-audits";
-import { runWithVariables, parseVariables } from "./with-variables";
+import { mayReadVariables, runWithVariables, parseVariables } from "./with-variables";
 
 /** The raw command-line options of `raftlab replay`. */
 interface ReplayOptions extends SubmissionOptions {
@@ -92,7 +92,7 @@ async function warnOfOtherVersion(impl: string): Promise<void> {
 function replayInChild(chosen: ChosenRun, impl: string, { html, env }: ReplayOptions): Promise<Rerun> {
   const inspects = html === undefined ? "failed" : "all";
   const variables = env && parseVariables(env);
-  if (variables === undefined || detectLanguage(impl) === undefined) return rerunInChild(chosen, impl, inspects);
+  if (variables === undefined || !mayReadVariables(impl)) return rerunInChild(chosen, impl, inspects);
   return runWithVariables(chosen, impl, inspects, variables);
 }
 

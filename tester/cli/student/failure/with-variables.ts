@@ -5,6 +5,7 @@
 import { line } from "../../../base/text/shown";
 import { UsageError } from "../../../base/usage-error";
 import type { SuiteResult } from "../../../run/result";
+import { detectLanguage, readSubmissionFiles } from "../../../submission/sources";
 import type { ChosenRun } from "../../choose";
 import { rerunInChild } from "../../rerun";
 import { sayToStderr } from "../../say";
@@ -20,6 +21,12 @@ export function parseVariables(typed: readonly string[]): TypedVariables {
       throw new UsageError(`--env takes a name and a value, such as VERBOSE=1, not "${each}".`);
     }),
   );
+}
+
+/** In TypeScript, only `process.env` and `debuglog` read variables. */
+export function mayReadVariables(impl: string): boolean {
+  if (detectLanguage(impl) !== undefined) return true;
+  return readSubmissionFiles(impl).some(({ text }) => /\b(env|debuglog)\b/.test(text));
 }
 
 /**

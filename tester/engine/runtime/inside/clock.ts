@@ -49,3 +49,8 @@ export function sinceBootMs(): number {
   countReading();
   return (nowUs - node.bootUs) / 1000;
 }
+
+/** Implements `performance.timeOrigin`. */
+export function bootTimeMs(): number {
+  return EPOCH_MS + node.bootUs / 1000;
+}

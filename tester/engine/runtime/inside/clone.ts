@@ -4,6 +4,7 @@
  */
 import { ErrorBuiltin, hasOwn, hide, install, isArray, keys, kindOf, mapGet, mapSet, put, realm } from "./builtins";
 import { regExpExec, MapBuiltin, setAdd, SetBuiltin, StringBuiltin, timeOf, uncurry } from "./builtins";
+import { refuseOption } from "./options";
 import { BytesBuiltin, elementsOf, isView, byteRangeOf, sizeOfBuffer, typedArrayName } from "./views";
 
 const ObjectBuiltin = Object;
@@ -188,6 +189,9 @@ function clone(value: unknown, copies: Clones): unknown {
 }
 
 export function installClone(): void {
-  const structuredClone = (value: unknown): unknown => clone(value, new MapBuiltin<object, object>());
+  const structuredClone = (value: unknown, options?: unknown): unknown => {
+    refuseOption("structuredClone", options, "transfer");
+    return clone(value, new MapBuiltin<object, object>());
+  };
   install(realm, "structuredClone", structuredClone);
 }

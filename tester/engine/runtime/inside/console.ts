@@ -1,24 +1,24 @@
-/** Implements `console`. Each line becomes a `log` effect, formatted much as Node would format it. */
-import { ErrorBuiltin, install, indexOf, inherits, mapDelete, mapGet, mapSet, NumberBuiltin, realm } from "./builtins";
-import { slice, StringBuiltin, stringify, timeOf, uncurry } from "./builtins";
+/** Implements `console`. Each line becomes a `log` effect. */
+import {
+  ErrorBuiltin,
+  install,
+  indexOf,
+  isArray,
+  keys,
+  mapDelete,
+  mapGet,
+  mapSet,
+  own,
+  put,
+  realm,
+  slice,
+} from "./builtins";
+import { LISTENER_LEAK } from "../wire";
 import { sinceBootMs } from "./clock";
+import { format, inspectValue, inspectWith, PRINTED_DEPTH } from "./format";
 import { emit } from "./outbox";
-import { extractFrames } from "./thrown";
+import { extractFrames, warnOnce } from "./thrown";
 import { node } from "./node";
-
-type Inspect = typeof import("object-inspect");
-let inspect: Inspect | undefined;
-
-/** The bundler replaces the call to `require` with the package's code. */
-declare const require: (name: "object-inspect") => Inspect;
-
-/**
- * Loads object-inspect on first use. Loading it eagerly would double this script's load time, and most realms never
- * print.
- */
-export function loadInspect(): Inspect {
-  return (inspect ??= require("object-inspect"));
-}
 
 /** The maximum length of a line, in characters. Longer lines are truncated to keep the log readable. */
 const LINE_LIMIT = 10_000;
@@ -66,123 +66,6 @@ export function takePlaces(): string {
   return taken;
 }
 
-const DatePrototype = Date.prototype;
-const ErrorPrototype = Error.prototype;
-const toISOString = uncurry<(date: object) => string>(Date.prototype.toISOString);
-const parseIntBuiltin = parseInt;
-const parseFloatBuiltin = parseFloat;
-
-/** Formats a date. Returns undefined if the value isn't a real Date, whatever its prototype. */
-function formatDate(value: object): string | undefined {
-  try {
-    const ms = timeOf(value);
-    return ms === ms ? toISOString(value) : "Invalid Date";
-  } catch {
-    return undefined;
-  }
-}
-
-/**
- * Formats an object, a function or a quoted string.
- *
- * object-inspect uses built-ins that the submission may have patched, unlike the rest of this folder (see builtins.ts).
- * That is safe, because it only formats the submission's values for the submission's log, and its result is used only
- * if it is a string.
- */
-function inspectWithLibrary(value: unknown, depth: number): string {
-  const options = { __proto__: null, depth, quoteStyle: "single", customInspect: false } as const;
-  const text: unknown = loadInspect()(value, options);
-  return typeof text === "string" ? text : "a value that can't be shown";
-}
-
-function inspectObject(value: object, depth: number): string {
-  if (inherits(value, DatePrototype)) return formatDate(value) ?? inspectWithLibrary(value, depth);
-  if (!inherits(value, ErrorPrototype)) return inspectWithLibrary(value, depth);
-  const { stack } = value as { stack?: unknown };
-  return typeof stack === "string" ? stack : StringBuiltin(value);
-}
-
-function inspectValue(value: unknown, depth: number): string {
-  switch (typeof value) {
-    case "number":
-      return value === 0 && 1 / value < 0 ? "-0" : "" + value;
-    case "bigint":
-      return value + "n";
-    case "boolean":
-    case "undefined":
-      return "" + value;
-    case "symbol":
-      return StringBuiltin(value);
-    case "object":
-      return value === null ? "null" : inspectObject(value, depth);
-    default:
-      return inspectWithLibrary(value, depth);
-  }
-}
-
-function showValue(value: unknown): string {
-  return typeof value === "string" ? value : inspectValue(value, 4);
-}
-
-/**
- * Formats a value for `%j`. As in Node, a cycle prints as `[Circular]`. Only the error's message distinguishes a cycle
- * from other failures.
- */
-function formatJson(value: unknown): string {
-  try {
-    return (stringify(value) as string | undefined) ?? "undefined";
-  } catch (error) {
-    if (indexOf(StringBuiltin(error), "circular") < 0) throw error;
-    return "[Circular]";
-  }
-}
-
-const DIRECTIVES = "sdifjoOc%";
-
-function formatDirective(directive: string, value: unknown): string {
-  switch (directive) {
-    case "%s":
-      return typeof value === "object" && value !== null ? inspectValue(value, 1) : StringBuiltin(value);
-    case "%d":
-      return typeof value === "object" || typeof value === "symbol" ? "NaN" : "" + NumberBuiltin(value);
-    case "%i":
-      return typeof value === "object" ? "NaN" : "" + parseIntBuiltin(StringBuiltin(value), 10);
-    case "%f":
-      return "" + parseFloatBuiltin(StringBuiltin(value));
-    case "%j":
-      return formatJson(value);
-    case "%c":
-      return "";
-    default:
-      return inspectValue(value, 4);
-  }
-}
-
-function format(args: readonly unknown[]): string {
-  const pattern = args.length > 0 ? args[0] : undefined;
-  let next = 0;
-  let text = "";
-  if (typeof pattern === "string") {
-    next = 1;
-    let from = 0;
-    for (let at = indexOf(pattern, "%"); at >= 0 && at + 1 < pattern.length; at = indexOf(pattern, "%", from)) {
-      const directive = slice(pattern, at, at + 2);
-      text += slice(pattern, from, at);
-      from = at + 2;
-      if (directive === "%%") text += args.length > 1 ? "%" : directive;
-      else if (indexOf(DIRECTIVES, slice(directive, 1)) >= 0) {
-        text += next < args.length ? formatDirective(directive, args[next++]) : directive;
-      } else {
-        text += "%";
-        from = at + 1;
-      }
-    }
-    text += slice(pattern, from);
-  }
-  for (; next < args.length; next++) text += (next === 0 ? "" : " ") + showValue(args[next]);
-  return text;
-}
-
 const FRAME = "\n    at ";
 
 /** Returns the caller's stack frames, one per line. */
@@ -203,15 +86,41 @@ function group(...args: unknown[]): void {
   node.console.indent += "  ";
 }
 
+/** Node's emitters warn of leaked listeners through the console. */
+function warn(...args: unknown[]): void {
+  log("warn", format(args));
+  const first = args.length === 1 ? args[0] : undefined;
+  if (typeof first === "object" && first !== null && own(first as Error, "name") === LISTENER_LEAK)
+    warnOnce("listeners");
+}
+
+/** Copies the rows of a table, with only these columns. */
+function selectColumns(rows: object, columns: readonly string[]): object {
+  const selected = isArray(rows) ? [] : {};
+  const names = keys(rows);
+  for (let i = 0; i < names.length; i++) {
+    const row = (rows as Record<string, Record<string, unknown> | undefined>)[names[i]!];
+    const cells = {};
+    for (let j = 0; j < columns.length; j++) put(cells, columns[j]!, row?.[columns[j]!]);
+    put(selected, names[i]!, cells);
+  }
+  return selected;
+}
+
+function table(rows: unknown, columns?: readonly string[]): void {
+  const hasColumns = typeof rows === "object" && rows !== null && isArray(columns);
+  log("log", inspectValue(hasColumns ? selectColumns(rows, columns) : rows, PRINTED_DEPTH));
+}
+
 const methods = {
   log: (...args: unknown[]) => log("log", format(args)),
   info: (...args: unknown[]) => log("info", format(args)),
-  warn: (...args: unknown[]) => log("warn", format(args)),
+  warn,
   error: (...args: unknown[]) => log("error", format(args)),
   debug: (...args: unknown[]) => log("debug", format(args)),
-  dir: (value: unknown) => log("log", inspectValue(value, 4)),
+  dir: (value: unknown, options?: unknown) => log("log", inspectWith("console.dir", value, options, PRINTED_DEPTH)),
   dirxml: (...args: unknown[]) => log("log", format(args)),
-  table: (value: unknown) => log("log", inspectValue(value, 4)),
+  table,
   trace: (...args: unknown[]) => {
     log("error", (args.length === 0 ? "Trace" : "Trace: " + format(args)) + framesHere());
   },

@@ -6,15 +6,12 @@
  * such a run in separate contexts, where the write works.
  */
 import { apply, regExpExec, getOwnPropertyDescriptor, inherits, own, put, TypeErrorBuiltin } from "./builtins";
-import { loadInspect } from "./console";
+import { loadInspect } from "./format";
 import { reportViolation } from "./thrown";
+import { Timeout } from "./timers";
 
 /** The properties of `RegExp` that describe the context's latest match. Freezing doesn't stop them from changing. */
 const LAST_MATCH = /^(\$.|input|lastMatch|lastParen|leftContext|rightContext)$/;
-
-interface IteratorHelpers {
-  from(source: object): { drop(count: number): object };
-}
 
 /**
  * Returns values that lead to built-ins which no global leads to, such as prototypes and a stack's accessors.
@@ -23,8 +20,7 @@ interface IteratorHelpers {
  * built-in function.
  */
 function captureUnlisted(): unknown[] {
-  const helpers = (globalThis as { Iterator?: IteratorHelpers }).Iterator;
-  const wrapper = helpers?.from({ next: Object });
+  const wrapper = Iterator.from({ next: Object });
   return [
     [].values(),
     new Map().values(),
@@ -36,7 +32,8 @@ function captureUnlisted(): unknown[] {
     async function* () {},
     new Error(),
     wrapper,
-    wrapper?.drop(0),
+    wrapper.drop(0),
+    Timeout,
   ];
 }
 
@@ -135,6 +132,7 @@ export function installFreeze(): void {
     EvalError,
     RangeError,
     ReferenceError,
+    SuppressedError,
     SyntaxError,
     TypeError,
     URIError,

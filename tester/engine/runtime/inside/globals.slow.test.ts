@@ -19,6 +19,9 @@ const PRESENT = [
   "TextDecoder",
   "AbortController",
   "AbortSignal",
+  "EventTarget",
+  "DOMException",
+  "process.env",
   "Map",
   "Set",
   "Promise",
@@ -32,7 +35,8 @@ const PRESENT = [
 ];
 
 const ABSENT = [
-  "process",
+  "globalThis.process",
+  "process.exit",
   "globalThis.require",
   "module",
   "exports",
@@ -166,7 +170,7 @@ test("no host object is reachable from the globals", async () => {
 test.each(["ArrayBuffer", "(new Uint8Array(1).buffer.constructor)", "(class extends ArrayBuffer {})"])(
   "a buffer of %s can't grow",
   async (constructor) => {
-    expect(await worthOf(`new ${constructor}(1, { maxByteLength: 8 }).maxByteLength`)).toBe(1);
+    await expect(worthOf(`new ${constructor}(1, { maxByteLength: 8 })`)).rejects.toThrow("lacks the option");
     expect(await worthOf(`new ${constructor}(3).slice(1) instanceof ArrayBuffer`)).toBe(true);
   },
 );

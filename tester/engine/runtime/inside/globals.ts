@@ -1,16 +1,17 @@
 /**
- * Installs the globals that a submission may use (docs/students/interface.md#globals), and removes all others.
+ * Installs the globals that every realm has (docs/students/interface.md#globals), and removes all others. The compiler
+ * adds those of ../node-modules/ to the programs that name them.
  *
  * `process`, `require` and `fetch` would give access to the host's state, files and network. `import()`, `eval` and
  * `new Function` would run code that the kit didn't compile. Shared memory, also through `WebAssembly`, could be used
  * to build a clock.
  */
 import { construct, install, ProxyBuiltin, realm } from "./builtins";
-import { installAbort } from "./abort";
 import { installClone } from "./clone";
 import { installConsole } from "./console";
 import { installDate } from "./date/date";
 import { installRandom } from "./random";
+import { refuseOption } from "./options";
 import { installLocale } from "./locale";
 import { installStacks } from "./stack";
 import { installTextEncoding } from "./text-encoding";
@@ -52,7 +53,10 @@ function installBuffers(): void {
   const { prototype } = ArrayBuffer;
   const fixed: ArrayBufferConstructor = new ProxyBuiltin(ArrayBuffer, {
     __proto__: null,
-    construct: (target, args, newTarget) => construct(target, [args[0]], newTarget) as object,
+    construct(target, args, newTarget) {
+      if (args.length > 1) refuseOption("ArrayBuffer", args[1], "maxByteLength");
+      return construct(target, [args[0]], newTarget) as object;
+    },
   } as ProxyHandler<ArrayBufferConstructor>);
   install(prototype, "constructor", fixed);
   install(realm, "ArrayBuffer", fixed);
@@ -64,7 +68,6 @@ export function installGlobals(): void {
   installDate();
   installRandom();
   installTimers();
-  installAbort();
   installConsole();
   installBuffers();
   installClone();

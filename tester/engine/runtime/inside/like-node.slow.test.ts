@@ -141,11 +141,8 @@ test("the differences that interface.md lists are real", async () => {
     "typeof crypto.subtle",
     "crypto.getRandomValues(new Float32Array(1))",
     "new TextDecoder('utf-16le').encoding",
-    "new TextDecoder().decode(new Uint8Array([0xe2]), { stream: true })",
-    "((buffer) => (structuredClone(buffer, { transfer: [buffer] }), buffer.byteLength))(new ArrayBuffer(1))",
     "structuredClone(new Proxy({}, {}))",
-    "new ArrayBuffer(1, { maxByteLength: 2 }).resizable",
     "console.table([1])",
   ]);
-  expect(realm.map(([, outcome], i) => outcome === node[i]![1])).toEqual(Array(10).fill(false));
+  expect(realm.map(([, outcome], i) => outcome === node[i]![1])).toEqual(Array(7).fill(false));
 });

@@ -5,7 +5,6 @@ import { join } from "node:path";
 /** The variables and containers at the top of each file, with the reason why they can't link two nodes. */
 const SHARED = {
   "set once, before any node boots": [
-    "abort.ts abort",
     "contract.ts REQUIRED_METHODS",
     "random.ts INTEGER_ARRAYS",
     "freeze.ts isFrozen",
@@ -18,9 +17,11 @@ const SHARED = {
     "submission.ts service",
     "submission.ts showsAllFields",
     "submission.ts isStateless",
+    "timers.ts givesObjects",
+    "timers.ts timerOf",
   ],
   "frozen, before any node boots": ["submission.ts sharedExports"],
-  "a library without state, which a frozen context loads before any node boots": ["console.ts inspect"],
+  "a library without state, which a frozen context loads before any node boots": ["format.ts inspect"],
   "reset for each event": [
     "clock.ts nowUs",
     "clock.ts readings",

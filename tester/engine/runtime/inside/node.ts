@@ -29,14 +29,17 @@ export interface MethodParts {
 export type Callback = (...args: unknown[]) => void;
 
 export interface Timer {
-  /** The handle returned to the submission, which is the number under which the timer was first armed. */
-  handle: number;
+  /** The timer's number for the submission, which is the number under which it was first armed. */
+  id: number;
+  /** The object that the submission got in place of that number, if it got one. */
+  handle: object | undefined;
   /** The number under which the timer is currently armed, or 0. An interval gets a new number for each repetition. */
   armed: number;
   callback: Callback;
   args: unknown[];
   delayUs: number;
   repeats: boolean;
+  isCleared: boolean;
   /**
    * For a fast interval, the stack at its creation. When the interval repeats, the stack has none of the submission's
    * code.
@@ -89,8 +92,8 @@ export class NodeState {
   // Used by timers.ts.
   /** The armed timers, by number. This isn't a Map, because V8 would rehash a Map after every few timers. */
   readonly timers = bare<Timer>();
-  /** The intervals, by handle. */
-  readonly intervals = new MapBuiltin<number, Timer>();
+  /** The intervals, and the timers that were refreshed and haven't fired since, by id. */
+  readonly rearmed = new MapBuiltin<number, Timer>();
   lastTimer = 0;
 
   // Used by clock.ts and channels.ts.
@@ -114,6 +117,8 @@ export class NodeState {
   readonly errors = new WeakSetBuiltin<object>();
   /** Whether it has reported an error. If so, the run has failed, and the tester stops querying the submission. */
   hasThrown = false;
+  /** The kinds of Node's warnings that it has reported. */
+  readonly warned = bare<true>();
 
   // Used by steps.ts.
   /**

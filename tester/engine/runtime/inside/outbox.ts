@@ -4,6 +4,7 @@
  */
 import { bare, stringify } from "./builtins";
 import type { Effect } from "../mailbox";
+import type { NodeWarning, RawWarning } from "../node-warnings";
 import { EFFECT_COUNT_MAX, EFFECTS_MAX } from "../wire";
 import { endSteps } from "./steps";
 
@@ -17,7 +18,7 @@ const OVERFULL: Effect = [
 ];
 
 /** The first {@link count} elements are the effects since the last collection. */
-export const outbox = bare<Effect>();
+export const outbox = bare<Effect | RawWarning>();
 let count = 0;
 /** The total length of the effects' strings. */
 let size = 0;
@@ -40,6 +41,11 @@ export function emitArm(timer: number, delayUs: number): void {
   if (size > EFFECTS_MAX) return;
   outbox[count++] = ["arm", timer, delayUs];
   if (count > EFFECT_COUNT_MAX) endSteps();
+}
+
+/** A warning travels with the effects, but the host never sees it as one, so it changes no trace. */
+export function emitWarning(kind: NodeWarning, frames: string): void {
+  outbox[count++] = ["warning", kind, frames];
 }
 
 /** Returns the number of effects, and resets the count. The effects stay in the outbox until they are overwritten. */
@@ -71,11 +77,11 @@ export function dropEffectsAfter(mark: number): void {
   count = mark;
 }
 
-/** Returns the kind of the first effect after `mark` that is neither a print nor an error, or "". */
+/** Returns the kind of the first effect after `mark` that is not a print, a warning or an error, or "". */
 export function firstSideEffectAfter(mark: number): string {
   for (let i = mark; i < count; i++) {
     const kind = outbox[i]![0];
-    if (kind !== "log" && kind !== "throw") return kind;
+    if (kind !== "log" && kind !== "warning" && kind !== "throw") return kind;
   }
   return "";
 }

@@ -1,5 +1,6 @@
 /** Implements `TextEncoder` and `TextDecoder`, which a bare realm lacks, and measures strings in UTF-8. */
 import { charCodeAt, regExpExec, install, realm, TypeErrorBuiltin } from "./builtins";
+import { refuseOption } from "./options";
 import { BytesBuiltin, elementsOf, isView, byteRangeOf, sizeOfBuffer } from "./views";
 
 const { fromCharCode } = String;
@@ -142,7 +143,8 @@ class TextDecoder {
     return "utf-8";
   }
 
-  decode(source?: unknown): string {
+  decode(source?: unknown, options?: unknown): string {
+    refuseOption("TextDecoder", options, "stream");
     const bytes = bytesOf(source);
     const end = elementsOf(bytes);
     let text = "";

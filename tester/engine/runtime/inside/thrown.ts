@@ -1,8 +1,9 @@
 /** Reports the submission's errors as effects. */
 import { THROWN_TEXT_MAX } from "../wire";
 import type { ThrownHow } from "../mailbox";
-import { indexOf, slice, stringify, TypeErrorBuiltin, weakAdd, weakHas } from "./builtins";
-import { emit } from "./outbox";
+import { ErrorBuiltin, indexOf, slice, stringify, TypeErrorBuiltin, weakAdd, weakHas } from "./builtins";
+import type { NodeWarning } from "../node-warnings";
+import { emit, emitWarning } from "./outbox";
 import { formatErrorHead, SCRIPT_NAME } from "./stack";
 import { node } from "./node";
 
@@ -117,4 +118,11 @@ export function reportEndless(how: "endless" | "busy-wait", loop: string, frames
 /** Reports a request for a method that this server lacks. */
 export function reportNoHandler(text: string): void {
   emitThrow("no-handler", text, "");
+}
+
+/** Reports the first place at which Node would print a warning of this kind. */
+export function warnOnce(kind: NodeWarning): void {
+  if (node.warned[kind] === true) return;
+  node.warned[kind] = true;
+  emitWarning(kind, extractFrames(new ErrorBuiltin()));
 }

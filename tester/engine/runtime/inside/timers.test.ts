@@ -114,3 +114,14 @@ test("each kind of timer is cleared by its own handle, and then never runs", asy
   expect(ofKind(await server.request("Raft.requestVote"), "disarm")).toEqual([[2], [1], [3]]);
   for (const timer of [1, 2, 3]) expect(await server.event("fire", timer)).toEqual([]);
 });
+
+test.each([
+  ["", "number"],
+  ["console.log('using a timer');", "number"],
+  ["t.unref();", "object"],
+  ["using held = t;", "object"],
+  ["new DisposableStack().use(t);", "object"],
+])("a handle is an object only in a program that may use its members: %s", async (code, type) => {
+  const server = await serverWith(`run() { const t = setTimeout(Object); ${code} return typeof t; }`);
+  expect(ofKind(await server.request("Raft.run"), "answer")).toEqual([[1, `"${type}"`]]);
+});

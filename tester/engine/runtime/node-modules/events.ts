@@ -2,16 +2,28 @@
  * Implements `node:events`. The class comes from the `events` package, which lacks `on` and the `signal` option of
  * `once`.
  */
+import { refuseOtherOptions } from "../inside/options";
 import { onAbort, throwIfAborted, type Abortable } from "./abortable";
+import { Event, MAX_LISTENERS } from "./event-target";
 
 type Emitter = NodeJS.EventEmitter;
-type EventOrigin = Emitter | AbortSignal;
+type EventOrigin = Emitter | EventTarget;
 type Name = string | symbol;
 
 /** The bundler replaces the call to `require` with the package's code. */
 declare const require: (name: "events/events.js") => { new (): Emitter; defaultMaxListeners: number };
 /** If this were named `EventEmitter`, the bundler would rename the class, and stacks would show that name. */
 const emitterClass = require("events/events.js");
+
+/** Adds a listener, and returns a function that removes it. */
+function listen(source: EventOrigin, name: Name, listener: (...args: unknown[]) => void): () => void {
+  if ("on" in source) {
+    source.on(name, listener);
+    return () => source.removeListener(name, listener);
+  }
+  source.addEventListener(name as string, listener);
+  return () => source.removeEventListener(name as string, listener);
+}
 
 /**
  * Passes each event to `onEvent`, and an error or an abort to `onError`. Returns a function that removes all its
@@ -24,18 +36,9 @@ function subscribe(
   onEvent: (...args: unknown[]) => void,
   onError: (error: unknown) => void,
 ): () => void {
-  const stopListening = onAbort(signal, onError);
-  if ("on" in source) {
-    source.on(name, onEvent);
-    if (name !== "error") source.on("error", onError);
-  } else source.addEventListener(name as string, onEvent);
-  return () => {
-    stopListening();
-    if ("on" in source) {
-      source.removeListener(name, onEvent);
-      source.removeListener("error", onError);
-    } else source.removeEventListener(name as string, onEvent);
-  };
+  const all = [onAbort(signal, onError), listen(source, name, onEvent)];
+  if ("on" in source && name !== "error") all.push(listen(source, "error", onError));
+  return () => all.forEach((stop) => stop());
 }
 
 async function once(source: EventOrigin, name: Name, options: Abortable = {}): Promise<unknown[]> {
@@ -52,6 +55,11 @@ async function once(source: EventOrigin, name: Name, options: Abortable = {}): P
   });
 }
 
+interface OnOptions extends Abortable {
+  /** The events that end the iteration. */
+  close?: readonly Name[];
+}
+
 type Next = IteratorResult<unknown[], undefined>;
 
 /** The events since a call of `on`. This isn't a generator, because `return` must also end a `next` that is waiting. */
@@ -61,12 +69,17 @@ class EventQueue implements AsyncIterableIterator<unknown[]> {
   readonly #readers: ((next: Next | Promise<Next>) => void)[] = [];
   #unsubscribe: (() => void) | undefined;
 
-  constructor(source: EventOrigin, name: Name, options: Abortable) {
+  constructor(source: EventOrigin, name: Name, options: OnOptions) {
     const onEvent = (...value: unknown[]): void => this.#add(() => ({ value, done: false }));
-    this.#unsubscribe = subscribe(source, name, options, onEvent, (error) => {
-      this.#add(() => Promise.reject(error));
-      void this.return();
-    });
+    const end = (): void => void this.return();
+    const all = [
+      subscribe(source, name, options, onEvent, (error) => {
+        this.#add(() => Promise.reject(error));
+        end();
+      }),
+      ...(options.close ?? []).map((each) => listen(source, each, end)),
+    ];
+    this.#unsubscribe = () => all.forEach((stop) => stop());
   }
 
   #add(outcome: () => Next | Promise<Next>): void {
@@ -94,14 +107,24 @@ class EventQueue implements AsyncIterableIterator<unknown[]> {
   }
 }
 
-function on(source: EventOrigin, name: Name, options: Abortable = {}): EventQueue {
+function on(source: EventOrigin, name: Name, options: OnOptions = {}): EventQueue {
+  refuseOtherOptions("events.on", options, ["signal", "close"]);
   return new EventQueue(source, name, options);
 }
 
-/** A realm's signals have no limit to set. */
-function setMaxListeners(count: number, ...sources: EventOrigin[]): void {
-  if (sources.length === 0) emitterClass.defaultMaxListeners = count;
-  for (const source of sources) if ("on" in source) source.setMaxListeners(count);
+function addAbortListener(signal: AbortSignal, listener: (event: unknown) => void): Disposable {
+  if (!signal.aborted) return { [Symbol.dispose]: listen(signal, "abort", listener) };
+  let isDisposed = false;
+  queueMicrotask(() => isDisposed || listener(Object.defineProperty(new Event("abort"), "target", { value: signal })));
+  return { [Symbol.dispose]: () => void (isDisposed = true) };
 }
 
-export const events = Object.assign(emitterClass, { once, on, setMaxListeners });
+function setMaxListeners(count: number, ...sources: EventOrigin[]): void {
+  if (sources.length === 0) emitterClass.defaultMaxListeners = count;
+  for (const source of sources) {
+    if ("on" in source) source.setMaxListeners(count);
+    else Object.assign(source, { [MAX_LISTENERS]: count });
+  }
+}
+
+export const events = Object.assign(emitterClass, { once, on, addAbortListener, setMaxListeners });

@@ -1,19 +1,18 @@
 /** Runs the same program in a realm, in QuickJS and in Node itself, to compare the modules that the kit implements. */
 import { execFileSync } from "node:child_process";
 import * as fc from "fast-check";
-import { endOfEvent } from "../../../base/platform/end-of-event";
 import { draw } from "../../../dev/draw.fixture";
 import { loadInQuickJS } from "../../../run/quickjs";
-import { Randomness } from "../../sim/random";
-import { ofKind, programOf, raftWith, throwsIn } from "../lone-server.fixture";
-import type { EventIn, Mailbox } from "../mailbox";
+import { printedIn, programOf, raftWith } from "../lone-server.fixture";
 import { LoadedProgram } from "../realm";
 
 const IMPORTS = `import assert, { ok, AssertionError } from "node:assert"; import * as allAssert from "assert";
 import strict, { equal } from "assert/strict"; import * as allStrict from "node:assert/strict";
 import Emitter, { EventEmitter, on, once, setMaxListeners } from "node:events"; import * as allEvents from "events";
 import timers, { setTimeout as delay, scheduler } from "node:timers/promises"; import * as allTimers from "timers/promises";
-import random, { randomInt, randomUUID } from "node:crypto"; import * as allRandom from "crypto";`;
+import random, { randomInt, randomUUID } from "node:crypto"; import * as allRandom from "crypto";
+import util, { promisify } from "node:util"; import callbacks from "node:timers"; import hooks from "node:perf_hooks";
+import { env } from "node:process";`;
 
 const VALUES = `[undefined, null, 0, -0, 1, "1", "", NaN, true, 1n, [], [1], ["1"], [1, 2], [2, 1], [, 1], [undefined, 1], {},
   { 0: 1 }, { a: undefined }, { b: undefined }, { a: 1, b: [2] }, { b: [2], a: 1 }, { a: 1, b: ["2"] }, Object.create(null),
@@ -33,11 +32,123 @@ const EMITTER_STEP = fc.constantFrom(
   "await timers.setImmediate()",
 );
 
+/** All delays are equal, so real time can't change Node's order. */
+const HANDLE_STEP = fc.constantFrom(
+  "all.push((t = setTimeout(tick, 1, all.length)))",
+  "all.push((t = setInterval(tick, 1, all.length)))",
+  "all.push((t = setTimeout(function () { see('again'); if (left-- > 0) this.refresh() }, 1)))",
+  "all.push((t = setInterval(function () { see('own'); if (left-- > 0) this.refresh(); else clearInterval(this) }, 1)))",
+  "t = all[0]",
+  "see(t.refresh() === t)",
+  "see(t.unref() === t, t.hasRef())",
+  "see(t.ref().hasRef())",
+  "clearTimeout(t)",
+  "t[Symbol.dispose]()",
+  "{ using held = t; await delay(1) }",
+  "{ using stack = new DisposableStack(); stack.use(t) }",
+  "await delay(1)",
+  "await delay(1)",
+);
+
+const LISTENER_STEP = fc.oneof(
+  fc
+    .tuple(
+      fc.constantFrom("f", "g", "object"),
+      fc.constantFrom(
+        "undefined",
+        "true",
+        "{ once: true }",
+        "{ signal }",
+        "{ once: true, signal }",
+        "{ capture: true }",
+      ),
+    )
+    .map(([listener, options]) => `t.addEventListener("a", ${listener}, ${options})`),
+  fc.constantFrom(
+    't.removeEventListener("a", f)',
+    't.removeEventListener("a", g, { capture: true })',
+    "stop.abort()",
+    'see(t.dispatchEvent(new Event("a")))',
+    'see(t.dispatchEvent(new CustomEvent("a", { detail: 1, cancelable: true })))',
+    'see(t.dispatchEvent(new CustomEvent("a", { detail: 2 })))',
+  ),
+);
+
+const DISPOSAL_STEP = fc.constantFrom(
+  "using N = sync('N')",
+  "using N = null",
+  "await using N = null",
+  "await using N = sync('N')",
+  "await using N = later('N')",
+  "using N = { [Symbol.dispose]() { throw new RangeError('N') } }",
+  "using N = new DisposableStack(); N.defer(() => see('N')); N.use(sync('in N'))",
+  "await using N = new AsyncDisposableStack(); N.adopt('N', see); N.use(later('in N'))",
+  "for (using N of [sync(1), sync(2)]) see('loop')",
+  "stop.abort()",
+  "await 0",
+  "if (!signal.aborted) throw new TypeError()",
+);
+
+function drawSteps(step: fc.Arbitrary<string>): string[] {
+  const lists = draw(fc.array(step, { minLength: 5 }), { numRuns: 60, seed: 1 });
+  return lists.map((steps) => steps.map((each, i) => each.replaceAll(/\bN\b/g, `r${i}`)).join("; "));
+}
+
+const HANDLES_LISTENERS_AND_DISPOSAL = [
+  ...drawSteps(HANDLE_STEP).map(
+    (steps) => `function tick(n) { see(n, all.indexOf(this)) } let left = 2, t = setTimeout(tick, 1); const all = [t];
+      ${steps}; await delay(1); await delay(1); all.forEach((each) => clearTimeout(each))`,
+  ),
+  "const t = setTimeout(see, 1); t.refresh(); clearTimeout(+t); see(typeof t, typeof +t); await delay(1)",
+  "{ using soon = setImmediate(see); see(soon.hasRef()) } await timers.setImmediate()",
+  ...drawSteps(LISTENER_STEP).map(
+    (steps) => `const t = new EventTarget(), object = { handleEvent() { see(this === object) } };
+      function f(event) { see("f", event.type, event.detail, event.target === this); event.preventDefault() }
+      function g(event) { see("g"); if (event.detail === 2) event.stopImmediatePropagation() }
+      ${steps}; t.dispatchEvent(new Event("a"))`,
+  ),
+  ...["stop.abort()", ""].flatMap((before) =>
+    ["stop.abort(); await 0", ""].map(
+      (within) =>
+        `${before}; { using held = Emitter.addAbortListener(signal, (x) => see(x.type)); ${within} } stop.abort(); await 0`,
+    ),
+  ),
+  "new EventTarget().dispatchEvent({ type: 'a' })",
+  "const all = AbortSignal.any([AbortSignal.any([signal])]); signal.onabort = () => see(all.aborted); stop.abort()",
+  "stop.abort(); see(signal instanceof EventTarget, signal.reason instanceof DOMException); throw signal.reason",
+  "const late = AbortSignal.timeout(1); await delay(1); see(late.reason.message); late.throwIfAborted()",
+  ...["300.5", "-1", "'1'"].map((delay) => `AbortSignal.timeout(${delay})`),
+  ...["", "'a'", "'a', 'DataCloneError'", "'a', { name: 'Own', cause: 1 }"].map(
+    (args) => `const x = new DOMException(${args}); see(x.message, x instanceof Error, Error.isError(x)); throw x`,
+  ),
+  ...drawSteps(DISPOSAL_STEP).map(
+    (steps) => `const sync = (name) => ({ [Symbol.dispose]: () => see(name) });
+      const later = (name) => ({ async [Symbol.asyncDispose]() { await 0; see(name) } });
+      try { ${steps} } catch (x) { see(x.name, x.error?.name, x.suppressed?.name) }`,
+  ),
+];
+
+const UTILITIES = [
+  "see(util.format('%s: %d', 'a', 1, { b: [2] }), util.inspect('a'), util.styleText(['red', 'bold'], 'b'))",
+  ...["", ", { depth: 0 }", ", { depth: null, breakLength: Infinity, compact: true }"].map(
+    (options) => `see(util.inspect({ a: { b: { c: { d: 1 } } } }${options}))`,
+  ),
+  "see(util.isDeepStrictEqual([1], [1]), util.isDeepStrictEqual([1], ['1']), util.debuglog('raft').enabled)",
+  "see(await promisify(setTimeout)(1, 'a'), await promisify((n, done) => done(null, n + 1))(1))",
+  "await promisify((done) => done(new RangeError()))()",
+  "see(callbacks.setTimeout === setTimeout, callbacks.promises.setTimeout === delay, hooks.performance === performance)",
+  "see(env === process.env, env.NO_SUCH_NAME, globalThis.AbortController === AbortController)",
+  "const all = on(e, 'a', { close: ['b'] }); e.emit('a', 1); e.emit('b'); see(await Array.fromAsync(all), e.eventNames())",
+  "'xaby'.replace(/(a)(b)/, ''); /z/.test(''); see(RegExp.$1, RegExp.$3, RegExp.lastParen, RegExp.leftContext, RegExp['$&'])",
+];
+
 /**
  * Each case is the body of an async function that gets a new emitter `e`, a controller `stop` with its `signal`, and
  * `see`.
  */
 const CASES = [
+  ...HANDLES_LISTENERS_AND_DISPOSAL,
+  ...UTILITIES,
   "see(ok === assert.ok, allAssert.default === assert, allAssert.strict === strict, equal === allStrict.strictEqual)",
   "see(Emitter === EventEmitter, allEvents.once === once, allTimers.setTimeout === delay, allRandom.default === random)",
   ...["Equal", "StrictEqual", "DeepEqual", "DeepStrictEqual"].map(
@@ -106,33 +217,7 @@ function passes(check) { try { check(); return true } catch { return false } }
   }
 })();`;
 
-/** Boots a realm, fires its timers until none is left, and returns what it printed. */
-async function printedIn(realm: Mailbox): Promise<string[]> {
-  const printed: string[] = [];
-  const dueUs = new Map<number, number>();
-  const deliver = async (nowUs: number, event: EventIn) => {
-    realm.deliver(nowUs, event);
-    await endOfEvent();
-    const effects = realm.collect();
-    expect(throwsIn(effects)).toEqual([]);
-    printed.push(...ofKind(effects, "log").map(([, text]) => text));
-    for (const [timer, delayUs] of ofKind(effects, "arm")) dueUs.set(timer, nowUs + delayUs);
-    for (const [timer] of ofKind(effects, "disarm")) dueUs.delete(timer);
-  };
-  await deliver(0, [
-    "boot",
-    JSON.stringify({ role: "raft", servers: 1, me: 0, dice: new Randomness(1).entropy(0, 1) }),
-  ]);
-  while (dueUs.size > 0) {
-    const [[timer, atUs]] = [...dueUs].sort(([, a], [, b]) => a - b);
-    expect(atUs).toBeLessThan(1_000_000); // A later timer should have been canceled.
-    dueUs.delete(timer);
-    await deliver(atUs, ["fire", timer]);
-  }
-  return printed;
-}
-
-test("the modules behave as Node's do, in every form of import", async () => {
+test("the modules and globals behave as Node's do, in every form of import", async () => {
   const labeled = (lines: string[]) => CASES.map((body, i) => `${body} → ${lines[i]}`);
   const node = execFileSync(process.execPath, ["--input-type=module"], { input: PROGRAM, encoding: "utf8" })
     .trim()

@@ -1,5 +1,7 @@
 import { Randomness } from "../../sim/random";
-import { ofKind, programOf, raftWith, serverWith, throwsIn } from "../lone-server.fixture";
+import { withEnvironment } from "../../../submission/compiler/node-code";
+import { LoadedProgram } from "../realm";
+import { ofKind, printedIn, programOf, raftWith, serverWith, throwsIn } from "../lone-server.fixture";
 import { NODE_BUNDLE } from "./names";
 
 const IMPORTS = `import assert from "assert"; import Emitter from "events"; import { randomInt, randomUUID } from "crypto"; import { scheduler } from "timers/promises";`;
@@ -52,6 +54,20 @@ test("only a program that uses a module carries its code, which adds no branches
   );
   expect([plain, using].map(({ script }) => script.includes(NODE_BUNDLE))).toEqual([false, true]);
   expect(using.branches).toEqual(plain.branches);
+});
+
+test("a program's own Event or process adds no code", async () => {
+  const { script } = await programOf({ "raft.ts": raftWith("process() { return new Event(); }", "class Event {}") });
+  expect(script).not.toContain(NODE_BUNDLE);
+});
+
+test("process.env is empty, unless a replay sets it", async () => {
+  const program = await programOf({ "raft.ts": raftWith("", "console.log(JSON.stringify(process.env));") });
+  const environment = { DEBUG: "$& \u2028" };
+  expect(await printedIn(new LoadedProgram(program).realm())).toEqual(["{}"]);
+  expect(await printedIn(new LoadedProgram(withEnvironment(program, environment)).realm())).toEqual([
+    JSON.stringify(environment),
+  ]);
 });
 
 test.each(["randomUUID()", "randomInt(1e9)"])("%s follows the seed", async (call) => {

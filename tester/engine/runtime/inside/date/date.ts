@@ -15,7 +15,7 @@ import {
   trunc,
   uncurry,
 } from "../builtins";
-import { dateNowMs, sinceBootMs } from "../clock";
+import { bootTimeMs, dateNowMs, sinceBootMs } from "../clock";
 import { parseDate } from "./date-text";
 
 const RealDate = Date;
@@ -134,5 +134,10 @@ export function installDate(): void {
   defineProperty(VirtualDate, "prototype", { writable: false, value: RealDate.prototype });
   prototype["constructor"] = VirtualDate;
   realm.Date = VirtualDate as unknown as DateConstructor;
-  install(realm, "performance", { now: sinceBootMs });
+  install(realm, "performance", {
+    now: sinceBootMs,
+    get timeOrigin() {
+      return bootTimeMs();
+    },
+  });
 }

@@ -1,4 +1,4 @@
-/** like-node.slow.test.ts compares the rest of AbortController with Node's. */
+/** The two files like-node.slow.test.ts compare the rest of AbortController with Node's. */
 import { ofKind, serverWith } from "../lone-server.fixture";
 
 test("a signal's timeout is a timer in virtual time", async () => {
