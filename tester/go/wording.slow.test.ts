@@ -28,7 +28,7 @@ const NEVER_FOR_GO = new RegExp(
     "^tester/grade/pages/sections/",
     "^tester/protocols/raft/dialects/",
     "^tester/run/(own-scenarios/|debugger/|control/|gate/typecheck)",
-    "^tester/submission/(compiler/|type-check/|import-advice|source-folder|plain-javascript|take)",
+    "^tester/submission/(compiler/|type-check/|(import|global)-advice|source-folder|plain-javascript|take)",
   ].join("|"),
 );
 
@@ -40,6 +40,7 @@ const GUARDED = [
   "A debugger can stop at the failure",
   "`await sleep(…)`; awaiting",
   "has an unhandled rejection",
+  "again: see docs/students/raft-in-typescript.md",
   "labs/${lab}/README.md, ",
   "Next: make ",
   "What to build:",

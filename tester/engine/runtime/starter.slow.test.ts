@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
+import ts from "typescript";
 import { compile } from "../../submission/compiler/compile";
 import { kitRoot } from "../../base/kit-root";
 import { DEMANDING, KEY_VALUE, LoneServer, throwsIn } from "./lone-server.fixture";
@@ -30,4 +31,18 @@ test.each(["vr", "px"])("the starter of %s has the same service and clerk", (pro
   const renamed = service!.replace(/\bRaft\b/g, "Replica").replace(/\braft\b/g, "replica");
   expect(read(protocol, "server.ts")).toBe(renamed);
   expect(read(protocol, "client.ts")).toBe(read("client.ts"));
+});
+
+test("with the starter's tsconfig.json, an editor accepts Node's modules and refuses an installed package", () => {
+  const folder = join(kitRoot(), "starter");
+  const { config } = ts.readConfigFile(join(folder, "tsconfig.json"), ts.sys.readFile);
+  const { options, fileNames } = ts.parseJsonConfigFileContent(config, ts.sys, folder);
+  const file = join(folder, "edited.ts");
+  const text = `export { once } from "events"; export { sleep } from "raftlab"; export { default } from "p-limit";`;
+  const host = ts.createCompilerHost(options);
+  host.readFile = (path) => (resolve(path) === file ? text : ts.sys.readFile(path));
+  const program = ts.createProgram([file, ...fileNames], options, host);
+  expect(program.getSemanticDiagnostics(program.getSourceFile(file)).map((each) => each.messageText)).toEqual([
+    expect.stringContaining("not-available-to-submissions"),
+  ]);
 });
