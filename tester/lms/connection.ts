@@ -1,13 +1,16 @@
 /**
  * Sends the HTTP requests to one Canvas or Moodle site, with retries, and is the only code that holds the access token.
  *
- * It follows redirects itself, because each hop needs its own decision about the token: `fetch` would repeat a form,
- * with the token in it, to any host.
+ * It follows redirects itself, because each hop needs its own decision about the token. It speaks HTTP/1.1 through
+ * node:https. `fetch` prefers HTTP/2, where giving up a request keeps its connection, so a retry would use a dead one.
  *
  * The retries are a plain loop. The libraries that know `Retry-After` (ky, got) are ESM only, and would still not know
  * an error with status 200, or a write that must be read back before it is repeated.
  */
+import { request as requestPlainly, type IncomingHttpHeaders, type IncomingMessage } from "node:http";
+import { request as requestSecurely } from "node:https";
 import { setTimeout as sleep } from "node:timers/promises";
+import { createGunzip } from "node:zlib";
 import * as z from "zod";
 import { tryParseJson } from "../base/text/json";
 import { UsageError } from "../base/usage-error";
@@ -54,7 +57,7 @@ export interface Attachment {
 
 export interface Reply {
   status: number;
-  headers: Headers;
+  headers: IncomingHttpHeaders;
   body: Buffer;
 }
 
@@ -129,8 +132,8 @@ export class Connection {
       const { status, headers } = reply;
       if (status === 408 || status === 429 || status >= 500)
         throw new Outage(`${request.url.host} answered with status ${status}`, waitMsIn(headers));
-      const location = headers.get("location");
-      if (status < 300 || status >= 400 || location === null) return reply;
+      const { location } = headers;
+      if (status < 300 || status >= 400 || location === undefined) return reply;
       const url = new URL(location, request.url);
       request = status >= 307 ? { ...request, url } : { ...request, url, method: "GET", fields: undefined };
     }
@@ -165,12 +168,12 @@ export class Connection {
     if (!this.isSecure(url)) throw new Refusal(`${this.site.host} points to ${url.host} without HTTPS`);
     const bearer = isOwnSite && tokenAs === "bearer" && { authorization: `Bearer ${this.#token}` };
     const secret = isOwnSite && typeof tokenAs === "object" ? [[tokenAs.field, this.#token] as const] : [];
-    const headers = { "user-agent": "raftlab", ...request.headers, ...bearer };
+    const headers = { "user-agent": "raftlab", "accept-encoding": "gzip", ...request.headers, ...bearer };
     const body = request.fields ? formOf([...secret, ...request.fields]) : null;
     return this.fetchInTime(url, { method, headers, body }, fileBytes);
   }
 
-  private async fetchInTime(url: URL, init: RequestInit, fileBytes = 0): Promise<Reply> {
+  private async fetchInTime(url: URL, init: Outgoing, fileBytes = 0): Promise<Reply> {
     const { silenceMs = SILENCE_MS } = this.options;
     const { isSlow } = this;
     const waitMs = silenceMs * (isSlow ? PATIENCE : 1);
@@ -181,9 +184,9 @@ export class Connection {
     const timeout = AbortSignal.timeout(TIMEOUT_MS + fileMs);
     try {
       const signal = AbortSignal.any([silence.signal, timeout]);
-      const response = await fetch(url, { ...init, redirect: "manual", signal });
-      const body = await readBody(response, Math.max(REPLY_BYTES_MAX, fileBytes), () => timer.refresh());
-      return { status: response.status, headers: response.headers, body };
+      const response = await start(url, init, signal);
+      const body = await readBody(response, url, Math.max(REPLY_BYTES_MAX, fileBytes), () => timer.refresh());
+      return { status: response.statusCode!, headers: response.headers, body };
     } catch (error) {
       if (error instanceof Refusal) throw error;
       if (timeout.aborted) throw new Unavailable(`${url.host} sends its answer too slowly`);
@@ -200,9 +203,23 @@ export class Connection {
   }
 }
 
-/** `fetch` wraps the system's error, which may have only a code. */
-function causeOf(error: Error): string {
-  const { code, message } = (error.cause ?? error) as NodeJS.ErrnoException;
+interface Outgoing {
+  method: string;
+  headers: Record<string, string>;
+  body: FormData | URLSearchParams | null;
+}
+
+/** Sends a request, and resolves once the answer's headers have arrived. */
+async function start(url: URL, { method, headers, body }: Outgoing, signal: AbortSignal): Promise<IncomingMessage> {
+  const encoded = new Response(body);
+  const bytes = await encoded.bytes();
+  const options = { method, headers: { ...Object.fromEntries(encoded.headers), ...headers }, signal };
+  const request = url.protocol === "https:" ? requestSecurely : requestPlainly;
+  return new Promise((resolve, reject) => request(url, options, resolve).on("error", reject).end(bytes));
+}
+
+/** The system's error may have only a code. */
+function causeOf({ code, message }: NodeJS.ErrnoException): string {
   return message || String(code);
 }
 
@@ -216,13 +233,14 @@ function formOf(fields: NonNullable<Request["fields"]>): FormData | URLSearchPar
   return form;
 }
 
-async function readBody({ body, url }: Response, bytesMax: number, onPiece: () => void): Promise<Buffer> {
+async function readBody(response: IncomingMessage, url: URL, bytesMax: number, onPiece: () => void): Promise<Buffer> {
   const pieces: Uint8Array[] = [];
   let sizeBytes = 0;
-  for await (const piece of (body ?? []) as AsyncIterable<Uint8Array>) {
+  const body = response.headers["content-encoding"] === "gzip" ? response.compose(createGunzip()) : response;
+  for await (const piece of body as AsyncIterable<Uint8Array>) {
     sizeBytes += piece.length;
     if (sizeBytes > bytesMax)
-      throw new Malfunction(`${new URL(url).host} sent an answer of more than ${Math.floor(bytesMax / 2 ** 20)} MiB`);
+      throw new Malfunction(`${url.host} sent an answer of more than ${Math.floor(bytesMax / 2 ** 20)} MiB`);
     onPiece();
     pieces.push(piece);
   }
@@ -230,9 +248,8 @@ async function readBody({ body, url }: Response, bytesMax: number, onPiece: () =
 }
 
 /** `Retry-After` has seconds or a date. */
-function waitMsIn(headers: Headers): number {
-  const text = headers.get("retry-after") ?? "";
-  return (/^\d+$/.test(text) ? 1_000 * Number(text) : Date.parse(text) - Date.parse(headers.get("date") ?? "")) || 0;
+function waitMsIn({ "retry-after": text = "", date = "" }: IncomingHttpHeaders): number {
+  return (/^\d+$/.test(text) ? 1_000 * Number(text) : Date.parse(text) - Date.parse(date)) || 0;
 }
 
 /** The platforms write an id as a number or as a string. */

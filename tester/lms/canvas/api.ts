@@ -49,7 +49,7 @@ export class CanvasApi {
           throw new Malfunction("Canvas's pages of results have no end");
         seen.add(key);
         items.push(...page);
-        return /<([^>]*)>\s*;\s*rel="?next\b/i.exec(reply.headers.get("link") ?? "")?.[1];
+        return /<([^>]*)>\s*;\s*rel="?next\b/i.exec(String(reply.headers.link ?? ""))?.[1];
       });
     }
     return items;
@@ -80,7 +80,7 @@ export class CanvasApi {
       // The file must come last. The store gets no token, but a redirect back to Canvas needs it.
       const fields = [...signed.filter(([name]) => name !== "file"), ["file", { ...file, type: "text/html" }] as const];
       const stored = await this.send({ url, method: "POST", fields, fileBytes });
-      const location = stored.status === 201 && stored.headers.get("location");
+      const location = stored.status === 201 && stored.headers.location;
       const confirmed = location ? await this.send({ url: new URL(location, url), fileBytes }) : stored;
       return this.connection.parse(confirmed, storedFileSchema).id;
     });
@@ -98,8 +98,7 @@ export class CanvasApi {
     // Older versions of Canvas throttle with status 403. They also refuse a forbidden action with 401, so a 401 means a
     // bad token only if it has the WWW-Authenticate header.
     if (status === 403 && /rate limit exceeded/i.test(text)) throw new Outage("Canvas limits the rate of requests");
-    if (status === 401 && headers.has("www-authenticate"))
-      throw new Unauthorized(this.connection.quote(reasonIn(text)));
+    if (status === 401 && "www-authenticate" in headers) throw new Unauthorized(this.connection.quote(reasonIn(text)));
     if (status === 404) throw new NotFound("Canvas can't find it (status 404)");
     throw new Refusal(`Canvas answered with status ${status}, ${this.connection.quote(reasonIn(text))}`);
   }
