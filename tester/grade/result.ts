@@ -306,6 +306,8 @@ const gradeSchema = z.strictObject({
   lateness: latenessSchema.optional(),
   /** When the submission was made and when it was due, after any extension, in ISO 8601 and the class's zone. */
   times: z.object({ submitted: z.string(), due: z.string() }).optional(),
+  /** Set if these files have no time, and the instructor has vouched that they were punctual. */
+  isOnTime: z.literal(true).optional(),
   /** Set if the download or the gradebook gives other late days than the time that counts. */
   timeDispute: z.string().optional(),
   /** There is no total until each of these is settled. */
@@ -317,6 +319,8 @@ const gradeSchema = z.strictObject({
   adjustments: z.array(adjustmentSchema).optional(),
   /** The further adjustments of single members of the team. Each names its `member`. */
   memberAdjustments: z.array(adjustmentSchema).optional(),
+  /** The zeros for missing work that this submission has replaced. They have no effect. */
+  lapsedAdjustments: z.array(adjustmentSchema).optional(),
   /** The weight of each lab part in the total, where it differs from 100. */
   worth: z.record(z.string(), z.number().positive()).optional(),
 });

@@ -47,7 +47,13 @@ export class ClassPlan {
     const now = { format: "raftlab/download/1" as const, url, title, maximum, due: isoTimeOf(dueMs), students };
     const kept = withTeamsKept({ ...now, submissions: [...submissions, ...orphans] }, previous);
     const adopted = orphans.filter(({ folder }) => kept.students.some((each) => each.folder === folder));
-    this.contents = { ...kept, submissions: [...submissions, ...adopted] };
+    const removed = this.known.filter((each) => !inUse.has(each.folder) && !adopted.includes(each));
+    this.contents = { ...kept, submissions: [...submissions, ...adopted], ...(removed.length > 0 && { removed }) };
+  }
+
+  /** The submissions of all earlier downloads. */
+  private get known(): StoredSubmission[] {
+    return [...(this.previous?.submissions ?? []), ...(this.previous?.removed ?? [])];
   }
 
   /** Returns a folder for each owner. It keeps its name for good, even when its owner's name or group changes. */
@@ -69,7 +75,18 @@ export class ClassPlan {
         });
         if (before !== undefined && free.delete(before)) folders.set(owner, before.folder);
       }
-    const taken = new Set([...listFolder(this.out), ...submissions.map(({ folder }) => folder)].map(foldName));
+    return this.withNewFolders(teams, folders);
+  }
+
+  /** A student who has removed her work, and hands in again, gets her old folder back, with its attempts. */
+  private withNewFolders(teams: readonly Cell[][], folders: Map<string, string>): Map<string, string> {
+    const { submissions = [], removed = [] } = this.previous ?? {};
+    for (const [{ work, team }] of teams.filter(([{ work }]) => !folders.has(work!.owner) && !work!.isUnclaimed)) {
+      const before = removed.find(({ owner }) => owner === work!.owner);
+      if (before !== undefined && team === "") folders.set(before.owner, before.folder);
+    }
+    const present = submissions.map(({ folder }) => folder);
+    const taken = new Set([...listFolder(this.out), ...present, ...folders.values()].map(foldName));
     for (const [{ work, team, login, name }] of teams) {
       const label = work!.isUnclaimed ? "default group" : team || login.replace(/@.*/, "") || name;
       if (!folders.has(work!.owner)) folders.set(work!.owner, takeFolderName(label, taken));
@@ -78,7 +95,9 @@ export class ClassPlan {
   }
 
   private planSubmission({ owner, attempts, isDraft, hasKnownAuthors }: Work, folder: string): StoredSubmission {
-    const before = this.previous?.submissions.find((each) => each.folder === folder);
+    const before = this.known.find(
+      (each) => each.folder === folder && (each.owner === owner || this.previous!.submissions.includes(each)),
+    );
     const newest = attempts.at(-1)!;
     const isUnchanged = before?.version === newest.version;
     const earlier = indexBy(before?.earlier ?? [], "version");

@@ -35,8 +35,8 @@ test("the grader gets the students, teams, times, deadlines and the maximum, fro
   expect(assignment).toMatchObject({ maximum: 20, dueMs: endOf("2026-12-08T04:59") });
   expect(people).toHaveLength(10);
   expect(people!.slice(2, 6)).toMatchObject([
-    { id: "S5003", team: "Group 1", section: "Monday", dueMs: undefined },
-    { team: "", dueMs: undefined },
+    { id: "S5003", team: "Group 1", section: "Monday", dueMs: assignment!.dueMs },
+    { team: "", dueMs: assignment!.dueMs },
     { dueMs: endOf("2026-12-10T04:59") },
     { section: "Tuesday", dueMs: endOf("2026-12-09T04:59") },
   ]);
@@ -46,8 +46,12 @@ test("an override may also be earlier than the assignment's deadline, or have no
   canvas.overrides.push({ students: [5007], dueAt: "2026-12-06T12:00:00Z" }, { students: [5004], dueAt: null });
   await download(canvas.url, out);
   const { people, assignment } = asTheGraderSeesIt();
-  expect(assignment?.dueMs).toBe(endOf("2026-12-06T12:00"));
-  expect([3, 6, 7].map((i) => people![i].dueMs)).toEqual([Date.parse(LATE), undefined, endOf("2026-12-08T04:59")]);
+  expect(assignment?.dueMs).toBe(endOf("2026-12-08T04:59"));
+  expect([3, 6, 7].map((i) => people![i].dueMs)).toEqual([
+    undefined,
+    endOf("2026-12-06T12:00"),
+    endOf("2026-12-08T04:59"),
+  ]);
 });
 
 test("a second download fetches only new attempts, and keeps the files that they replace", async () => {

@@ -10,8 +10,16 @@ export function isoTimeOf(ms: number | undefined): string | undefined {
   return ms === undefined ? undefined : new Date(ms).toISOString();
 }
 
-export function factsOf({ version, team, dueMs, daysLate, isPenalized, pages }: Cell): Facts {
-  return { version, team, due: isoTimeOf(dueMs), daysLate, isPenalized: isPenalized || undefined, page: pages.at(-1) };
+export function factsOf({ version, team, dueMs, isWaived, daysLate, isPenalized, pages }: Cell): Facts {
+  return {
+    version,
+    team,
+    due: isoTimeOf(dueMs),
+    isWaived,
+    daysLate,
+    isPenalized: isPenalized || undefined,
+    page: pages.at(-1),
+  };
 }
 
 /** Returns how her work or her team differs from the record, as a clause. */

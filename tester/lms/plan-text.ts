@@ -2,16 +2,18 @@
  * Formats what `raftlab upload` prints: its plan for each student's grade, the cautions before the instructor agrees,
  * and the outcome.
  */
+import { stringify } from "csv-stringify/sync";
 import { counted } from "../base/text/counted";
 import { formatChangeLines } from "../grade/changes/change-text";
-import { isPenalizedTwice, type Decision } from "./plan";
+import { shellWord } from "../grade/students/match/match";
+import { handleOf } from "./consent";
+import { isAskable, isPenalizedTwice, standingPoints, type Decision, type Upload } from "./plan";
 import type { Assignment, Cell, Mark } from "./service";
 
 type MarkedDecision = Extract<Decision, { mark: Mark }>;
 
-/** Two students may have the same name. */
-function labelOf({ name, login, id, user }: Cell): string {
-  return `${name} (${login.replace(/@.*/, "") || id || `user ${user}`})`;
+function labelOf(cell: Cell): string {
+  return `${cell.name} (${handleOf(cell)})`;
 }
 
 function labelsOf(decisions: readonly Decision[]): string {
@@ -22,48 +24,107 @@ function ofKind(decisions: readonly Decision[], kind: MarkedDecision["kind"]): M
   return decisions.filter((decision): decision is MarkedDecision => decision.kind === kind);
 }
 
-/** The next step for the decisions that have each flag. */
-const ADVICE = {
-  isStale: "To grade what has changed, download it if you haven't yet, and grade again.",
-  isByHand: "A grade entered by hand stays. To replace it, clear it and upload again.",
-};
+const STALE_ADVICE = "To grade what has changed, download it if you haven't yet, and grade again.";
 
 function leftAloneLines(heading: string, decisions: readonly Decision[]): string[] {
   const lines = decisions.flatMap((decision) =>
     "why" in decision ? [`  ${labelOf(decision.cell)} ${decision.why}.`] : [],
   );
-  const advice = Object.entries(ADVICE).flatMap(([flag, text]) => (decisions.some((each) => flag in each) ? text : []));
+  const advice = decisions.some((each) => "isStale" in each) ? [STALE_ADVICE] : [];
   return lines.length === 0 ? [] : [`${heading}:`, ...lines, ...advice];
 }
 
-/** Says why a grade is sent, unless its new points do. */
-function causesOf({ cell, mark }: MarkedDecision): string[] {
-  if (mark.points === undefined) return ["the deadline has moved"];
-  if (cell.points === mark.points) return [cell.pages.at(-1) === mark.page?.name ? "repair" : "new page"];
-  return cell.version === "" && mark.points === 0 ? ["nothing handed in"] : [];
+/** Says why a grade would change, unless it is new or merely rises. */
+function causesOf({ cell, mark, objection }: MarkedDecision): string[] {
+  switch (objection) {
+    case "person":
+      return [cell.points === undefined ? "cleared by hand" : "entered by hand"];
+    case "another folder":
+      return ["sent from another graded folder", ...mark.explain(cell.points)];
+    case "penalty":
+      return ["the platform will deduct its late penalty"];
+    case "lower":
+      return mark.explain(standingPoints(cell));
+    case undefined:
+      return cell.points !== mark.points ? [] : [cell.pages.at(-1) === mark.page.name ? "repair" : "new page"];
+  }
 }
 
-export function planLines(plan: readonly Decision[]): string[] {
-  const changes = ofKind(plan, "send").map((decision) => {
+function changeLines(heading: string, decisions: readonly MarkedDecision[]): string[] {
+  const changes = decisions.map((decision) => {
     const { cell, mark } = decision;
-    return { who: labelOf(cell), before: cell.points, after: mark.points, inputs: causesOf(decision), notes: [] };
+    const before = standingPoints(cell);
+    return { who: labelOf(cell), before, after: mark.points, inputs: causesOf(decision), notes: [] };
   });
-  const heading = changes.length === 0 ? "Nothing to upload" : `${counted(changes.length, "grade")} to upload`;
-  const absent = plan.filter(({ kind }) => kind === "no submission");
+  return formatChangeLines({ isFirst: false, heading, shared: [], changes });
+}
+
+/** @param nowMs the present time, which tells missing work from work that isn't due yet */
+export function planLines(plan: readonly Decision[], upload: Upload, nowMs: number): string[] {
+  const sent = ofKind(plan, "send");
   const same = ofKind(plan, "same");
   return [
-    ...formatChangeLines({ isFirst: false, heading, shared: [], changes }),
-    ...leftAloneLines("Left alone", plan),
+    ...changeLines(sent.length === 0 ? "Nothing to upload" : `${counted(sent.length, "grade")} to upload`, sent),
     ...(same.length > 0 ? [`${counted(same.length, "student is", "students are")} up to date.`] : []),
-    ...(absent.length > 0 ? [`No submission, and no new grade: ${labelsOf(absent)}.`] : []),
+    ...leftAloneLines("Left alone", plan),
+    ...missingWorkLines(plan, upload, nowMs),
     ...waitingPageLines(plan),
+    ...consentLines(plan, upload),
+  ];
+}
+
+function consentLines(plan: readonly Decision[], upload: Upload): string[] {
+  const all = ofKind(plan, "needs consent");
+  const byHand = all.filter((each) => !isAskable(each));
+  const askable = all.filter(isAskable);
+  const example = ([{ cell }]: readonly Decision[]): string => `--replace ${shellWord(handleOf(cell))}`;
+  return [
+    ...(byHand.length === 0
+      ? []
+      : [
+          ...changeLines("Held, because a person has graded them", byHand),
+          `To keep her points, make them her "total" in adjustments.csv. To overwrite the cell, name the student, as in ${example(byHand)}`,
+        ]),
+    ...(askable.length === 0
+      ? []
+      : [
+          ...changeLines("Held for a second answer, which --yes doesn't give", askable),
+          ...new Set(askable.flatMap((each) => earlierAttemptLines(each, upload))),
+          `To agree for one student, name her, as in ${example(askable)}`,
+        ]),
+  ];
+}
+
+/** Says how to discard the attempts since the one that she was graded on, or else the newest. */
+function earlierAttemptLines({ cell, mark, objection }: MarkedDecision, { results, log }: Upload): string[] {
+  const { attempts = [], submission } = results.get(cell.user)!;
+  const sentAt = attempts.findIndex(({ version }) => version === log.lastOf(cell.user)?.version);
+  const newer = attempts.slice(sentAt < 0 ? Math.max(1, attempts.length - 1) : sentAt + 1);
+  if (newer.length === 0 || (objection !== "penalty" && mark.points >= standingPoints(cell)!)) return [];
+  const matches = newer.map(({ name }) => `--match ${shellWord(`${name}=`)}`).join(" ");
+  return [`To keep the earlier attempt of ${submission}, grade again with ${matches}`];
+}
+
+/** Lists the students with neither work nor a grade. Each gets a row to paste once her team's time is up. */
+function missingWorkLines(plan: readonly Decision[], { results }: Upload, nowMs: number): string[] {
+  const absent = plan.filter(({ kind, cell }) => kind === "no submission" && standingPoints(cell) === undefined);
+  const hasTime = ({ cell }: Decision): boolean =>
+    cell.isWaived === true || Math.max(cell.dueMs ?? 0, results.get(cell.user)?.dueMs ?? 0) > nowMs;
+  const teams = new Set(plan.filter(hasTime).map(({ cell }) => cell.team || cell));
+  const overdue = absent.filter(({ cell }) => !teams.has(cell.team || cell));
+  const handles = overdue.flatMap(({ cell }) => results.get(cell.user)?.handle ?? []);
+  const rows = [["student", "add", "reason"], ...handles.map((handle) => [handle, "0", "Nothing handed in"])];
+  const advice =
+    "To give a 0, which later work replaces, paste that student's row into adjustments.csv, and grade again:";
+  return [
+    ...(absent.length > 0 ? [`No submission, and no grade: ${labelsOf(absent)}.`] : []),
+    ...(handles.length > 0 ? [advice, ...stringify(rows).trimEnd().split("\n")] : []),
   ];
 }
 
 function waitingPageLines(plan: readonly Decision[]): string[] {
-  const waiting = plan.filter(
-    (decision) =>
-      "mark" in decision && decision.mark.keepsFeedback && decision.cell.pages.at(-1) !== decision.mark.page?.name,
+  const waiting = [...ofKind(plan, "send"), ...ofKind(plan, "same")].filter(
+    ({ cell, mark }) => mark.keepsFeedback && cell.pages.at(-1) !== mark.page.name,
   );
   return [...Map.groupBy(waiting, ({ cell }) => cell.pageWaitsUntil)].map(
     ([until, decisions]) =>
@@ -95,12 +156,14 @@ export function cautionLines(plan: readonly Decision[], assignment: Assignment):
 }
 
 export function outcomeLines(outcomes: readonly Decision[]): string[] {
-  const uploaded = outcomes.filter((decision) => !("why" in decision)).map(({ cell }) => cell);
+  const uploaded = ofKind(outcomes, "same").map(({ cell }) => cell);
+  const overtaken = ofKind(outcomes, "needs consent");
   const changed = uploaded.filter(
     ({ points, counted }) => counted !== undefined && Math.abs(counted - points!) > 0.005,
   );
   return [
     ...leftAloneLines("Not uploaded", outcomes),
+    ...(overtaken.length > 0 ? [`Not uploaded, because their grades have just changed: ${labelsOf(overtaken)}.`] : []),
     ...(changed.length > 0 ? ["The platform's own rules change these grades in its gradebook:"] : []),
     ...changed.map((cell) => `  ${labelOf(cell)}  ${cell.points} → ${cell.counted}`),
     `${uploaded.length} of ${counted(outcomes.length, "grade")} uploaded, and read back.`,

@@ -2,11 +2,13 @@
  * Decides what `raftlab upload` does for each student, by comparing her cell (her current state in Canvas or Moodle)
  * with her mark (the points and report page that she should get). The same rule makes the plan, guards each write, and
  * confirms it.
+ *
+ * It fills cells that nobody has graded, and raises this folder's own grades. Any other change needs the instructor's
+ * consent, because the kit can't know why a grade is what it is. For the same reason, missing work gets no grade.
  */
-import { deadlineAt, type Facts } from "../grade/platforms/downloaded/class-file";
+import type { Facts } from "../grade/platforms/downloaded/class-file";
 import { factsOf, findChangedLateness, findChangedWork } from "./facts";
-import { hasPointsOf, parsePageName } from "./page-name";
-import type { SentLog } from "./sent-log";
+import type { Grader, SentLog } from "./sent-log";
 import type { Assignment, Cell, Mark } from "./service";
 
 /** What the graded folder has for a student. */
@@ -19,8 +21,12 @@ export interface Result {
   mark?: Mark;
   /** Set if she has submitted, but has no grade yet. */
   isWithheld?: boolean | undefined;
-  /** Her 0, if nothing in the folder may be hers. It is due after `afterMs` and after the platform's deadline. */
-  ifMissing?: { mark: Mark; afterMs: number };
+  /** The word that names her in the adjustments. Absent if the folder doesn't list her. */
+  handle?: string | undefined;
+  /** Her deadline in this grading. */
+  dueMs?: number | undefined;
+  /** Her submission's attempts, oldest first, with their names for `--match`. */
+  attempts?: readonly { version: string; name: string }[];
 }
 
 /** What the decisions need, beside a cell. */
@@ -29,19 +35,37 @@ export interface Upload {
   /** By user. */
   results: ReadonlyMap<string, Result>;
   log: SentLog;
+  /** By user, the points that the instructor has agreed to replace. */
+  consents?: ReadonlyMap<string, number | undefined>;
 }
+
+/** Why a write needs the instructor's consent. With `penalty`, the platform may lower what it is sent. */
+type Objection = "lower" | "penalty" | "another folder" | "person";
 
 /** What the upload does for one student. */
 export type Decision = { cell: Cell } &
   /** `same`: the platform already has her mark. */
   (
-    | { kind: "send" | "same"; mark: Mark }
+    | { kind: "send" | "same"; mark: Mark; objection?: Objection | undefined }
+    | { kind: "needs consent"; mark: Mark; objection: Objection }
     | { kind: "no submission" }
     /** `left`: the student is left alone for good. `held`: her grade waits until the instructor has done something. */
-    | { kind: "left" | "held"; why: string; isStale?: true; isByHand?: true }
+    | { kind: "left" | "held"; why: string; isStale?: true }
   );
 
-const NO_GRADE: Mark = { points: undefined, isFinal: false, comment: "" };
+export function isHeld({ kind }: Decision): boolean {
+  return kind === "held" || kind === "needs consent";
+}
+
+/** Whether an answer to the plan's list is consent enough. A person's grade needs `--replace`. */
+export function isAskable(decision: Decision): boolean {
+  return decision.kind === "needs consent" && decision.objection !== "person";
+}
+
+/** Returns the points that a new grade would replace. Those without a grader come from a policy for missing work. */
+export function standingPoints({ points, formerPoints, counted }: Cell): number | undefined {
+  return points ?? formerPoints ?? counted;
+}
 
 function keeping({ points }: Cell): string {
   return points === undefined ? "" : `, and keeps ${points}`;
@@ -55,7 +79,8 @@ export function decide(reading: Cell, upload: Upload): Decision {
     findChangedWork(cell, facts) ?? (mark && findChangedLateness(cell, recordOf(cell, upload), mark.isFinal));
   if (change) return { cell, kind: "held", why: `${change} since the download${keeping(cell)}`, isStale: true };
   if (isWithheld) return { cell, kind: "held", why: `has no grade yet${keeping(cell)}` };
-  return mark === undefined ? decideWithoutGrade(cell, upload) : decideOnMark(cell, mark, upload);
+  const grader = upload.log.graderOf(cell, upload.assignment.maximum);
+  return mark === undefined ? decideWithoutGrade(cell, grader) : decideOnMark(cell, mark, grader, upload);
 }
 
 /** A fact that the folder hasn't recorded counts as unchanged. */
@@ -64,81 +89,62 @@ function recordOf(cell: Cell, { results }: Upload): Facts {
   return facts && "team" in facts ? facts : factsOf(cell);
 }
 
-/** Returns her 0 if her work is overdue, and the end of an earlier 0 if her deadline has moved. */
-function markIfMissing(cell: Cell, upload: Upload): Mark | undefined {
-  const { ifMissing } = upload.results.get(cell.user) ?? {};
-  const { points, dueMs } = cell;
-  // Points without a grader come from the platform's own policy for missing work.
-  if (ifMissing === undefined || (points === undefined && cell.counted !== undefined)) return undefined;
-  // Our page would make a grader's 0 ours, and later work or an extension would then replace it.
-  if (points === 0 && !hasUploadedPoints(cell, upload)) return undefined;
-  // oxlint-disable-next-line raftlab/deterministic -- a deadline passes in real time
-  if (dueMs !== undefined && Date.now() > Math.max(deadlineAt(dueMs), ifMissing.afterMs)) return ifMissing.mark;
-  return (points ?? parsePageName(cell.pages.at(-1))?.points) === 0 ? NO_GRADE : undefined;
-}
-
-function decideWithoutGrade(cell: Cell, upload: Upload): Decision {
-  const { points } = cell;
-  const hasNothing = cell.version === "" && !cell.isOutsider;
-  const mark = hasNothing ? markIfMissing(cell, upload) : undefined;
-  if (mark !== undefined) return decideOnMark(cell, mark, upload);
-  if (points !== 0 && hasUploadedPoints(cell, upload))
-    return { cell, kind: "held", why: `has lost the grade: remove the ${points} by hand` };
-  if (hasNothing) return { cell, kind: "no submission" };
+function decideWithoutGrade(cell: Cell, grader: Grader): Decision {
+  if (cell.points !== 0 && grader === "this folder")
+    return { cell, kind: "held", why: `has lost the grade: remove the ${cell.points} by hand` };
+  if (cell.version === "" && !cell.isOutsider) return { cell, kind: "no submission" };
   return { cell, kind: "left", why: `isn't known as an author of the team's work${keeping(cell)}: see --match` };
 }
 
-function decideOnMark(cell: Cell, wanted: Mark, upload: Upload): Decision {
-  const { points, pageWaitsUntil } = cell;
-  const mark = { ...wanted, keepsFeedback: pageWaitsUntil !== undefined };
-  if (isDelivered(cell, mark)) return { cell, kind: "same", mark };
-  const replacesPoints = points !== undefined && points !== mark.points;
-  // Points that differ from both the new mark and the last upload were entered by a person, and are never overwritten.
-  if (replacesPoints && !hasUploadedPoints(cell, upload))
-    return { cell, kind: "left", why: `has ${points}, entered by hand; raftlab gives ${mark.points}`, isByHand: true };
-  const obstacle = (replacesPoints ? whyNotOurs(cell, upload) : undefined) ?? whyRefused(cell, mark, upload.assignment);
-  if (obstacle === undefined) return { cell, kind: "send", mark };
-  const what = mark.points === undefined ? `keeps ${points}` : `doesn't get ${mark.points}`;
-  return { cell, kind: "held", why: `${what}: ${obstacle}` };
+function decideOnMark(cell: Cell, wanted: Mark, grader: Grader, upload: Upload): Decision {
+  const mark = { ...wanted, keepsFeedback: cell.pageWaitsUntil !== undefined };
+  const isAgreed = hasConsent(cell, mark, upload);
+  // A new page would make another folder's grade this one's, which could then raise it unasked.
+  const isOthers = grader === "another folder" && cell.points === mark.points && !isAgreed;
+  if (isOthers || isDelivered(cell, mark)) return { cell, kind: "same", mark };
+  const objection = findObjection(cell, mark, grader, upload.log);
+  const obstacle = whyRefused(cell, mark, upload.assignment);
+  if (obstacle !== undefined) return { cell, kind: "held", why: `doesn't get ${mark.points}: ${obstacle}` };
+  return objection === undefined || isAgreed
+    ? { cell, kind: "send", mark, objection }
+    : { cell, kind: "needs consent", mark, objection };
 }
 
-function hasUploadedPoints(cell: Cell, { log, assignment }: Upload): boolean {
-  return log.latestOf(cell).some((page) => hasPointsOf(page, cell.points, assignment.maximum));
+/** Consent also covers the page that follows the new points. */
+function hasConsent({ user, points }: Cell, mark: Mark, { consents }: Upload): boolean {
+  return consents?.has(user) === true && [consents.get(user), mark.points].includes(points);
 }
 
-/**
- * Returns why this folder must not replace an upload of another. It may if it was graded afterward, unless that would
- * undo an adjustment that it lacks.
- */
-function whyNotOurs(cell: Cell, upload: Upload): string | undefined {
-  const name = cell.pages.at(-1)!;
-  const page = parsePageName(name);
-  if (page?.maximum === undefined || upload.log.pagesOf(cell.user).includes(name)) return undefined;
-  const start = `another graded folder has sent ${cell.points}`;
-  if (page.isAdjusted)
-    return `${start}, with an adjustment. Copy that row of its adjustments into this folder, and grade again. If the points still differ, clear the grade on the platform`;
-  return name === upload.results.get(cell.user)?.facts.page ? undefined : `${start} since the download`;
+function findObjection(cell: Cell, mark: Mark, grader: Grader, log: SentLog): Objection | undefined {
+  if (cell.points !== mark.points && (grader === "person" || grader === "another folder")) return grader;
+  const standing = standingPoints(cell) ?? 0;
+  if (mark.points < standing) return "lower";
+  if (standing === 0 || !cell.isPenalized || mark.isFinal) return undefined;
+  const { version, penalizedFromMs = Infinity } = log.lastOf(cell.user) ?? {};
+  return version === cell.version && penalizedFromMs <= (cell.dueMs ?? 0) ? undefined : "penalty";
 }
 
-function whyRefused(cell: Cell, { points, isFinal }: Mark, assignment: Assignment): string | undefined {
+function whyRefused(cell: Cell, mark: Mark, assignment: Assignment): string | undefined {
   if (cell.closed !== undefined) return cell.closed;
-  if (isPenalizedTwice(cell, { points, isFinal }) && assignment.howToEndPenalty)
+  if (isPenalizedTwice(cell, mark) && assignment.howToEndPenalty)
     return `the platform would add its late penalty to yours, so ${assignment.howToEndPenalty}`;
-  if (points === cell.points) return undefined;
-  if (cell.isLocked) return "the grade is locked or overridden in the gradebook";
-  const isTooHigh = (points ?? 0) > assignment.maximum && !assignment.takesBonus;
+  if (mark.points === cell.points) return undefined;
+  if (cell.isLocked)
+    return `the gradebook has locked or overridden the grade${cell.points === undefined ? "" : ` at ${cell.points}`}`;
+  if (mark.keepsFeedback && cell.pages.length > 0)
+    return `the old page can't be replaced until ${cell.pageWaitsUntil}. Then upload again`;
+  const isTooHigh = mark.points > assignment.maximum && !assignment.takesBonus;
   return isTooHigh ? "the platform takes no more than the maximum" : undefined;
 }
 
-export function isPenalizedTwice(cell: Cell, { points, isFinal }: Pick<Mark, "points" | "isFinal">): boolean {
+export function isPenalizedTwice(cell: Cell, { points, isFinal }: Mark): boolean {
   return cell.isPenalized && isFinal && points !== 0;
 }
 
 /** Whether the platform has the mark's points with no second penalty, and its page as the newest and only once. */
 function isDelivered(cell: Cell, mark: Mark): boolean {
-  const last = cell.pages.at(-1);
-  const hasPage =
-    mark.keepsFeedback || (last === mark.page?.name && (last === undefined || cell.pages.at(-2) !== last));
+  const { name } = mark.page;
+  const hasPage = mark.keepsFeedback || (cell.pages.at(-1) === name && cell.pages.at(-2) !== name);
   return cell.points === mark.points && hasPage && !isPenalizedTwice(cell, mark) && !cell.hasOldPenalty;
 }
 
@@ -150,15 +156,14 @@ export function planUpload(cells: readonly Cell[], upload: Upload): Decision[] {
   const groups = Map.groupBy(decisions, ({ cell }) => cell.group);
   return decisions.map((decision): Decision => {
     const { cell } = decision;
-    if (decision.kind !== "send") return decision;
+    if (decision.kind !== "send" && decision.kind !== "needs consent") return decision;
     // A team gets the latest deadline of its members.
     if (submissionOf(decision) !== undefined && stale.has(submissionOf(decision)))
       return { cell, kind: "held", why: `has a teammate whose facts have changed${keeping(cell)}`, isStale: true };
-    const isSafe =
-      cell.group === undefined || groups.get(cell.group)!.every((each) => mayShare(each, decision.mark, cell));
-    return isSafe
-      ? decision
-      : { cell, kind: "held", why: `doesn't get ${decision.mark.points ?? "a change"}: ${ONE_GRADE}` };
+    const group = cell.group === undefined ? [] : groups.get(cell.group)!;
+    const waits = (each: Decision): boolean => decision.kind === "send" && each.kind === "needs consent";
+    const isSafe = group.every((each) => !waits(each) && mayShare(each, decision.mark, cell));
+    return isSafe ? decision : { cell, kind: "held", why: `doesn't get ${decision.mark.points}: ${ONE_GRADE}` };
   });
 }
 
@@ -171,6 +176,5 @@ export const ONE_GRADE =
  */
 function mayShare(teammate: Decision, mark: Mark, cell: Cell): boolean {
   if (teammate.cell.isExcused) return !isPenalizedTwice(cell, mark);
-  if (teammate.kind === "no submission") return mark.points === undefined && teammate.cell.points === undefined;
   return "mark" in teammate && teammate.mark.points === mark.points;
 }

@@ -5,14 +5,14 @@
 import { UsageError } from "../base/usage-error";
 import { readGradesFile } from "../grade/folder/grades-file";
 import { readMemoryFile } from "../grade/folder/memory-file";
-import { deadlineAt, originSchema, type Origin } from "../grade/platforms/downloaded/class-file";
+import { attemptName, originSchema, type Origin } from "../grade/platforms/downloaded/class-file";
 import { hasTotal } from "../grade/result";
 import { describeUnapplied } from "../grade/students/adjustments/unapplied";
 import { gradeFinder, hasLostSubmission } from "../grade/students/published";
 import type { StudentRow } from "../grade/students/row";
 import { personOf } from "../grade/students/table";
-import { deadlineWith, type LateRule } from "../grade/time/deadline";
-import { markFor, markForMissingWork } from "./marks";
+import { extendDeadline } from "../grade/time/deadline";
+import { markFor } from "./marks";
 import type { Result } from "./plan";
 
 export interface GradedClass {
@@ -42,20 +42,22 @@ export function readGradedClass(out: string): GradedClass {
   const { url, maximum } = origin;
   const late = provenance?.late ?? { percentADay: 0 };
   const grading = { out, maximum, isFinal: late.percentADay > 0, changes: memory?.history?.lastChanges ?? [] };
-  const zero = markForMissingWork(grading);
   const hasUnmatched = grades.some(({ students = [], isForNobody }) => students.length === 0 && !isForNobody);
   const gradeOf = gradeFinder(grades);
   const byUser = new Map(rows.map((row) => [personOf(row).canvasId, row]));
   const resultOf = (facts: Origin["students"][number]): Result => {
     const row = byUser.get(facts.user);
     const grade = row && gradeOf(row);
-    if (grade && hasTotal(grade))
-      return { facts, submission: grade.submission, mark: markFor(grade, facts.isPenalized === true, grading) };
+    const known = { facts, handle: row && handleIn(row) };
+    if (grade && hasTotal(grade)) {
+      const { submission } = grade;
+      const mark = markFor(grade, facts.isPenalized === true, grading);
+      return { ...known, submission, mark, attempts: attemptsOf(origin, submission) };
+    }
     // A submission without a student may be hers.
-    if (row === undefined || hasUnmatched)
-      return { facts, isWithheld: facts.version !== "" || (row && awaitsGrade(row)) };
-    if (grade !== undefined || awaitsGrade(row)) return { facts, isWithheld: true };
-    return { facts, ifMissing: { mark: zero, afterMs: lastMomentOf(row, facts.due, late) } };
+    const isUnaccounted = (row === undefined || hasUnmatched) && facts.version !== "";
+    const isWithheld = isUnaccounted || grade !== undefined || (row && awaitsGrade(row));
+    return { ...known, isWithheld, dueMs: late.dueMs && extendDeadline(row?.extension ?? "", late.dueMs) };
   };
   const labs = grades.at(0)?.labs.map(({ lab }) => lab) ?? [];
   return {
@@ -67,12 +69,17 @@ export function readGradedClass(out: string): GradedClass {
   };
 }
 
+function handleIn(row: StudentRow): string {
+  const { login, id, name } = personOf(row);
+  return login || id || name;
+}
+
 function awaitsGrade(row: StudentRow): boolean {
   return row.submissions.length > 0 || row.isWaiting || row.isMissing || hasLostSubmission(row);
 }
 
-/** Returns until when her work would be on time by the course's own deadline, roster and grace. */
-function lastMomentOf({ extension = "" }: StudentRow, due: string | undefined, late: LateRule): number {
-  const ownMs = deadlineWith(extension, late.dueMs ?? 0);
-  return Math.max(ownMs, deadlineAt(due ?? 0)) + 60_000 * (late.graceMinutes ?? 0);
+function attemptsOf({ submissions }: Origin, name: string): NonNullable<Result["attempts"]> {
+  const own = submissions.find(({ folder }) => folder === name);
+  const all = own === undefined ? [] : [...(own.earlier ?? []), own];
+  return all.map(({ version }, i) => ({ version, name: attemptName(name, i) }));
 }

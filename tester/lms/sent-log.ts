@@ -1,64 +1,51 @@
 /**
  * A graded folder's record of what `raftlab upload` has sent from it. It tells this folder's grades from those of
- * another copy, and it knows the pages that the platform doesn't show.
+ * another copy or of a person, and it knows the pages that the platform doesn't show.
  */
-import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import * as z from "zod";
 import { FolderLock } from "../base/folder-lock";
 import { getOrInsert } from "../base/get-or-insert";
-import { withFile } from "../base/machine-error";
-import { tryParseJson } from "../base/text/json";
-import { parsePageName } from "./page-name";
-import type { Cell } from "./service";
+import { appendUploads, readUploads, UPLOADS_FILE, type UploadEntry } from "../grade/folder/uploads-file";
+import { hasPointsOf, parsePageName } from "./page-name";
+import type { Cell, Mark } from "./service";
 
-const entrySchema = z.object({
-  user: z.string(),
-  /** The name of the grade's page, even if only its points were sent. It is "" for a grade that was taken back. */
-  page: z.string(),
-  /** Set once unseen feedback was replaced by this page: the cell's stamp just afterward. */
-  stamp: z.string().optional(),
-  /** Set once its points were read back. They have then replaced those of all earlier entries. */
-  hasArrived: z.boolean().optional(),
-});
-
-type Entry = z.infer<typeof entrySchema>;
+/** `nobody` has never graded her, whereas a `person` may also have cleared her grade. */
+export type Grader = "nobody" | "this folder" | "another folder" | "person";
 
 export class SentLog {
-  private readonly file: string;
-  private readonly byUser = new Map<string, Entry[]>();
+  private readonly byUser: Map<string, UploadEntry[]>;
 
-  constructor(out: string) {
-    this.file = join(out, "uploads.jsonl");
-    const text = existsSync(this.file) ? withFile(this.file, () => readFileSync(this.file, "utf8")) : "";
-    // A kill may have cut a line short. Its grade was never sent.
-    for (const line of text.split("\n")) {
-      const { data } = entrySchema.safeParse(tryParseJson(line));
-      if (data !== undefined) this.entriesOf(data.user).push(data);
-    }
+  constructor(private readonly out: string) {
+    this.byUser = readUploads(out);
   }
 
   /** @throws UsageError if another upload is sending from this folder */
   lock(): FolderLock {
-    return FolderLock.take(`${this.file}.lock`);
+    return FolderLock.take(join(this.out, `${UPLOADS_FILE}.lock`));
   }
 
-  add(entry: Entry): void {
-    withFile(this.file, () => appendFileSync(this.file, `\n${JSON.stringify(entry)}`));
-    this.entriesOf(entry.user).push(entry);
+  /** @param outcome what a reading after the write has shown */
+  add(cell: Cell, mark: Mark, outcome: Partial<UploadEntry> = {}): void {
+    const { user, version, pages, isPenalized, dueMs = 0 } = cell;
+    const penalizedFromMs = isPenalized && !mark.isFinal ? dueMs : undefined;
+    const entry = { user, page: mark.page.name, attached: pages.at(-1) ?? "", version, penalizedFromMs, ...outcome };
+    appendUploads(this.out, [entry]);
+    this.entriesOf(user).push(entry);
   }
 
-  /** Returns the pages whose points may have arrived, oldest first. */
-  pagesOf(user: string): string[] {
-    return this.entriesOf(user).map(({ page }) => page);
+  lastOf(user: string): UploadEntry | undefined {
+    return this.entriesOf(user).at(-1);
   }
 
-  /** Returns the pages whose points the last upload may have left: her newest one, or later ones that are waiting. */
-  latestOf({ user, pages }: Cell): (string | undefined)[] {
-    const sent = this.pagesOf(user);
-    const shownAt = sent.lastIndexOf(pages.at(-1)!);
-    const arrivedAt = this.entriesOf(user).findLastIndex(({ hasArrived }) => hasArrived);
-    return [...(shownAt < 0 ? [pages.at(-1)] : []), ...sent.slice(Math.max(0, shownAt, arrivedAt))];
+  /** Returns who has put the cell into its present state. @param maximum the assignment's */
+  graderOf(cell: Cell, maximum: number): Grader {
+    const { user, points, pages, formerPoints } = cell;
+    if (points === undefined) {
+      const wasGraded = pages.length > 0 || !!this.entriesOf(user).findLast(({ hasArrived }) => hasArrived)?.page;
+      return wasGraded && formerPoints === undefined ? "person" : "nobody";
+    }
+    if (this.latestOf(cell).some(({ page }) => hasPointsOf(page, points, maximum))) return "this folder";
+    return hasPointsOf(pages.at(-1), points, maximum) ? "another folder" : "person";
   }
 
   /**
@@ -68,17 +55,29 @@ export class SentLog {
   complete(cell: Cell): Cell {
     const { user, unseen } = cell;
     if (unseen === undefined) return cell;
-    const attached = this.entriesOf(user).findLast(({ stamp }) => stamp !== undefined);
-    const isUntouched = unseen.stamp === "" || unseen.stamp === attached?.stamp;
+    const entries = this.entriesOf(user);
+    const known = entries.findLast((each) => (each.attached ?? each.hasArrived ?? each.stamp) !== undefined);
+    const attached = known?.attached ?? known?.page;
+    const isUntouched = unseen.stamp === "" || unseen.stamp === entries.findLast(({ stamp }) => stamp)?.stamp;
     return {
       ...cell,
-      points: unseen.hasPoints ? parsePageName(this.pagesOf(user).at(-1))?.points : cell.points,
-      pages: attached?.page && unseen.stamp !== "" ? [attached.page] : [],
+      points: unseen.hasPoints ? parsePageName(entries.at(-1)?.page)?.points : cell.points,
+      pages: attached && unseen.stamp !== "" ? [attached] : [],
       pageWaitsUntil: cell.pageWaitsUntil ?? (isUntouched ? undefined : cell.hiddenUntil),
     };
   }
 
-  private entriesOf(user: string): Entry[] {
+  /** Returns the entries whose points she may have now: none from before her newest page, or before an arrival. */
+  private latestOf({ user, pages }: Cell): UploadEntry[] {
+    const entries = this.entriesOf(user);
+    const shown = pages.at(-1);
+    const shownAt = entries.findLastIndex(({ page }) => page === shown);
+    const arrivedAt = entries.findLastIndex(({ hasArrived }) => hasArrived);
+    const latest = entries.slice(Math.max(0, shownAt, arrivedAt));
+    return shown === undefined || shownAt >= 0 ? latest : latest.filter(({ attached }) => attached === shown);
+  }
+
+  private entriesOf(user: string): UploadEntry[] {
     return getOrInsert(this.byUser, user, () => []);
   }
 }

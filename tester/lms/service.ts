@@ -60,6 +60,8 @@ export interface Cell {
   team: string;
   /** Her own deadline, after overrides and extensions. Undefined if she has none, or if it is waived. */
   dueMs: number | undefined;
+  /** Set if a grader has waived her deadline, so that the course's doesn't count either. */
+  isWaived?: true | undefined;
   /** The late days that a grader has typed. They replace the time of her work. */
   daysLate?: number | undefined;
   /** Changes when she submits. It is "" until she does. */
@@ -69,6 +71,8 @@ export interface Cell {
   isOutsider: boolean;
   /** The points that a grader has entered. */
   points: number | undefined;
+  /** The points of an earlier attempt, if the gradebook has dropped them because a new one was opened. */
+  formerPoints?: number | undefined;
   /** The points in the gradebook, after the platform's own deductions. */
   counted: number | undefined;
   /** The file names of the pages (HTML grade reports) that `upload` has attached, oldest first. */
@@ -76,6 +80,8 @@ export interface Cell {
   isExcused?: boolean;
   /** Set if the gradebook fixes her points, so that only her page can change. */
   isLocked?: boolean;
+  /** Set if each write may open her next attempt, so that points and page must go up in one. */
+  takesOneWrite?: boolean;
   /** Set if the platform can't take a grade for her for another reason, which this gives as a clause. */
   closed?: string | undefined;
   /** Set if she wouldn't see a new grade at once. The clause follows "until". */
@@ -109,15 +115,17 @@ interface Page {
   read: (seenPoints?: number) => string;
 }
 
-/** What a student should get: her points, her report page and a comment. Without points, it undoes an upload. */
+/** What a student should get: her points, her report page and a comment. */
 export interface Mark {
-  points: number | undefined;
+  points: number;
   /** Whether the points already follow the course's late rule, so that the platform must deduct nothing. */
   isFinal: boolean;
-  page?: Page | undefined;
+  page: Page;
   /** Set if only the points change, and all feedback stays as it is. */
   keepsFeedback?: boolean;
   comment: string;
+  /** Returns clauses that say why she no longer has the points that she had `before`. */
+  explain(before: number | undefined): string[];
 }
 
 export type OnProgress = (done: number, total: number) => void;
@@ -128,6 +136,8 @@ export interface Service {
   /** Reads a listed cell again. */
   readCell(user: string): Promise<Cell>;
   fetchFile(file: RemoteFile): Promise<Uint8Array>;
+  /** Writes only the points. It keeps what other graders have attached. */
+  savePoints(user: string, points: number): Promise<void>;
   /**
    * Writes what a cell lacks of a mark, judging by its last reading. After an error, some of that may have arrived, so
    * read the cell again before another try.

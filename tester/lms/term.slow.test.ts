@@ -2,7 +2,7 @@
  * Downloads, grades and uploads in one process. Nothing runs: a submission earns the share of 3 points that its comment
  * names, and the platform's maximum is 20.
  */
-import { cpSync, readFileSync, renameSync, rmSync } from "node:fs";
+import { readFileSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import type { GradeOptions } from "../grade/class/resolve-options";
 import { CLASS_FILE } from "../grade/platforms/downloaded/class-file";
@@ -11,7 +11,6 @@ import { ADJUSTMENTS, courseWith, RAFT } from "../grade/students/course.fixture"
 import { LATE, ON_TIME, pagesOf } from "./canvas/class.fixture";
 import { CanvasStandIn, type Student } from "./canvas/stand-in.fixture";
 import { MoodleStandIn } from "./moodle/stand-in.fixture";
-import { outcomeLines, planLines } from "./plan-text";
 import { readGradedClass } from "./results";
 import { classIn, download, inWords, TOKEN, upload } from "./session.fixture";
 
@@ -35,8 +34,8 @@ beforeEach(async () => {
 });
 afterEach(() => canvas.stop());
 
-function send(url = canvas.url, out = course.at("out")): ReturnType<typeof upload> {
-  return upload(url, { out, results: readGradedClass(out).results });
+function send(url = canvas.url, out = course.at("out"), agrees = true): ReturnType<typeof upload> {
+  return upload(url, { out, results: readGradedClass(out).results }, { agrees });
 }
 
 async function threeCommands(options: Partial<GradeOptions> = {}, url = canvas.url): ReturnType<typeof upload> {
@@ -145,6 +144,15 @@ describe("a submission's time is when its graded files last changed", () => {
   });
 });
 
+test("an empty upload never replaces her code", async () => {
+  canvas.submit(ann, earning(1), EARLY);
+  canvas.submit(ann, { "raft.ts": "" }, ON_TIME);
+  expect(await ROUTES.files()).toBe(20);
+  course = courseWith({});
+  expect(inWords((await threeCommands()).plan).ann).toBe("has no grade yet");
+  expect(course.said()).toContain("add --match ann@2=");
+});
+
 test("an attempt with only the changed file waits for the instructor", async () => {
   canvas.submit(ann, { ...earning(1, 'import "./log";'), "log.ts": "" }, EARLY);
   canvas.submit(ann, earning(0.2, 'import "./log";'), ON_TIME);
@@ -198,35 +206,30 @@ test.each([
 });
 
 describe("missing work", () => {
-  test("gets 0 after the deadline, loses it with an extension, and is replaced by later work", async () => {
-    expect(planLines((await threeCommands()).plan)).toContain("  Ann A (ann)  none → 0   nothing handed in");
-    expect([ann.entered, pagesOf(ann)]).toEqual([0, [expect.stringContaining("nothing was handed in")]]);
-    canvas.overrides.push({ students: [ann.id], dueAt: "2999-01-01T00:00:00Z" });
-    expect(outcomeLines((await send()).outcomes)).toEqual(["1 of 1 grade uploaded, and read back."]);
-    expect([ann.entered, pagesOf(ann)]).toEqual([undefined, []]);
-    canvas.overrides.length = 0;
+  test.each(["add", "total"])("is listed, and later work replaces its 0 in the column %s", async (column) => {
+    const rows = (await threeCommands()).lines.slice(-2);
+    expect([ann.entered, rows]).toEqual([undefined, ["student,add,reason", "ann,0,Nothing handed in"]]);
+    course.write({ "out/adjustments.csv": rows.join("\n").replace("add", column) });
+    course.adjust();
     await send();
+    expect(ann.entered).toBe(0);
     canvas.submit(ann, earning(1), LATE);
-    await threeCommands();
-    expect(ann.entered).toBe(18);
+    await download(canvas.url, course.at("class"));
+    for (let i = 0; i < 2; i++) expect((await course.grade(PENALTY)).exitCode).toBe(0);
+    course.adjust();
+    await send(canvas.url, course.at("out"), false);
+    expect([ann.entered, pagesOf(ann).at(-1)!.includes("Nothing handed in")]).toEqual([18, false]);
   });
 
-  test.each<[string, () => unknown, number?]>([
+  test.each<[string, () => unknown]>([
     ["she is excused", () => (ann.isExcused = true)],
-    ["she has a grade by hand", () => Object.assign(ann, { entered: 5, grader: 7 }), 5],
-    ["she has a 0 by hand", () => Object.assign(ann, { entered: 0, grader: 7 }), 0],
-    ["Canvas's policy has graded her", () => (ann.entered = 10), 10],
+    ["she has a 0 by hand", () => Object.assign(ann, { entered: 0, grader: 7 })],
     ["her deadline is waived", () => (ann.lateStatus = "extended")],
-    ["a submission has no student", () => course.write({ "class/zed/raft.ts": RAFT })],
-    [
-      "the roster extends her deadline",
-      () => course.write({ "roster.csv": "login,extension\nann,2999-01-01 10:00\nbob,\n" }),
-    ],
-  ])("gets no 0 if %s", async (...[why, change, points]) => {
-    await download(canvas.url, course.at("class"));
+    ["she has a custom status", () => (ann.customStatus = 1)],
+    ["she has an extension", () => canvas.overrides.push({ students: [ann.id], dueAt: "2999-01-01T00:00:00Z" })],
+  ])("gets no row if %s", async (_, change) => {
     change();
-    await threeCommands(why.includes("roster") ? { roster: course.at("roster.csv") } : {});
-    expect([ann.entered, ann.comments, bob.entered]).toEqual([points, [], 16]);
+    expect((await threeCommands()).lines.join()).not.toContain("Nothing handed in");
   });
 
   test("gets no 0 if her team has work", async () => {
@@ -317,23 +320,129 @@ describe("once the settings have a late penalty", () => {
   });
 });
 
-test("a copy of the graded folder doesn't undo what the other has sent", async () => {
+describe("another graded folder", () => {
+  const gradeInto = (name: string, options: Partial<GradeOptions> = {}): Promise<unknown> =>
+    course.grade({ ...PENALTY, out: course.at(name), ...options });
+  const sendFrom = (name: string, agrees = false): ReturnType<typeof upload> =>
+    send(canvas.url, course.at(name), agrees);
+
+  beforeEach(async () => {
+    canvas.submit(ann, earning(1), LATE);
+    await download(canvas.url, course.at("class"));
+  });
+
+  test("changes a grade only with a second answer, even after it has agreed with it", async () => {
+    await threeCommands();
+    await gradeInto("other", { salt: "another secret" });
+    expect((await sendFrom("other")).outcomes).toEqual([]);
+    await gradeInto("other", { salt: "another secret", latePenalty: 0 });
+    expect((await sendFrom("other")).lines).toContain(
+      "  Ann A (ann)  18 → 20  sent from another graded folder; penalty: now 0%",
+    );
+    expect(ann.entered).toBe(18);
+    await sendFrom("other", true);
+    expect([ann.entered, inWords((await sendFrom("out")).plan).ann]).toEqual([20, "needs consent: another folder"]);
+  });
+
+  test("inherits what was sent with --compare", async () => {
+    await threeCommands();
+    await gradeInto("other", { compare: course.at("out"), latePenalty: 0 });
+    await sendFrom("other");
+    expect(ann.entered).toBe(20);
+  });
+
+  test("inherits what was sent with each merge", async () => {
+    for (const latePenalty of [30, 20]) {
+      for (const number of [1, 2]) await gradeInto(`s${number}`, { shard: { number, of: 2 }, latePenalty });
+      for (const number of [1, 2]) await sendFrom(`s${number}`);
+      course.merge("s1", "s2");
+    }
+    await gradeInto("out");
+    await sendFrom("out");
+    expect(ann.entered).toBe(18);
+  });
+});
+
+test("the plan shows how to keep an earlier attempt with more points", async () => {
   await threeCommands();
-  const copy = course.at("copy");
-  cpSync(course.at("out"), copy, { recursive: true });
-  for (const [adjustment, words] of [
-    ["", "has sent 20 since the download"],
-    ["bob,-0.3,Style\n", "has sent 18, with an adjustment"],
-  ]) {
-    course.write({ "out/adjustments.csv": ADJUSTMENTS + adjustment, "class/bob/raft.ts": earning(1)["raft.ts"] });
-    await course.grade(PENALTY);
-    await send();
-    expect(inWords((await send(canvas.url, copy)).plan).bob).toContain(words);
-  }
-  course.write({ "class/bob/raft.ts": earning(0.8)["raft.ts"] });
+  for (const share of [0.4, 0.2]) canvas.submit(bob, earning(share), share === 0.4 ? "2026-12-08T05:30:00Z" : LATE);
   await download(canvas.url, course.at("class"));
-  await course.grade({ ...PENALTY, out: copy });
-  await send(canvas.url, copy);
-  expect(bob.entered).toBe(18);
-  expect(course.said()).toMatch(/To publish the grades:\s+[A-Z]/);
+  await course.grade(PENALTY);
+  const { lines } = await send(canvas.url, course.at("out"), false);
+  expect(lines.slice(-3, -1)).toEqual([
+    "  Bob B (bob)  16 → 3.6  new files; time: now 1 day late",
+    "To keep the earlier attempt of bob, grade again with --match bob@2= --match bob@3=",
+  ]);
+  const { plan } = await threeCommands({ match: ["bob@2=", "bob@3="] });
+  expect([bob.entered, inWords(plan).bob]).toEqual([16, expect.stringMatching(/same|send/)]);
+});
+
+test("the same files keep their time after a removal", async () => {
+  const moodle = await new MoodleStandIn().start();
+  const mira = moodle.enroll("mira");
+  for (const each of [mira, moodle.enroll("otto")]) moodle.submit(each, earning(1), -1);
+  try {
+    await threeCommands({}, moodle.url);
+    delete mira.own;
+    await threeCommands({}, moodle.url);
+    moodle.submit(mira, earning(1), 100);
+    expect((await threeCommands({}, moodle.url)).plan.filter(({ kind }) => kind !== "same" && kind !== "send")).toEqual(
+      [],
+    );
+  } finally {
+    await moodle.server.close();
+  }
+  expect(mira.grade).toBe(20);
+});
+
+describe("her deadline is the platform's for her", () => {
+  afterEach(() => jest.restoreAllMocks());
+  const day = (date: number): string => `2026-12-${String(date).padStart(2, "0")}T04:59:59Z`;
+
+  test.each<[string, { due?: string | null; own?: string; roster?: string; typed?: string }, number, string]>([
+    ["days count from it", { own: day(9), roster: "1 day" }, 18, "until 2026-12-10 04:59"],
+    ["a roster's earlier date has no effect", { own: day(10), roster: day(9) }, 18, "until 2026-12-10 04:59"],
+    ["it may be before the class's", { own: day(6) }, 10, "deadline: 2026-12-06 04:59"],
+    ["a later --due moves it", { own: day(6), typed: day(9) }, 16, "due 9 December"],
+    ["a --due at the class's deadline moves it", { own: day(6), typed: day(8) }, 14, "due 8 December"],
+    ["an earlier --due doesn't", { typed: day(2) }, 14, "due 8 December"],
+    ["it counts although the assignment has none", { due: null, own: day(10) }, 18, "1 day late"],
+  ])("%s", async (_, { due = day(8), own, roster = "", typed }, points, words) => {
+    canvas.assignment.due_at = due;
+    if (own) canvas.overrides.push({ students: [ann.id], dueAt: own });
+    canvas.submit(ann, earning(1), "2026-12-10T12:00:00Z");
+    course.write({ "roster.csv": `login,extension\nann,${roster}\nbob,\n` });
+    const options = { roster: course.at("roster.csv"), timeZone: "UTC" };
+    await threeCommands({ ...options, ...(typed && { due: typed }) });
+    expect(course.said()).toContain(words);
+    await threeCommands(options);
+    expect([ann.entered, bob.entered]).toEqual([points, 16]);
+  });
+
+  test("or else the course's", async () => {
+    jest.replaceProperty(courseSettings().grading.late, "due", { "2a": day(7) });
+    canvas.assignment.due_at = null;
+    canvas.overrides.push({ students: [ann.id], dueAt: day(9) });
+    canvas.submit(ann, earning(1), LATE);
+    await threeCommands();
+    expect([ann.entered, bob.entered]).toEqual([20, 14.4]);
+  });
+
+  test("a custom status waives it", async () => {
+    canvas.submit(ann, earning(1), LATE);
+    ann.customStatus = 1;
+    await threeCommands();
+    expect(ann.entered).toBe(20);
+  });
+});
+
+test("a lab part that the title chose has no grades while nobody has its files", async () => {
+  canvas.assignment.name = "Lab 3A: Leader election";
+  await download(canvas.url, course.at("class"));
+  for (let i = 0; i < 2; i++) {
+    expect((await course.grade({ ...PENALTY, labs: undefined as never })).exitCode).toBe(2);
+    expect(course.said()).toContain('Nobody has a grade yet. The title "Lab 3A: Leader election" chose Lab 3A');
+  }
+  await threeCommands({ gradebookColumn: canvas.assignment.name });
+  expect(bob.entered).toBe(16);
 });

@@ -1,7 +1,7 @@
 import { clearLogs, enrollClass, LATE, pagesOf, writesTo } from "./canvas/class.fixture";
 import { CanvasStandIn, TEACHER, type Student } from "./canvas/stand-in.fixture";
 import { pageName } from "./page-name";
-import { outcomeLines, planLines } from "./plan-text";
+import { outcomeLines } from "./plan-text";
 import {
   classIn,
   download,
@@ -31,7 +31,7 @@ afterEach(() => canvas.stop());
 const student = (n: number): Student => canvas.students[n - 1];
 const scores = (): unknown[] => canvas.students.map((each) => canvas.scoreOf(each));
 const send = (changes = {}, whileAsking?: () => void): ReturnType<typeof upload> =>
-  upload(canvas.url, resultsOf(out, { ...POINTS, ...changes }), whileAsking);
+  upload(canvas.url, resultsOf(out, { ...POINTS, ...changes }), { whileAsking, agrees: true });
 const gradeByHand = (n: number, entered?: number): void => void Object.assign(student(n), { entered, grader: TEACHER });
 
 test.each([201, 302] as const)("each student gets her grade and page, if the store answers %d", async (status) => {
@@ -57,19 +57,23 @@ test("a regrade sends only what differs, and names those whom it leaves alone", 
   gradeByHand(6, 19);
   student(7).isExcused = true;
   const { s9: _, ...rest } = POINTS;
-  const { plan } = await upload(canvas.url, resultsOf(out, { ...rest, s5: 1, s6: 1, s7: 1, s8: 13 }));
-  expect(planLines(plan)).toEqual([
+  const { lines } = await upload(canvas.url, resultsOf(out, { ...rest, s5: 1, s6: 1, s7: 1, s8: 13, s4: 17 }));
+  expect(lines).toEqual([
     "1 grade to upload:",
     "  Student 8 (s8)  12.34 → 13",
+    "3 students are up to date.",
     "Left alone:",
     "  Student 5 (s5) has submitted since the download, and keeps 15.",
-    "  Student 6 (s6) has 19, entered by hand; raftlab gives 1.",
     "  Student 7 (s7) is excused.",
     "  Student 9 (s9) has no grade yet, and keeps 22.",
     "To grade what has changed, download it if you haven't yet, and grade again.",
-    "A grade entered by hand stays. To replace it, clear it and upload again.",
-    "4 students are up to date.",
-    "No submission, and no new grade: Student 10 (s10).",
+    "No submission, and no grade: Student 10 (s10).",
+    "Held, because a person has graded them:",
+    "  Student 6 (s6)  19 → 1  entered by hand",
+    'To keep her points, make them her "total" in adjustments.csv. To overwrite the cell, name the student, as in --replace s6',
+    "Held for a second answer, which --yes doesn't give:",
+    "  Student 4 (s4)  18 → 17  regraded",
+    "To agree for one student, name her, as in --replace s4",
   ]);
   expect(scores().slice(4, 9)).toEqual([15, 19, 0, 13, 22]);
   expect(canvas.students.map(({ comments }) => comments.length)).toEqual([1, 1, 1, 1, 1, 1, 1, 2, 1, 0]);
@@ -84,15 +88,30 @@ test("what changes while the instructor reads the plan is left alone too", async
   expect(outcomeLines(outcomes).at(-1)).toBe("7 of 9 grades uploaded, and read back.");
 });
 
-test("a cleared grade, and the 0 of the policy for missing work, are nobody's decision", async () => {
+test("a grade that a person has entered or cleared needs --replace, but the 0 of a policy doesn't", async () => {
+  Object.assign(student(8), { entered: 0, grader: undefined });
+  gradeByHand(5, 3);
   await send();
   gradeByHand(6, undefined);
-  Object.assign(student(8), { entered: 0, grader: undefined, comments: [] });
+  gradeByHand(9, undefined);
+  student(9).comments = [];
   await send();
-  expect([6, 8].map((n) => [canvas.scoreOf(student(n)), student(n).comments.length])).toEqual([
-    [14, 1],
-    [12.34, 1],
-  ]);
+  expect(scores().slice(4, 9)).toEqual([3, undefined, 0, 12.34, undefined]);
+  await upload(canvas.url, resultsOf(out, POINTS), { replace: ["s5", "Student 6"] });
+  expect(scores().slice(4, 9)).toEqual([15, 14, 0, 12.34, undefined]);
+  await expect(upload(canvas.url, resultsOf(out, POINTS), { replace: ["s55"] })).rejects.toThrow("names nobody");
+});
+
+test("a second answer holds only for the points that were shown", async () => {
+  await send();
+  await send({ s6: 10, s8: 10 }, () => gradeByHand(6, 19));
+  expect([6, 8].map((n) => canvas.scoreOf(student(n)))).toEqual([19, 10]);
+});
+
+test("a page doesn't go up if the platform drops its points", async () => {
+  canvas.site.interfere = (_, handle) => handle().finally(() => delete student(6).entered);
+  await send();
+  expect([6, 8].map((n) => student(n).comments.length)).toEqual([0, 1]);
 });
 
 test("a student can't make a grade that was entered by hand look like ours", async () => {
@@ -229,8 +248,8 @@ describe("a write that goes wrong", () => {
 
   test("leaves no second comment if it arrives after its repetition", async () => {
     let delayed: (() => Promise<unknown>) | undefined;
-    canvas.site.interfere = ({ method, url }, handle) => {
-      if (delayed !== undefined || !isWriteFor(6, method, url)) return handle();
+    canvas.site.interfere = ({ method, url, form }, handle) => {
+      if (delayed !== undefined || !isWriteFor(6, method, url) || !form.has("comment[text_comment]")) return handle();
       delayed = handle;
       return { status: 504 };
     };

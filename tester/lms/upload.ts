@@ -1,13 +1,14 @@
 /**
  * Carries out the plan of `raftlab upload`, which sends grades and report pages to Canvas or Moodle. Each student's
- * cell (her entry in the gradebook) is read just before it is written, and again afterward.
+ * cell (her entry in the gradebook) is read just before it is written, and again afterward. Her page follows only once
+ * her points have been read back, because a platform may take one and silently drop the other.
  */
 import { Failures } from "./failures";
 import { mapInParallel } from "./in-parallel";
 import type { Session } from "./open-service";
 import { pointsOnPage } from "./page-name";
 import { decide, planUpload, type Decision, type Upload } from "./plan";
-import type { Cell, Mark, OnProgress } from "./service";
+import type { Cell, Mark, OnProgress, Service } from "./service";
 
 /**
  * Sends the planned grades, and returns a new `Decision` for each of those students. Its kind is `same` only if a fresh
@@ -48,10 +49,7 @@ async function sendAll(
         const decision = (await (checked ??= checkGroup(session, group, upload))).find(
           (each) => each.cell.user === cell.user,
         );
-        outcomes.set(
-          cell.user,
-          decision && decision.kind !== "send" ? decision : await deliver(session, cell.user, upload),
-        );
+        outcomes.set(cell.user, decision && decision.kind !== "send" ? decision : await deliver(session, cell, upload));
       } catch (error) {
         outcomes.set(cell.user, { cell, kind: "held", why: `failed: ${failures.explain(error)}` });
       }
@@ -64,32 +62,62 @@ async function sendAll(
 /** Plans again for a group that gets one grade. The first write gives all members their points, so all are logged. */
 async function checkGroup({ service }: Session, group: readonly Cell[], upload: Upload): Promise<Decision[]> {
   const decisions = planUpload(await mapInParallel(group, ({ user }) => service.readCell(user)), upload);
-  for (const decision of decisions)
-    if (decision.kind === "send") upload.log.add({ user: decision.cell.user, page: decision.mark.page?.name ?? "" });
+  for (const decision of decisions) if (decision.kind === "send") upload.log.add(decision.cell, decision.mark);
   return decisions;
 }
 
 /** Every try starts by reading, so a write whose answer was lost isn't repeated. */
-function deliver({ service, retry }: Session, user: string, upload: Upload): Promise<Decision> {
+function deliver({ service, retry }: Session, planned: Cell, upload: Upload): Promise<Decision> {
   return retry(async () => {
-    const before = decide(await service.readCell(user), upload);
-    if (before.kind !== "send") return before;
-    const { points, page, keepsFeedback } = before.mark;
-    upload.log.add({ user, page: page?.name ?? "" });
-    await service.save(user, withHistory(before.mark, before.cell, upload));
-    const cell = await service.readCell(user);
-    const stamp = keepsFeedback ? undefined : cell.unseen?.stamp;
-    upload.log.add({ user, page: page?.name ?? "", stamp, hasArrived: cell.points === points });
-    const after = decide(cell, upload);
-    if (after.kind !== "send") return after;
-    const found = cell.points === points ? "shows another page or status" : `shows ${cell.points ?? "no grade"}`;
-    return { cell, kind: "held", why: `failed: ${points ?? "no grade"} was saved, but the platform ${found}` };
+    let decision = decide(await service.readCell(planned.user), upload);
+    if (decision.kind !== "send") return decision;
+    const { points, keepsFeedback } = decision.mark;
+    const mark = withHistory(decision.mark, planned, upload);
+    if (keepsFeedback || (decision.cell.points !== points && !decision.cell.takesOneWrite)) {
+      decision = await write(service, decision.cell, { ...mark, sendsPage: false }, upload);
+      if (decision.kind !== "send" || decision.cell.points !== points || decision.mark.keepsFeedback)
+        return confirm(decision, points);
+    }
+    return confirm(await write(service, decision.cell, { ...mark, sendsPage: true }, upload), points);
   });
+}
+
+/** Writes once, and decides on a new reading. Even a failed write is logged, because it may have arrived. */
+async function write(
+  service: Service,
+  before: Cell,
+  mark: Mark & { sendsPage: boolean },
+  upload: Upload,
+): Promise<Decision> {
+  const { user, pages } = before;
+  let attached = pages.at(-1);
+  let cell: Cell;
+  upload.log.add(before, mark);
+  try {
+    await (mark.sendsPage ? service.save(user, mark) : service.savePoints(user, mark.points));
+    if (mark.sendsPage) attached = mark.page.name;
+  } finally {
+    cell = await service.readCell(user);
+    upload.log.add(before, mark, {
+      attached: (cell.unseen ? attached : cell.pages.at(-1)) ?? "",
+      stamp: mark.keepsFeedback ? undefined : cell.unseen?.stamp,
+      hasArrived: cell.points === mark.points,
+    });
+  }
+  return decide(cell, upload);
+}
+
+/** After a write, anything that is still to be sent has failed. */
+function confirm(decision: Decision, points: number): Decision {
+  if (decision.kind !== "send" && decision.kind !== "needs consent") return decision;
+  const { cell } = decision;
+  const found = cell.points === points ? "shows another page or status" : `shows ${cell.points ?? "no grade"}`;
+  return { cell, kind: "held", why: `failed: ${points} was saved, but the platform ${found}` };
 }
 
 /** Her page tells of a change only if she could see the page before it. */
 function withHistory(mark: Mark, { pages, hiddenUntil }: Cell, { assignment }: Upload): Mark {
   const { page } = mark;
   const seenPoints = hiddenUntil === undefined ? pointsOnPage(pages.at(-1), assignment.maximum) : undefined;
-  return { ...mark, page: page && { name: page.name, read: () => page.read(seenPoints) } };
+  return { ...mark, page: { name: page.name, read: () => page.read(seenPoints) } };
 }

@@ -85,6 +85,8 @@ export interface ClassOptions {
   timeZone?: string;
   /** The percentage deducted per late day. */
   latePenalty?: number;
+  /** Vouches that the files without a time were punctual, as `--on-time` does. */
+  onTime?: boolean;
   /** Each submission counts as this many minutes earlier than it was. */
   graceMinutes?: number;
   /** Runs a lab part even if one that it depends on failed. */

@@ -22,7 +22,7 @@ export interface Adjustment {
   member?: string | undefined;
   /** Set if its row names a team, or a team's submission. */
   namesTeam?: true | undefined;
-  /** For a total, identifies the work that it was given for. */
+  /** For a total, or a 0 for missing work, identifies the work that it was given for. */
   givenFor?: string | undefined;
 }
 

@@ -164,6 +164,7 @@ function addGradeCommand(raftlab: Command): void {
       "regrade this submission (or a name, id or login from the roster), but keep the results of other submissions that haven't changed; repeatable",
       collect,
     )
+    .option("--on-time", "vouch that the files without a time were punctual; it ends for files that change")
     .option("--failed", "regrade everything that lost points")
     .option("--force", "regrade everything")
     .option("--compare <dir>", "show whose total differs from the grades in this folder, and why")
@@ -190,7 +191,12 @@ function addUploadCommand(raftlab: Command): void {
     .command("upload")
     .description("send the grades and pages back to Canvas or Moodle")
     .argument("<grades>", "output folder of raftlab grade, for a class from raftlab download")
-    .option("--yes", "show the plan, and carry it out without asking")
+    .option("--yes", "show the plan, and carry it out without asking; it lowers no grade")
+    .option(
+      "--replace <name>",
+      "agree to lower this student's grade, or to replace one from a person or another graded folder; repeatable",
+      collect,
+    )
     .addHelpText("after", LMS_NOTES)
     .action(exitsWith(() => load.lms().upload));
 }

@@ -121,11 +121,13 @@ test(`after ${KILLS} kills, and with a tenth of the requests failing, each stude
   expect(await withToken(upload.commands, "yes\n")).toMatchObject({ code: 0 });
   canvas.site.interfere = canvas.store.interfere = NO_INTERFERENCE;
   const { students } = canvas;
-  expect(students.map((each) => canvas.scoreOf(each))).toEqual(students.map((each) => (totalOf(each) ?? 0) * 4));
+  expect(students.map((each) => canvas.scoreOf(each))).toEqual(
+    students.map((each) => each.submittedAt && totalOf(each)! * 4),
+  );
   const namesOn = (html: string): string[] =>
     /<h1>.*<\/h1>/
       .exec(html)![0]
-      .match(/Student \d+|0 of 20 points/g)!
+      .match(/Student \d+/g)!
       .sort();
   const teamOf = (one: Student): Student[] =>
     students.filter((each) => each === one || (one.group && each.group === one.group));
@@ -137,7 +139,7 @@ test(`after ${KILLS} kills, and with a tenth of the requests failing, each stude
               .map(({ name }) => name)
               .sort(),
           ]
-        : [["0 of 20 points"]],
+        : [],
     ),
   );
 });
@@ -155,6 +157,22 @@ test("after one resubmission, the three commands send one grade", async () => {
   const { stdout, code } = await withToken(upload.commands, "yes\n");
   expect([code, matchesShownOutput(upload.output!, stdout) || stdout]).toEqual([0, true]);
   expect(canvas.students.filter(({ comments }) => comments.length > 1)).toEqual([student]);
+});
+
+test("a lower grade takes a second yes, or --replace", async () => {
+  const student = canvas.students[6];
+  const table = join(course, "grades/adjustments.csv");
+  const tryTotal = async (total: number, ...tries: [options: string, input: string][]): Promise<unknown[]> => {
+    const row = new RegExp(`/${student.login},.*`);
+    writeFileSync(table, readFileSync(table, "utf8").replace(row, `/${student.login},${total},Corrected`));
+    await run(["npx raftlab grade --out grades"]);
+    const results = [];
+    for (const [options, input] of tries)
+      results.push((await withToken([`npx raftlab upload grades ${options}`], input)).code, student.entered);
+    return results;
+  };
+  expect(await tryTotal(1, ["--yes", "yes\n"], ["", "yes\n"], ["", "yes\nyes\n"])).toEqual([2, 7, 2, 7, 0, 4]);
+  expect(await tryTotal(0.5, [`--yes --replace ${student.login}`, ""])).toEqual([0, 2]);
 });
 
 test("a regrade follows the platform's deadlines, even beside the instructor's own roster", async () => {

@@ -12,15 +12,16 @@ import { EARLIER_FOLDER } from "../../grade/platforms/downloaded/class-file";
 import { timeInWords } from "../../grade/time/deadline";
 import { downloadClass, readClassFolder, type DownloadResult } from "../../lms/download";
 import { recognizeAddress, withService, type Session, type SessionOptions } from "../../lms/open-service";
-import { planUpload } from "../../lms/plan";
+import { cellsNamed, withConsent } from "../../lms/consent";
+import { isAskable, isHeld, planUpload, type Decision, type Upload } from "../../lms/plan";
 import { cautionLines, outcomeLines, planLines } from "../../lms/plan-text";
-import { readGradedClass } from "../../lms/results";
+import { readGradedClass, type GradedClass } from "../../lms/results";
 import { SentLog } from "../../lms/sent-log";
-import type { OnProgress } from "../../lms/service";
+import type { Assignment, OnProgress } from "../../lms/service";
 import { uploadMarks } from "../../lms/upload";
 import { createProgress } from "../../report/terminal/progress";
 import { EXIT } from "../../run/outcome";
-import { confirm } from "../confirm";
+import { countYeses } from "../confirm";
 import { sayToStderr } from "../say";
 import { printer } from "./grade/printer";
 
@@ -94,33 +95,58 @@ function describeDownload(
   ];
 }
 
-export function upload(out: string, { yes = false }: { yes?: boolean }): Promise<number> {
+interface UploadOptions {
+  yes?: boolean;
+  replace?: string[];
+}
+
+export function upload(out: string, { yes = false, replace = [] }: UploadOptions): Promise<number> {
   const graded = readGradedClass(out);
   return withService(graded.url, sessionOptions(), async (session) => {
     const { assignment } = session.service;
     printAssignment(session);
-    if (assignment.obstacles.length > 0)
-      throw new UsageError(`Nothing was uploaded. ${assignment.obstacles.join(" ")}`);
-    if (assignment.maximum !== graded.maximum)
-      throw new UsageError(
-        `Nothing was uploaded. The pages count out of ${graded.maximum} points, and the assignment's maximum has changed. Download and grade again.`,
-      );
-    const upload = { assignment, results: graded.results, log: new SentLog(out) };
-    // The plan has an entry for each student's cell in the platform's gradebook. Its kind is "send" for a grade to
-    // upload, and "held" for one that must wait until the instructor has done something.
-    const plan = planUpload(await session.service.listCells(createProgressReporter("read")), upload);
-    for (const sentence of planLines(plan)) printer.result(sentence);
-    if (graded.hasUnmatched) printer.result("A submission has no student, so nobody gets 0 for missing work yet.");
+    checkAssignment(assignment, graded);
+    const cells = await session.service.listCells(createProgressReporter("read"));
+    const unasked: Upload = { assignment, results: graded.results, log: new SentLog(out) };
+    const typed = withConsent(
+      unasked,
+      replace.flatMap((name) => cellsNamed(name, cells, unasked)),
+    );
+    const plan = planUpload(cells, typed);
+    // oxlint-disable-next-line raftlab/deterministic -- a deadline passes in real time
+    for (const sentence of planLines(plan, typed, Date.now())) printer.result(sentence);
+    if (graded.hasUnmatched) printer.result("A submission has no student, so check whose it is before you give a 0.");
+    const asked = yes ? [] : plan.filter(isAskable).map(({ cell }) => cell);
     const count = plan.filter(({ kind }) => kind === "send").length;
-    if (count === 0) return plan.some(({ kind }) => kind === "held") ? EXIT.unknown : EXIT.pass;
-    for (const sentence of cautionLines(plan, assignment)) printer.result(sentence);
-    const what = `${counted(count, "grade")} for Lab ${graded.labs.join(", ").toUpperCase()}`;
-    if (!yes && !(await confirm(`Upload ${what} to "${assignment.title}"?`))) {
+    if (count + asked.length === 0) return exitCodeOf(plan);
+    const agreed = withConsent(typed, asked);
+    for (const sentence of cautionLines(planUpload(cells, agreed), assignment)) printer.result(sentence);
+    const what = `${count > 0 ? counted(count, "grade") : "grades"} for Lab ${graded.labs.join(", ").toUpperCase()}`;
+    const second = `Also change the ${counted(asked.length, "grade that is", "grades that are")} held for a second answer?`;
+    const questions = [`Upload ${what} to "${assignment.title}"?`, ...(asked.length > 0 ? [second] : [])];
+    const yeses = yes ? 1 : await countYeses(questions);
+    if (yeses === 0) {
       printer.result("Nothing was uploaded. Answer yes, or add --yes.");
       return EXIT.unknown;
     }
-    const outcomes = await uploadMarks(session, plan, upload, createProgressReporter("sent"));
-    for (const sentence of outcomeLines(outcomes)) printer.result(sentence);
-    return [...plan, ...outcomes].some(({ kind }) => kind === "held") ? EXIT.unknown : EXIT.pass;
+    const upload = yeses === 2 ? agreed : typed;
+    const final = planUpload(cells, upload);
+    const outcomes = await uploadMarks(session, final, upload, createProgressReporter("sent"));
+    const stillHeld = final.filter(({ kind }, i) => kind === "held" && plan[i].kind !== "held");
+    for (const sentence of outcomeLines([...outcomes, ...stillHeld])) printer.result(sentence);
+    return exitCodeOf([...final, ...outcomes]);
   });
+}
+
+/** @throws UsageError if the assignment can take none of these grades */
+function checkAssignment({ obstacles, maximum }: Assignment, graded: GradedClass): void {
+  if (obstacles.length > 0) throw new UsageError(`Nothing was uploaded. ${obstacles.join(" ")}`);
+  if (maximum !== graded.maximum)
+    throw new UsageError(
+      `Nothing was uploaded. The pages count out of ${graded.maximum} points, and the assignment's maximum has changed. Download and grade again.`,
+    );
+}
+
+function exitCodeOf(decisions: readonly Decision[]): number {
+  return decisions.some(isHeld) ? EXIT.unknown : EXIT.pass;
 }

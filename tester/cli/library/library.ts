@@ -19,7 +19,16 @@ import { sheetOf } from "../../grade/sheet";
 import { chooseJobs, JOBS_MAX } from "../../run/jobs";
 import type { ClassOptions, Library, SubmissionGrade } from "../../run/library";
 import { chooseConfinement, SANDBOX_KINDS } from "../../run/sandbox/choose-confinement";
-import { checkDefinition, COUNT, FUNCTION, listField, optional, TEXT, type FieldRule } from "../../course/definition";
+import {
+  FLAG,
+  checkDefinition,
+  COUNT,
+  FUNCTION,
+  listField,
+  optional,
+  TEXT,
+  type FieldRule,
+} from "../../course/definition";
 import { requireTodaysDefaults } from "../defaults-line";
 import { parseTimeZone } from "../instructor/grade/options";
 import { checkHistoryQuietly } from "../student/check-history";
@@ -30,6 +39,7 @@ const CLASS_OPTIONS: Readonly<Record<Exclude<keyof ClassOptions, keyof Rules>, F
   ...Object.fromEntries(optionsWithTrait("rule").map((name) => [name, optional(OPTIONS[name].field!)])),
   salt: optional(TEXT),
   roster: optional(TEXT),
+  onTime: optional(FLAG),
   formats: optional(listField("strings", TEXT.fits)),
   jobs: optional(within(1, JOBS_MAX)),
   sandbox: optional({
@@ -43,14 +53,14 @@ const CLASS_OPTIONS: Readonly<Record<Exclude<keyof ClassOptions, keyof Rules>, F
 
 /** Converts the library's options. Omitted options stay absent, so that they don't override saved ones. */
 function gradeOptions(options: ClassOptions): GradeOptions {
-  const { out, salt, due, formats } = options;
+  const { out, salt, due, formats, onTime } = options;
   const { jobs = chooseJobs(undefined), sandbox = "auto", timeoutSeconds = 900 } = options;
   const format = formats?.map(parseFormatName);
   const deadline = typeof due === "object" ? due.toISOString() : due;
   const timeZone = options.timeZone === undefined ? undefined : parseTimeZone(options.timeZone);
   const choices = pickChoices({ ...options, due: deadline, timeZone, format });
   const resources = { jobs, timeoutMs: timeoutSeconds * 1_000, confined: chooseConfinement(sandbox), env: process.env };
-  return { ...choices, ...resources, out, salt };
+  return { ...choices, ...resources, out, salt, onTime };
 }
 
 async function gradeClass(submissions: string, options: ClassOptions): Promise<SubmissionGrade[]> {

@@ -29,6 +29,8 @@ const GRADE: Required<Omit<Grade, "member">> = {
   sightings: [],
   adjustments: [{ kind: "add", points: 5, reason: "Found a mistake" }],
   memberAdjustments: [],
+  lapsedAdjustments: [],
+  isOnTime: true,
   worth: { "2a": 50 },
 };
 

@@ -11,6 +11,7 @@
  * Reconsider this if two protocols come to share their handlers' names. The starter would then have to declare its
  * protocol.
  */
+import { basename } from "node:path";
 import { getOrInsert } from "../../base/get-or-insert";
 import { filesOf } from "../../engine/runtime/entries";
 import {
@@ -27,6 +28,8 @@ import { blankComments } from "../../submission/blank";
 import { foldName } from "../../submission/file-name";
 import { findGaps } from "../../submission/gaps";
 import { resolveRelativePath, findRelativeSpecifiers } from "../../submission/imports";
+import { languageOfFiles } from "../../submission/languages";
+import { isUnchangedStarter } from "./rivals";
 import { collectSubmission, type Submission, type SubmittedFile, type UploadPath } from "./submission";
 
 export interface SubmissionForLabs extends Submission {
@@ -70,14 +73,27 @@ function detectProtocol(files: readonly SubmittedFile[]): string {
   return OTHER_PROTOCOLS.find(({ replica }) => replica.handlers.every(isNamed))?.name ?? UNKNOWN_PROTOCOL;
 }
 
-/**
- * Whether the submission has the file in which students write this lab part: the replica's file, or the service's first
- * file.
- */
-function hasFileOf({ files }: Submission, lab: string): boolean {
+/** Returns the file in which students write this lab part: the replica's file, or the service's first file. */
+function fileOf(lab: string): string {
   const { service } = labPart(lab);
-  const needed = service === undefined ? protocolOf(protocolOfLab(lab)).replica.file : filesOf(service.interface)[0];
-  return files.some(({ name }) => foldName(name) === needed);
+  return service === undefined ? protocolOf(protocolOfLab(lab)).replica.file : filesOf(service.interface)[0];
+}
+
+function hasFileOf({ files }: Submission, lab: string): boolean {
+  return files.some(({ name }) => foldName(name) === fileOf(lab));
+}
+
+/**
+ * Whether a submission in any language has a file of its own for this lab part. A copy of the handout has every
+ * service's starter, so that doesn't count.
+ */
+export function hasCodeFor({ files }: Submission, lab: string): boolean {
+  const language = languageOfFiles(files);
+  const needed = fileOf(lab);
+  if (language !== undefined)
+    return files.some(({ name }) => basename(name, language.ending) === basename(needed, ".ts"));
+  const file = files.find(({ name }) => foldName(name) === needed);
+  return file !== undefined && (labPart(lab).service === undefined || !isUnchangedStarter(file.text));
 }
 
 /** Counts the `todo` calls that remain for these services and those below them. A missing file makes it infinite. */

@@ -25,7 +25,7 @@ function stripCommentLines(text: string): string {
   return lines.filter((line) => !/^\s*(\/\/|\/?\*|$)/.test(line)).join("\n");
 }
 
-function isUnchangedStarter(text: string): boolean {
+export function isUnchangedStarter(text: string): boolean {
   cachedStarterCode ??= readSubmissionFiles(`${kitRoot()}/starter`).map((file) => stripCommentLines(file.text));
   return cachedStarterCode.includes(stripCommentLines(text));
 }

@@ -6,7 +6,7 @@ import type { LanguageId } from "../../submission/language-list";
  * What is in doubt about an open submission, one that gets no grade until the instructor settles a question about it.
  * Unlike the full reason, which may name other students, this is safe to tell the student.
  */
-export const OPEN_KINDS = ["unreadable", "files", "attempts", "author"] as const;
+export const OPEN_KINDS = ["unreadable", "files", "attempts", "author", "lab parts"] as const;
 export type OpenKind = (typeof OPEN_KINDS)[number];
 
 /** A submission that is ready to run. If it isn't in TypeScript, it includes its compiler's version. */

@@ -33,6 +33,14 @@ function namesOf({ files }: Submission): string[] {
 
 const asUser = testIf(Boolean(process.getuid?.()), "as root or on Windows, every file can be read");
 
+test.each([
+  ["raftlab-0.14.0-dev.tgz", undefined],
+  ["raftlab-2a.tgz", "raftlab-2a.tgz may be the version that the student meant."],
+])("beside the untouched starter, only the tester's own package is no rival: %s", (name, doubt) => {
+  const clone = folderWith({ "package.json": "{}", "starter/raft.ts": "", [name]: "packed" });
+  expect(collectSubmission(clone, "raft", { looksForRivals: true }).doubt).toBe(doubt);
+});
+
 describe("file selection", () => {
   test("takes the entry files and the .ts files beside them, sorted, and reports the rest as ignored", () => {
     const submission = collectFiles({

@@ -39,6 +39,9 @@ const NESTING_MAX = 2;
 /** Matches names that mark the top folder of a repository. */
 export const REPOSITORY_MARKER = /^(\.git.*|makefile|package\.json|starter)$/i;
 
+/** Matches the tester's own npm package, which every copy of the handout has. */
+const TESTER_PACKAGE = /^raftlab-\d+\.\d+\.\d+(-[\w.]+)?\.tgz$/;
+
 /** Returns the submission's hash: the SHA-256 of its files' names and contents, in hex. */
 export function hashOf(files: readonly SubmittedFile[]): string {
   return checksumOf(files.map(({ name, text }) => ({ name, contents: text })));
@@ -87,7 +90,7 @@ function catchRefusal(collect: () => Submission): Submission {
 
 function isArchive(file: Path): boolean {
   const name = file.at(-1)!;
-  return archiveEnding(name) !== undefined && !isDocument(name);
+  return archiveEnding(name) !== undefined && !isDocument(name) && !TESTER_PACKAGE.test(name);
 }
 
 /** Says what a submission holds instead of code, or returns undefined if it may hold code after all. */

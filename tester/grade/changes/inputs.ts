@@ -26,7 +26,7 @@ export function describeUnusualInputs(standing: Standing): string[] {
     ...(lateness === undefined || isWithheld(standing.grade!)
       ? []
       : [lateness.days ? daysInWords(lateness.days) : "flagged as late"]),
-    ...(extension === undefined ? [] : [`extension: ${extension}`]),
+    ...(extension === undefined ? [] : [extension]),
     ...adjustments.map((each) => `adjustment: ${describeAdjustment(each)}`),
   ];
 }
@@ -35,8 +35,10 @@ export function describeUnusualInputs(standing: Standing): string[] {
 function describeExtension({ extension, late }: Standing): string | undefined {
   if (late?.dueMs === undefined) return undefined;
   const endMs = extendDeadline(extension, late.dueMs);
-  if (endMs < late.dueMs || isSameDeadline(endMs, late.dueMs)) return undefined;
-  return extension.replace(/^1 (day|hour)s$/, "1 $1").replace(/^(.{10})T(.{5}).*/, "until $1 $2");
+  if (isSameDeadline(endMs, late.dueMs)) return undefined;
+  const isEarlier = endMs < late.dueMs;
+  const time = extension.replace(/^(.{10})T(.{5}).*/, isEarlier ? "$1 $2" : "until $1 $2");
+  return `${isEarlier ? "deadline" : "extension"}: ${time}`;
 }
 
 export function describeAdjustment({ kind, points, written, lab, reason }: Adjustment): string {
@@ -92,10 +94,15 @@ export function describeChangedInputs(was: Standing | undefined, is: Standing, t
     ...describeFileChanges(old, now),
     ...describeLatenessChanges(was!, is),
     ...(old.submission === now.submission ? describeTeamChanges(old, now) : []),
-    ...(rowProblemsOf(now).length > 0 ? [] : describeAdjustmentChanges(old.adjustments, now.adjustments)),
+    ...(rowProblemsOf(now).length > 0 ? [] : describeAdjustmentChanges(withoutLapsed(old, now), now.adjustments)),
     ...(noTotalReason.length > 0 ? noTotalReason : describeLiftedHold(old)),
     ...(tests.length > 0 ? [`tests: ${tests.join(" ").replace(/\.$/, "")}`] : []),
   ];
+}
+
+/** A 0 for missing work that new files have replaced wasn't removed by anybody. */
+function withoutLapsed({ adjustments = [] }: Grade, { lapsedAdjustments = [] }: Grade): Adjustment[] {
+  return subtractAdjustments(adjustments, lapsedAdjustments);
 }
 
 function describeLiftedHold(old: Grade): string[] {
@@ -135,7 +142,9 @@ function changedLatenessInputs(was: Standing, is: Standing): string[] {
   const hasNewTime = !Object.is(old.timeMs, now.timeMs) && old.dueMs !== undefined && now.dueMs !== undefined;
   const hasNewDeadline = old.dueMs !== now.dueMs || old.graceMinutes !== now.graceMinutes;
   // The late days have changed, so if the time and the deadline are the same, the extension must be the cause.
-  const hasNewExtension = was.extension !== is.extension || (!hasNewTime && !hasNewDeadline);
+  const [before, after] = [was, is].map(({ extension, late: { dueMs = 0 } = {} }) => extendDeadline(extension, dueMs));
+  const hasMoved = before !== after && after - before !== (now.dueMs ?? 0) - (old.dueMs ?? 0);
+  const hasNewExtension = (hasMoved && was.extension !== is.extension) || (!hasNewTime && !hasNewDeadline);
   return [hasNewTime && "time", hasNewExtension && "extension", hasNewDeadline && "deadline"].filter(
     (each) => each !== false,
   );

@@ -36,13 +36,10 @@ export function findSlips({ was, is }: Pair): string[] {
 
 function findSlipsInNewFiles(was: Grade, is: Grade): string[] {
   const isOlder = (is.uploadOrder ?? Infinity) < (was.uploadOrder ?? 0) || minuteOf(is) < minuteOf(was);
-  // Points that were added before the new files arrived may not apply to them. Adding 0 points is harmless, unless it
-  // stood for a missing submission.
+  // Points that were added before the new files arrived may not apply to them. Adding 0 points is harmless.
   const carriedOver = (is.adjustments ?? []).filter(
     (each) =>
-      each.kind === "add" &&
-      (each.points !== 0 || was.isAbsent) &&
-      was.adjustments?.some((other) => isSameAdjustment(each, other)),
+      each.kind === "add" && each.points !== 0 && was.adjustments?.some((other) => isSameAdjustment(each, other)),
   );
   return [
     ...(minuteOf(is) === minuteOf(was) ? ["the same time as before"] : []),

@@ -9,8 +9,7 @@ import { pairRows } from "../students/join/join";
 import { gradeFinder, isInOtherShard } from "../students/published";
 import type { StudentRow } from "../students/row";
 import { makeEnrollmentCheck, labelOfRow, rowsBySubmission } from "../students/table";
-import { longestExtension } from "../students/timing";
-import type { LateRule } from "../time/deadline";
+import { extendDeadline, type LateRule } from "../time/deadline";
 
 /** A student, or a submission that belongs to no student. */
 export interface Standing {
@@ -22,7 +21,7 @@ export interface Standing {
   /** Undefined if the student has no total. */
   points: number | undefined;
   late: LateRule | undefined;
-  /** The longest extension in the student's team, or "". */
+  /** The latest deadline in the student's team, or "" if that is the class's. */
   extension: string;
 }
 
@@ -43,10 +42,8 @@ function collectStandings(file: GradesFile): Standing[] {
     rows: readonly StudentRow[] = [],
   ): Omit<Standing, "label" | "isEnrolled"> => {
     const team = (grade && owners.get(grade.submission)) ?? rows;
-    const extension = longestExtension(
-      team.map((each) => ({ extension: each.extension ?? "" })),
-      late ?? {},
-    );
+    const endMs = (extension: string): number => extendDeadline(extension, late?.dueMs ?? 0);
+    const [extension = ""] = team.map((each) => each.extension ?? "").sort((a, b) => endMs(b) - endMs(a));
     return { grade, points: grade && hasTotal(grade) ? sheetOf(grade).earned : undefined, late, extension };
   };
   const rowsInThisShard = students.filter((row) => !isInOtherShard(row, gradeOf(row)));

@@ -12,6 +12,7 @@ import type { Column } from "../roster/table/table";
 import { RosterTimes } from "../roster/table/times";
 import type { ExportedTimes, Listing } from "../students/enrollment";
 import { signatureOf } from "../students/join/join";
+import { deadlineOf } from "../time/deadline";
 
 export type BookOptions = GradebookOptions & GradebookRowOptions;
 
@@ -57,7 +58,7 @@ export function readGradebookAsRoster(
 
 /**
  * Returns a gradebook's times and extensions, keyed by each row's signature (the fields that identify its student).
- * They count only where the roster has none, so an unreadable row's error is stored until a grade needs that row.
+ * A time counts only where the roster has none, so an unreadable row's error is stored until a grade needs that row.
  */
 export function readGradebookTimes(
   { table, entries }: Gradebook,
@@ -67,12 +68,10 @@ export function readGradebookTimes(
   if (options.dueMs === undefined) return new Map();
   const times = catchTableError(() => new RosterTimes(table, { ...options, isBesideRoster: true }));
   return new Map(
-    entries.map(({ person, rows: [row] }) => {
+    entries.map(({ person, rows: [row] }): [string, ExportedTimes] => {
       const own = times instanceof TableError ? times : catchTableError(() => times.readRow(row));
-      return [
-        signatureOf(person),
-        own instanceof TableError ? { extension: "", error: `${file}, ${own.message}.` } : own,
-      ];
+      if (own instanceof TableError) return [signatureOf(person), { extension: "", error: `${file}, ${own.message}.` }];
+      return [signatureOf(person), { ...own, ownDueMs: own.extension === "" ? undefined : deadlineOf(own, options) }];
     }),
   );
 }

@@ -56,7 +56,8 @@ export function checkAssignment(submissions: readonly HandedIn[], graded: Assign
     if (named.length === 0 || named.some((part) => graded.parts.includes(part))) continue;
     const names = someNames(own.map(({ name }) => name));
     const problem = `You are grading ${describeParts(graded.parts)}, but the download has work for ${inQuotes(title)}: ${names}.`;
-    const isPlatformTitle = own[0].assignment !== undefined && readTitle(title, graded.parts).isClear;
+    const { isClear, namesSeveral } = readTitle(title, graded.parts);
+    const isPlatformTitle = own[0].assignment !== undefined && (isClear || namesSeveral);
     if (!needsConfirmation(named, isPlatformTitle, graded)) warning(listener).result(problem);
     else
       throw new UsageError(

@@ -16,7 +16,6 @@ import { updateHistory, type History } from "../changes/history";
 import { planFeedbackZip, buildFeedbackZip, type Feedback } from "../formats/feedback-zip";
 import { listPublishingSteps } from "../formats/publishing-steps";
 import type { NoticeLog } from "../notices";
-import { deadlineInWords } from "../rules";
 import { type RememberedOptions, MEMORY_FILE, formatMemoryFile } from "../folder/memory-file";
 import type { SubmissionCopies, EarlierGrading } from "../folder/graded-folder";
 import { Backup, CANVAS_FILE, GRADEBOOK_FILE, GRADES_FILE, Outputs } from "../folder/outputs";
@@ -39,7 +38,8 @@ import { splitByMember } from "../students/own-grade";
 import { withGradesPublished } from "../students/published";
 import { gradedPartsOf, partsIn, describeParts } from "../folder/one-assignment";
 import { EXIT } from "../../run/outcome";
-import { todayIn } from "../time/zone";
+import { lateInWords } from "../time/deadline";
+import { todayIn, zoneNamed } from "../time/zone";
 
 interface PublishedContents {
   graded: GradesFile;
@@ -245,10 +245,13 @@ export class Publication {
       rule: file?.provenance?.late,
       late: file?.grades.filter(({ lateness }) => lateness?.days !== undefined).length,
     }));
-    if (this.options.due === undefined || JSON.stringify(now) === JSON.stringify(before)) return;
-    this.listener.result(
-      `${deadlineInWords(this.options)} Late: ${now.late} of ${counted(grades.length, "submission")}.`,
-    );
+    if (this.options.due === undefined || now.rule === undefined || JSON.stringify(now) === JSON.stringify(before))
+      return;
+    const rule = lateInWords({ ...now.rule, zone: zoneNamed(this.options.timeZone) });
+    const count = grades.some(({ times }) => times)
+      ? `Late: ${now.late} of ${counted(grades.length, "submission")}`
+      : "No submission has a time";
+    this.listener.result(`The work is ${rule}. ${count}.`);
   }
 
   /** Backs up a student's page with its timelines, because she may have been sent them. */

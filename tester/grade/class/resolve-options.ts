@@ -11,7 +11,7 @@ import { checkSeeds, chooseSalt } from "../folder/folder-salt";
 import { readGradesFile } from "../folder/grades-file";
 import { refreshInheritedAdjustments, inheritOptions } from "../folder/inheritance";
 import { AssignmentCheck, checkSameAssignment, isOtherAssignment, partsOf } from "../folder/one-assignment";
-import { followedSettings, reusedChoices, SavedOptions, type TypedOptions } from "../folder/saved-options";
+import { reusedChoices, SavedOptions, type TypedOptions } from "../folder/saved-options";
 import { warning, type Listener } from "../listener";
 import type { GradingPlan } from "../plan";
 import type { LateRule } from "../time/deadline";
@@ -22,6 +22,7 @@ import { courseSettings } from "../settings";
 import { formatContextFromPlan } from "../formats/formats";
 import type { ExecutorOptions } from "./class-tests";
 import { buildPlanFromOptions, noteUnusedCredit, loadSubstituteReplica } from "./plan-options";
+import { notBeforeAssignment, withPlatformsDeadline, type DeadlineChoice } from "./platform-deadline";
 import type { RequestedOutputs } from "./publication";
 import { pickChoices } from "../options";
 import type { GradesFile } from "../result";
@@ -41,6 +42,8 @@ export interface GradeOptions extends ExecutorOptions, TypedOptions {
   confined: ConfinementChoice;
   /** The number of submissions to grade a second time, as a check. */
   verify?: number | undefined;
+  /** The instructor vouches that the present files of the submissions without a time were punctual. */
+  onTime?: boolean | undefined;
 }
 
 /** A grading's resolved options. */
@@ -65,6 +68,10 @@ export interface ResolvedOptions extends Omit<RequestedOutputs, "book"> {
   /** The table of students from the previous grading. */
   students: readonly StudentRow[];
   late: LateRule;
+  /** The deadline that the instructor has typed. No student's is earlier. */
+  typedDueMs: number | undefined;
+  /** Whether the assignment's title has chosen the lab parts in this command. */
+  hasLabsOfTitle: boolean;
   /** How to read a table's times and teams. */
   reading: RosterOptions;
   /** The weight of each lab part in the total. */
@@ -107,9 +114,13 @@ export function readTables(resolved: ResolvedOptions, people?: readonly ListedPe
   });
 }
 
-function completeOptions(typed: GradeOptions, assignment: Assignment | undefined, listener: Listener): ResolvedOptions {
+function completeOptions(typed: GradeOptions, listed: Assignment | undefined, listener: Listener): ResolvedOptions {
   const compared = typed.compare === undefined ? undefined : readGradesFile(typed.compare);
-  const { past, earlier, savedOptions } = loadSavedOptions(typed, assignment, listener);
+  const { past, earlier, savedOptions, assignment, isDueTyped, hasLabsOfTitle } = loadSavedOptions(
+    typed,
+    listed,
+    listener,
+  );
   const requested = savedOptions.options;
   const hunt = requested.hunt === undefined ? undefined : loadHunt(requested.hunt);
   const seedSource = { ...earlier, folder: earlier === past ? typed.out : typed.compare! };
@@ -119,14 +130,15 @@ function completeOptions(typed: GradeOptions, assignment: Assignment | undefined
   savedOptions.check(tests);
   const { options } = savedOptions;
   noteUnusedCredit(typed.credit, options, warning(listener));
-  const late = lateRuleFrom(options, savedOptions.zone);
+  const stated = lateRuleFrom(options, savedOptions.zone);
+  const late = notBeforeAssignment(stated, assignment);
   const labs = { graded: labsIn(tests.labs), all: labNames() };
 
   const reading = { ...late, labs, isIndividual: hunt !== undefined, keepsProblems: true };
   const check = new AssignmentCheck(typed.out, past, partsOf(tests.labs, hunt?.id));
 
   const memory = {
-    ...savedOptions.memory(tests.salt, late.dueMs),
+    ...savedOptions.memory(tests.salt, stated.dueMs),
     firstParts: check.firstParts,
     assignment,
   };
@@ -144,6 +156,8 @@ function completeOptions(typed: GradeOptions, assignment: Assignment | undefined
     reused: savedOptions.reused,
     students: earlier.before?.students ?? [],
     late,
+    typedDueMs: isDueTyped ? stated.dueMs : undefined,
+    hasLabsOfTitle,
     reading,
     // If a lab part has been removed from the settings, it keeps its weight from the previous grading.
     worth: hunt ? {} : { ...earlier.before?.grades.at(0)?.worth, ...courseSettings().grading.labs },
@@ -156,17 +170,19 @@ function unsavedMatches({ match }: GradeOptions, { memory }: EarlierGrading): st
   return match?.filter((each) => !memory?.choices.match?.includes(each));
 }
 
+interface LoadedOptions
+  extends Omit<DeadlineChoice<unknown>, "typed">, Pick<ResolvedOptions, "past" | "hasLabsOfTitle"> {
+  earlier: EarlierGrading;
+  savedOptions: SavedOptions<GradeOptions>;
+}
+
 /**
  * Loads the options that earlier commands saved. A folder that has none starts with those of the folder that --compare
  * names.
  *
  * @returns `past`, the output folder's own previous grading, and `earlier`, the grading that the options come from
  */
-function loadSavedOptions(
-  typed: GradeOptions,
-  assignment: Assignment | undefined,
-  listener: Listener,
-): { past: EarlierGrading; earlier: EarlierGrading; savedOptions: SavedOptions<GradeOptions> } {
+function loadSavedOptions(typed: GradeOptions, assignment: Assignment | undefined, listener: Listener): LoadedOptions {
   const { out, compare, forget = [] } = typed;
   const dropped = [...forget, ...Object.keys(pickChoices(typed))];
   const past = readEarlierGrading(out, listener, dropped);
@@ -176,8 +192,11 @@ function loadSavedOptions(
   const isComparable = compared !== undefined && !isOtherAssignment(compared, assignment);
   const inherited = isComparable ? inheritOptions(compare!, compared, typed, listener) : undefined;
   const earlier = inherited === undefined ? past : compared!;
-  const requested = withLabsOfTitle(withPlatformsDeadline(typed, assignment, earlier), assignment, earlier);
+  const titled = withLabsOfTitle(typed, assignment, earlier);
+  const { typed: requested, ...deadline } = withPlatformsDeadline(titled, assignment, earlier.memory);
   return {
+    ...deadline,
+    hasLabsOfTitle: titled.labs !== typed.labs,
     past,
     earlier,
     savedOptions: new SavedOptions(requested, past, listener, inherited ?? refreshInheritedAdjustments(past, typed)),
@@ -197,20 +216,4 @@ function withLabsOfTitle(
   const courseParts = Object.keys(courseSettings(zoneNamed(chosen.timeZone)).grading.labs);
   const labs = labsForTitle(assignment.title, chosen, courseParts);
   return chosen.labs === undefined ? { ...typed, labs } : typed;
-}
-
-/** The download's deadline counts unless the instructor has given one. If it changes, the saved copy follows. */
-function withPlatformsDeadline(
-  typed: GradeOptions,
-  assignment: Assignment | undefined,
-  { memory }: EarlierGrading,
-): GradeOptions {
-  const { due, forget = [] } = typed;
-  const saved = [...forget, ...followedSettings(memory)].includes("due") ? undefined : memory?.choices.due;
-  // A saved deadline is the instructor's own if it differs from the one that the previous download gave.
-  const isSetByInstructor =
-    due !== undefined || (saved !== undefined && Date.parse(saved) !== memory?.assignment?.dueMs);
-  if (assignment === undefined || isSetByInstructor) return typed;
-  if (assignment.dueMs !== undefined) return { ...typed, due: new Date(assignment.dueMs).toISOString() };
-  return saved === undefined ? typed : { ...typed, forget: [...forget, "due"] };
 }

@@ -21,10 +21,13 @@ export function labsForTitle(
 ): readonly string[] {
   if (labs === undefined) return inferParts(title, courseParts);
   const graded = labsIn(chooseScenarios(labs));
-  const { parts, isByLetter } = readTitle(title, graded);
+  const { parts, isByLetter, namesSeveral } = readTitle(title, graded);
   // A protocol's own part, such as `px-1`, may be added to any lab.
   const hasOthers = graded.some((lab) => /^\d/.test(lab) && !parts.includes(lab));
-  const isCovered = isByLetter ? parts.every((lab) => graded.includes(lab)) : parts.some((lab) => graded.includes(lab));
+  const isCovered =
+    isByLetter && !namesSeveral
+      ? parts.every((lab) => graded.includes(lab))
+      : parts.some((lab) => graded.includes(lab));
   if (parts.length === 0 || (isCovered && !hasOthers) || gradebookColumn !== undefined) return labs;
   throw new UsageError(
     shownLine(
@@ -34,14 +37,14 @@ export function labsForTitle(
 }
 
 function inferParts(title: string, courseParts: readonly string[]): readonly string[] {
-  const { parts, isByLetter, isClear } = readTitle(title, courseParts);
+  const { parts, isByLetter, namesSeveral, isClear } = readTitle(title, courseParts);
   // A course may leave out some parts of a lab.
   const taught = parts.filter((lab) => courseParts.includes(lab));
   if (isClear) return isByLetter || taught.length === 0 ? parts : taught;
-  if (courseParts.length === 1 && (parts.length === 0 || taught.length > 0)) return courseParts;
+  if (courseParts.length === 1 && !namesSeveral && (parts.length === 0 || taught.length > 0)) return courseParts;
   throw new UsageError(
     shownLine(
-      `The assignment's title, ${inQuotes(title)}, doesn't say which of the course's lab parts to grade. Name them with --labs, as in --labs ${parts.join() || courseParts[0]}.`,
+      `The assignment's title, ${inQuotes(title)}, doesn't say which of the course's lab parts to grade. Name them with --labs, as in --labs ${parts.at(0) ?? courseParts[0]}.`,
     ),
   );
 }

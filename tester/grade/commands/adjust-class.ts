@@ -57,7 +57,7 @@ function checkOptions(typed: AdjustOptions): void {
   if (!hasGrades(out)) throw new UsageError(`${out} has no grades yet. Name the folder of submissions: ${command}`);
   if (typed.gradebook !== undefined && !isFile(typed.gradebook))
     throw new UsageError(`--gradebook: there is no file ${typed.gradebook}.`);
-  const names = [...CHOICES, "only", "failed", "force", "compare", "verify"] as const;
+  const names = [...CHOICES, "only", "failed", "force", "compare", "verify", "onTime"] as const;
   const optionNames = [...names.filter((name) => typed[name] !== undefined), ...forget];
   const other = optionNames.find((name) => !ADJUSTABLE.test(name));
   if (other !== undefined)

@@ -538,10 +538,11 @@ Participant 7,Ann A,ann,${status},,3,"Wednesday, 9 December 2026, 2:00 AM"\n`;
     return (await course.grade(late)).graded!.grades[0].lateness?.days;
   };
 
-  test("counts unless the roster has one", async () => {
+  test("counts, and a shorter one on the roster doesn't end it", async () => {
     const course = courseWith({ "book.csv": book });
     expect(await daysLateWith(course, "")).toBeUndefined();
-    expect(await daysLateWith(course, "1 day")).toBe(1);
+    for (const extension of ["1 day", "2026-12-08 10:00"])
+      expect(await daysLateWith(course, extension)).toBeUndefined();
   });
 
   test("isn't implied by a later due date, if there is a roster", async () => {

@@ -22,6 +22,7 @@ import { readAdjustments, type AdjustedGrading } from "../stages/adjustments";
 import { openClass } from "../stages/download";
 import { computeGrades } from "../stages/grades";
 import { buildLedger } from "../stages/ledger";
+import { withTitleChecked } from "../stages/title";
 import { findZoneDependent } from "../stages/zone";
 import { writeOutputs } from "../stages/outputs";
 import { planGrading, type ClassPlan } from "../stages/plan";
@@ -101,8 +102,9 @@ function planClass(
     { ...grading.options, book: grading.book, parts: grading.labs },
     log.about("class"),
   );
-  const plan = planGrading({ ...ledger, zoneDependent }, grading);
-  return { plan, grading: log.accept(readAdjustments(plan, grading)) };
+  const checked = withTitleChecked({ ...ledger, zoneDependent }, grading);
+  const plan = planGrading(checked.ledger, checked.grading);
+  return { plan, grading: log.accept(readAdjustments(plan, checked.grading)) };
 }
 
 /** The stages that write into the graded folder. */

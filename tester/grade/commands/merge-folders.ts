@@ -25,6 +25,7 @@ import {
 import { AssignmentCheck, partsIn } from "../folder/one-assignment";
 import { LockedFolder, createOutputFolder, readEarlierGrading, revisionOf } from "../folder/graded-folder";
 import { readGradesFile, hasGrades, reportGrades } from "../folder/grades-file";
+import { inheritUploads } from "../folder/uploads-file";
 import { JOURNAL_FILE } from "../folder/outputs";
 import { gatherOlderTimeline, warnOfOlderShards } from "../folder/upgrade/older-layout";
 import { Publication } from "../class/publication";
@@ -95,6 +96,7 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
     const journal = new GradeJournal(join(out, JOURNAL_FILE));
     for (const folder of folders) journal.importFrom(join(folder, JOURNAL_FILE));
     publication.write(lockedFolder.copies);
+    for (const folder of folders) inheritUploads(folder, out);
     const code = reportGrades(grades, out, listener);
     const unusedAdjustmentsCode = reportUnusedAdjustments(adjustments, grades, warning(listener));
     gatherTimelines(folders, merged, timelines, out);

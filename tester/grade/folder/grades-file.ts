@@ -53,7 +53,10 @@ export function reportGrades(stored: readonly Grade[], out: string, listener: Li
   );
   const file = join(out, "grades.csv");
   listener.result(`${counted(graded, "submission")} graded, ${full} with full points: ${file}`);
-  for (const grade of ungraded) listener.result(whyUngraded(grade));
+  const isForAll =
+    grades.length > 0 && grades.every(({ labs }) => labs.some(({ openKind }) => openKind === "lab parts"));
+  if (isForAll) listener.result(`Nobody has a grade yet. ${whyOpen(grades[0])}`);
+  else for (const grade of ungraded) listener.result(whyUngraded(grade));
   for (const grade of grades)
     for (const { text } of rowProblemsOf(grade))
       warning(listener).result(`${ownerLabelOf(grade)} has no grade yet. ${text}`);

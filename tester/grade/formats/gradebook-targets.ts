@@ -6,13 +6,14 @@ import { sumBy } from "../../base/sum";
 import { electiveLabs, labNames } from "../../course/registry";
 import { parseCanvasAssignment, keyOf } from "../roster/table/columns";
 import { LabNames } from "../roster/table/lab-columns";
+import { collapseRanges } from "../roster/table/lab-series";
 import { inQuotes, TableError } from "../roster/table/sheet";
 import { quotedList, type Column, type Table } from "../roster/table/table";
 import type { Gradebook } from "../roster/gradebook-rows";
 import type { Grade } from "../result";
 import { sheetOf, type GradeSheet } from "../sheet";
 import { whyColumnTakesNoGrades } from "./gradebook-column";
-import { normalizeTitle } from "./gradebook-title";
+import { normalizeTitle, withJoinedParts } from "./gradebook-title";
 import { hasSuffix } from "../platforms/platforms";
 
 /** A column to fill in, and the lab parts whose points it gets. */
@@ -74,18 +75,22 @@ const PART_LETTER = /\d[a-z](?![a-z])/i;
 /**
  * Reads an assignment's title like a column's header.
  *
- * @returns the lab parts of the course that it names, whether it names each by its letter, and whether it can mean
- *   nothing else. `Lab 2: Elections` may be only a part of Lab 2
+ * @returns the lab parts of the course that it names, whether it names each by its letter, whether it names more than
+ *   one part, lab or range, and whether it can mean nothing else. `Lab 2: Elections` may be only a part of Lab 2
  */
 export function readTitle(
   name: string,
   inUse: readonly string[],
-): { parts: string[]; isByLetter: boolean; isClear: boolean } {
+): { parts: string[]; isByLetter: boolean; namesSeveral: boolean; isClear: boolean } {
   const title = normalizeTitle({ name }, inUse);
   const parts = partsNamedBy({ name }, inUse).filter((lab) => isInUse(lab, inUse));
   const isByLetter = PART_LETTER.test(title);
   const isWholeLab = !/\bparts?\b/i.test(title) && !hasExtraWords({ name }, inUse);
-  return { parts, isByLetter, isClear: parts.length > 0 && (isByLetter ? LAB_TITLE.test(title) : isWholeLab) };
+  const named = labNamesFor(inUse).namedBy({ name: collapseRanges(withJoinedParts({ name }, inUse)) });
+  const isLab = (key: string): boolean => /^\d+[a-f]?$/.test(key) || parts.some((lab) => keyOf(lab) === key);
+  const namesSeveral = new Set(named.filter(isLab)).size > 1;
+  const isClear = parts.length > 0 && !namesSeveral && (isByLetter ? LAB_TITLE.test(title) : isWholeLab);
+  return { parts, isByLetter, namesSeveral, isClear };
 }
 
 /** Returns a column for each graded lab part, or none unless each has exactly one. */

@@ -21,9 +21,13 @@ function labOf(title: string, graded: readonly string[]): string | undefined {
 }
 
 /** Returns a header without what the platform has added, and with each lab part in full. */
-export function normalizeTitle({ name }: Pick<Column, "name">, graded: readonly string[]): string {
+export function normalizeTitle(column: Pick<Column, "name">, graded: readonly string[]): string {
+  return expandLabSeries(withJoinedParts(column, graded));
+}
+
+/** Like {@link normalizeTitle}, but it keeps a series, such as `2A-2C`. */
+export function withJoinedParts({ name }: Pick<Column, "name">, graded: readonly string[]): string {
   const title = (parseCanvasAssignment(name)?.[0] ?? withoutSuffix(name)).replace(NUMBER_LETTER_GAP, "");
   const lab = title.search(LONE_PART) >= 0 ? labOf(title, graded) : undefined;
-  const joined = lab === undefined ? title : title.replace(/\blab[ _-]?\d\b/i, "Lab").replace(LONE_PART, lab);
-  return expandLabSeries(joined);
+  return lab === undefined ? title : title.replace(/\blab[ _-]?\d\b/i, "Lab").replace(LONE_PART, lab);
 }

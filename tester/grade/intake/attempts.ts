@@ -3,8 +3,10 @@
  * one folder, or a set of separately uploaded files), and reads each attempt's files. An entry is whole if it is an
  * attempt by itself, and loose if it is one of several uploaded files.
  */
+import { lstatSync } from "node:fs";
 import { join } from "node:path";
 import { isFolder } from "../../base/disk";
+import { pathOnDisk } from "../../submission/disk-name";
 import { foldName, isDocument, isDraft, isTestFile, showName } from "../../submission/file-name";
 import { FolderTree } from "../../submission/folder-tree";
 import { surveyFiles } from "../../submission/survey";
@@ -99,7 +101,12 @@ function newestFiles(uploads: readonly DownloadEntry[]): readonly DownloadEntry[
     const sameNameAndOrder = byOrder.get(uploads[i].order)!.filter((each) => all[uploads.indexOf(each)] === name);
     return sameNameAndOrder.length > 1 ? uploads[i].file : name;
   });
-  const newest = new Map(uploads.map((entry, i) => [foldName(names[i]), { ...entry, file: names[i] }]));
+  const renamed = uploads.map((entry, i) => ({ ...entry, file: names[i] }));
+  // An upload that breaks off leaves an empty file, which replaces nothing.
+  const isEmpty = ({ path }: DownloadEntry): boolean =>
+    lstatSync(pathOnDisk(path), { throwIfNoEntry: false })?.size === 0;
+  const emptyFirst = [...renamed.filter(isEmpty), ...renamed.filter((each) => !isEmpty(each))];
+  const newest = new Map(emptyFirst.map((entry) => [foldName(entry.file), entry]));
   return [...newest.values()].sort((a, b) => a.order - b.order);
 }
 

@@ -61,6 +61,12 @@ function findFileLeftBehind(
   return neededFile ?? (isArchive ? undefined : missingFromPackage(files, older.files));
 }
 
+/** Returns a file that is empty now, but wasn't in an older attempt. An upload that breaks off leaves one. */
+function findEmptiedFile({ contents: { files } }: Attempt, older: readonly Attempt[]): string | undefined {
+  const filled = older.flatMap(({ contents }) => contents.files.filter(({ text }) => text.trim() !== ""));
+  return files.find(({ name, text }) => text.trim() === "" && filled.some((each) => each.name === name))?.name;
+}
+
 /** The files of a package don't import each other, so an upload of only some of them may need the rest. */
 function missingFromPackage(files: readonly SubmittedFile[], older: readonly SubmittedFile[]): string | undefined {
   const [now, before] = [files, older].map((all) =>
@@ -85,10 +91,15 @@ function whyUngradable(newest: Attempt, older: readonly Attempt[]): string | und
     return `${namesOf([newest])}: It isn't code, so it may be the wrong file. To settle this, put the code into the folder, or enter a total in adjustments.csv.`;
   const objection = older.length === 0 ? objectionToSoleUpload(newest.contents) : (problem ?? doubt);
   if (objection !== undefined) return describeProblemAndRemedy(newest, objection);
+  const emptied = findEmptiedFile(newest, older);
   const lacking = older.flatMap((each) => findFileLeftBehind(newest, each) ?? []).at(0);
-  if (lacking === undefined) return undefined;
-  const message = describeProblemAndRemedy(newest, `It lacks ${showName(lacking)}, which an earlier attempt has.`);
-  return `${message} To grade it as it is, remove the earlier attempts.`;
+  const loss = emptied
+    ? `Its ${showName(emptied)} is empty, but an earlier attempt's isn't.`
+    : lacking && `It lacks ${showName(lacking)}, which an earlier attempt has.`;
+  if (loss === undefined) return undefined;
+  const { alias } = newest.entries[0];
+  const discard = alias === undefined ? "" : ` To grade the attempt before it, add --match ${alias}=`;
+  return `${describeProblemAndRemedy(newest, loss)} To grade it as it is, remove the earlier attempts.${discard}`;
 }
 
 /**

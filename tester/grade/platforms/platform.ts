@@ -99,8 +99,11 @@ export interface ListedPerson extends Submitter {
   team?: string | undefined;
   /** The folder of her submission, which tells two teams of one name apart. */
   folder?: string;
-  /** The student's own deadline. */
+  /** The student's own deadline, which may be before the assignment's. */
   dueMs?: number | undefined;
+  /** Set if a grader has waived her deadline. */
+  isWaived?: boolean | undefined;
+  submittedAtMs?: number | undefined;
 }
 
 /** What a download says about the assignment. A grades folder stores all of it, with any further fields. */
@@ -108,8 +111,9 @@ export interface Assignment {
   /** Identifies the assignment. */
   url?: string | undefined;
   title?: string | undefined;
-  /** The deadline, which is used if there is no --due. */
   dueMs?: number | undefined;
+  /** The deadline that most students have, if the assignment itself has none. */
+  commonestDueMs?: number | undefined;
   maximum?: number | undefined;
   [own: string]: unknown;
 }

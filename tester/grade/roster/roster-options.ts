@@ -75,14 +75,13 @@ export function rosterFromDownload(
 ): Roster | undefined {
   if (people === undefined) return undefined;
   const teams = Map.groupBy(people, ({ team = "" }) => teamKey(team));
-  const rows = people.map(({ name, id, login, section = "", team = "", folder, dueMs }) => [
+  const rows = people.map(({ name, id, login, section = "", team = "", folder }) => [
     name,
     id,
     login,
     section,
     team === "" || teams.get(teamKey(team))!.every((each) => each.folder === folder) ? team : `${team} (${folder})`,
-    dueMs === undefined ? "" : new Date(dueMs).toISOString().replace(".000", ""),
   ]);
-  const csv = stringify([["name", "id", "login", "section", "team", "due date"], ...rows], { quoted: true });
+  const csv = stringify([["name", "id", "login", "section", "team"], ...rows], { quoted: true });
   return withTableErrors("The download's list of students", "roster", () => new Roster(csv, options));
 }

@@ -20,15 +20,27 @@ export interface ClassGrades {
   attributed: Attributed;
 }
 
-interface GradesOptions extends Pick<Grading, "worth" | "late"> {
+interface GradesOptions extends Pick<Grading, "worth" | "late">, Partial<Pick<Grading, "past" | "compared">> {
+  options?: Pick<Grading["options"], "onTime">;
   hunt?: Pick<Hunt, "judged"> | undefined;
+}
+
+/** `--on-time` vouches for files, so it ends when they change. */
+function findVouched(hashes: ReadonlyMap<string, string>, { options, past, compared }: GradesOptions): Set<string> {
+  if (options?.onTime) return new Set(hashes.keys());
+  const before = (past?.before ?? compared)?.grades ?? [];
+  const kept = before.filter(
+    ({ isOnTime, submission, submissionHash }) => isOnTime && hashes.get(submission) === submissionHash,
+  );
+  return new Set(kept.map(({ submission }) => submission));
 }
 
 export function computeGrades(
   { ledger, stagedSubmissions, tested, provenance, students }: ClassResults,
-  { hunt, worth, late }: GradesOptions,
+  grading: GradesOptions,
   adjustments: Adjustments,
 ): Noticed<ClassGrades> {
+  const { hunt, worth, late } = grading;
   const { submissions, table: roster, zoneDependent } = ledger;
   const hashes = new Map(provenance.submissions.map(({ name, hash }) => [name, hash]));
   const attributed = attributeGrades(
@@ -40,6 +52,7 @@ export function computeGrades(
       worth,
       hashes,
       zoneDependent,
+      vouched: findVouched(hashes, grading),
     },
   );
   const graded = withAdjustments(

@@ -41,7 +41,7 @@ export interface Ledger {
   hasLegacyNames?: GradesFile["hasLegacyNames"];
 }
 
-interface LedgerOptions extends Partial<Pick<Grading, "labs" | "book" | "newMatches">> {
+interface LedgerOptions extends Partial<Pick<Grading, "labs" | "book" | "newMatches" | "memory" | "typedDueMs">> {
   roster: RosterFacts | undefined;
   options: Choices;
   /** How to read the gradebook's times. */
@@ -53,12 +53,13 @@ interface LedgerOptions extends Partial<Pick<Grading, "labs" | "book" | "newMatc
 
 /** @throws UsageError if a match or the gradebook doesn't fit the class */
 export function buildLedger(download: Download, ledgerOptions: LedgerOptions): Noticed<Ledger> {
-  const { roster, book, reading = {} } = ledgerOptions;
+  const { roster, book, reading = {}, memory, typedDueMs } = ledgerOptions;
+  const deadlines = { dueMs: reading.dueMs, typedDueMs, isPlatforms: memory?.assignment?.dueMs !== undefined };
   const fullRoster = roster && book && withRestOfClass(roster, book, reading);
   return collectNotices("class", (listener) => {
     if (fullRoster)
       listener.note("Everybody on the roster is late or has an extension, so the gradebook lists the class.");
-    const listed = roster && withListedFacts(fullRoster ?? roster, download.manifest.people);
+    const listed = roster && withListedFacts(fullRoster ?? roster, download.manifest.people, deadlines);
     return resolveSubmissions(download, { ...ledgerOptions, roster: listed }, listener);
   });
 }

@@ -5,6 +5,7 @@ import type { ExecutorContext } from "../class/class-tests";
 import { graderKit } from "../execute/grader-kit";
 import type { SubmissionCopies } from "../folder/graded-folder";
 import { reportGrades } from "../folder/grades-file";
+import { inheritUploads } from "../folder/uploads-file";
 import { planTimelines } from "../pages/timelines";
 import { reportMatchProblems } from "../students/report-matches";
 import type { ClassGrades } from "./grades";
@@ -20,11 +21,12 @@ export async function writeOutputs(
   copies: SubmissionCopies,
   { confinement, signal, log }: Pick<ExecutorContext, "confinement" | "signal"> & { log: NoticeLog },
 ): Promise<number[]> {
-  const { out, jobs, showHiddenRuns: showHidden, timelines: choice } = grading.options;
+  const { out, compare, jobs, showHiddenRuns: showHidden, timelines: choice } = grading.options;
   const listener = log.about("outcome");
   const timelines = planTimelines(graded.grades, graderKit(), { choice, showHidden });
   const publication = new Publication({ graded, timelines, compared: grading.compared }, grading, grading.past, log);
   publication.write(copies);
+  if (compare !== undefined) inheritUploads(compare, out);
   const code = reportGrades(graded.grades, out, listener);
   reportMatchProblems(attributed, log.about("grading"));
   const timelinesCode = await drawTimelines(timelines, { out, listener, atOnce: jobs, confinement, signal });

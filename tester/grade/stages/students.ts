@@ -9,9 +9,18 @@ import { rowsOfDeparted } from "../students/join/join";
 import { withLossesSettled } from "../students/published";
 import type { StudentRow } from "../students/row";
 import { labelOfRow } from "../students/table";
+import { deadlineOf, type LateRule, type OwnDeadline } from "../time/deadline";
+import { formatIsoTime } from "../time/parse-date";
 import type { Ledger } from "./ledger";
 
 type StudentsOptions = Pick<Grading, "late" | "typedMatches" | "students">;
+
+/** Returns her deadline as a time, unless it is the class's. */
+function ownDeadlineOf(student: OwnDeadline, late: LateRule): string | undefined {
+  if (late.dueMs === undefined) return student.extension || undefined;
+  const ownMs = deadlineOf(student, late);
+  return ownMs === late.dueMs ? undefined : formatIsoTime(ownMs, late.zone);
+}
 
 /**
  * Returns the table of students, and those whose previously graded work is missing from the download. Returns neither
@@ -27,13 +36,14 @@ export function completeStudentTable(
   const hashes = new Map(files.map(({ name, hash }) => [name, hash]));
   // There are no grades yet. This call only finds out which submissions each student has.
   const { attempts } = attributeGrades([], submissions, { late, roster: table, hashes });
-  const rows = table.students.map(({ key, row, extension, status, isOffRoster }): StudentRow => {
+  const rows = table.students.map((student): StudentRow => {
+    const { key, row, status, isOffRoster } = student;
     const own = attempts.get(key) ?? [];
     // She is waiting if an undecided submission may be hers. Her work is missing if the platform says that she
     // submitted, but the download has nothing of hers.
     const isWaiting = (own.length === 0 && waiting.has(key)) || undefined;
     const isMissing = (status?.hasSubmitted && own.length === 0 && !isWaiting && !isOffRoster) || undefined;
-    return { ...row, submissions: own, extension: extension || undefined, isMissing, isWaiting };
+    return { ...row, submissions: own, extension: ownDeadlineOf(student, late), isMissing, isWaiting };
   });
   const byName = indexBy(submissions, "name");
   const { students, lost } = withLossesSettled(rows, {

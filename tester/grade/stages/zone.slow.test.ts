@@ -11,11 +11,21 @@ const OFFSET = Math.floor(HOURS === 5 ? -1 : HOURS - 5);
 const WRITTEN = `${OFFSET < 0 ? "" : "+"}${OFFSET}:00`;
 const ZONE = `Etc/GMT${OFFSET < 0 ? "+" : ""}${-OFFSET}`;
 
-test("without any time, nobody has a grade until the instructor says that nobody was late", async () => {
-  const { grade, imported, said } = courseWith(BOTH);
-  expect([(await grade(LATE)).exitCode, cellsIn(imported())]).toEqual([2, "no cells"]);
-  expect(said()).toContain("add --late-penalty 0");
-  expect([(await grade({ latePenalty: 0 })).exitCode, cellsIn(imported())]).toEqual([0, "ann 1.5, bob 1.5"]);
+test("without any time, nobody has a grade, not even a 0, until the instructor vouches for these files", async () => {
+  const { grade, adjust, write, imported, said } = courseWith({
+    "class/ann/raft.ts": `${RAFT} // earns 1`,
+    "class/bob/raft.ts": `${RAFT} // earns 0`,
+  });
+  expect([(await grade({ ...LATE, seeds: 5 })).exitCode, cellsIn(imported())]).toEqual([2, "no cells"]);
+  expect(said()).toMatch(/add --on-time.*No submission has a time/s);
+  for (const options of [{ onTime: true }, {}])
+    expect([(await grade({ ...options, seeds: 5 })).exitCode, adjust(), cellsIn(imported())]).toEqual([
+      0,
+      0,
+      "ann 3, bob 0",
+    ]);
+  write({ "class/bob/raft.ts": `${RAFT} // earns 1` });
+  expect([(await grade({ seeds: 5 })).exitCode, cellsIn(imported())]).toEqual([2, "ann 3"]);
 });
 
 const metadata = (number: number, login: string, time: string): string =>

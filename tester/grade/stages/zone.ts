@@ -3,6 +3,7 @@
  * the course is elsewhere. This finds the submissions whose penalty would then differ.
  */
 import { FixedOffsetZone, type Zone } from "luxon";
+import { notBeforeAssignment } from "../class/platform-deadline";
 import type { ResolvedOptions } from "../class/resolve-options";
 import type { Download } from "../intake/download";
 import { lateRuleFrom } from "../rules";
@@ -28,8 +29,13 @@ export function findZoneDependent(
   ];
   const own = penaltiesIn(ledger, late);
   const names = otherZonesIn(written, late).flatMap((zone) => {
-    const rule = lateRuleFrom({ ...options, due }, zone);
-    const other = penaltiesIn(readClass({ ...resolved, late: rule, reading: { ...reading, ...rule } }), rule);
+    const stated = lateRuleFrom({ ...options, due }, zone);
+    const rule = notBeforeAssignment(stated, memory.assignment);
+    const typedDueMs = resolved.typedDueMs && stated.dueMs;
+    const other = penaltiesIn(
+      readClass({ ...resolved, late: rule, typedDueMs, reading: { ...reading, ...rule } }),
+      rule,
+    );
     return [...own].filter(([name, percent]) => other.get(name) !== percent).map(([name]) => name);
   });
   return new Set(names);

@@ -46,8 +46,13 @@ describe("an adjustment", () => {
     ],
     [
       "that sets a total waits if work arrives later",
+      [{ ...ANN, ...total("bob,1,Old") }, BOTH],
+      ["exit 2: ann 1.5", 'Bob B (bob)  1 → none  new files in "bob"; the total was given for other work'],
+    ],
+    [
+      "that gives 0 for missing work ends when work arrives",
       [{ ...ANN, ...total("bob,0,Old") }, BOTH],
-      ["exit 2: ann 1.5", 'Bob B (bob)  0 → none  new files in "bob"; the total was given for other work'],
+      ["exit 0: ann 1.5, bob 1.5", 'Bob B (bob)  0 → 1.5  new files in "bob"'],
     ],
     [
       "adds to work that arrives later",

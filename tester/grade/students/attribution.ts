@@ -65,30 +65,37 @@ interface CourseRecords {
   hashes?: ReadonlyMap<string, string>;
   /** The submissions whose penalty depends on a time zone that nobody has stated. */
   zoneDependent?: ReadonlySet<string> | undefined;
+  /** The submissions whose files the instructor has vouched for as punctual. */
+  vouched?: ReadonlySet<string>;
 }
 
 type OwnedSubmission = HandedIn & Ownership;
 
 type TimedSubmission = OwnedSubmission & { timing: Timing };
 
-/** Returns the doubts that withhold a grade because its time is unusable or missing, if there are any. */
-function findTimeDoubts(each: TimedSubmission, records: CourseRecords, hasAnyTimes: boolean): Pick<Grade, "doubts"> {
+/** Returns the doubts that withhold a grade because its time is unusable or missing, or what ends them. */
+function findTimeDoubts(
+  each: TimedSubmission,
+  records: CourseRecords,
+  hasAnyTimes: boolean,
+): Pick<Grade, "doubts" | "isOnTime"> {
   const { problems } = each.timing;
   if (problems.length > 0) return { doubts: problems.map((text) => ({ about: "row", text })) };
   const unknown = whyLatenessIsUnknown(each, records, hasAnyTimes);
-  return unknown === undefined ? {} : { doubts: [latenessDoubt(unknown)] };
+  if (unknown !== undefined) return { doubts: [latenessDoubt(unknown)] };
+  return records.vouched?.has(each.name) && isUntimed(each) ? { isOnTime: true } : {};
 }
 
 function whyLatenessIsUnknown(
   { name, owners, timing }: TimedSubmission,
-  { late, roster, zoneDependent }: CourseRecords,
+  { late, roster, zoneDependent, vouched }: CourseRecords,
   hasAnyTimes: boolean,
 ): UnknownLateness | undefined {
   const isInClass = roster === undefined || owners.some(({ isOffRoster }) => !isOffRoster);
   if (!isInClass || late.percentADay === 0) return undefined;
   if (timing.isFlagged && timing.submittedAtMs === undefined) return "flag";
   if (zoneDependent?.has(name)) return "zone";
-  return hasAnyTimes ? undefined : "no times";
+  return hasAnyTimes || vouched?.has(name) ? undefined : "no times";
 }
 
 /** A roster may have times only for the late students. */
@@ -118,7 +125,7 @@ export function attributeGrades(
   handedIn: readonly HandedIn[],
   records: CourseRecords,
 ): Attributed {
-  const { late, roster, worth = {}, hashes = new Map<string, string>() } = records;
+  const { late, roster, worth = {}, hashes = new Map<string, string>(), vouched } = records;
   const teams = new Teams(roster, handedIn);
   const owned = handedIn.map((each) => ({ ...each, ...teams.ownershipOf(each) }));
   const daysLateOf = (each: OwnedSubmission): number => resolveTiming(each, each.authors, late).lateness?.days ?? 0;
@@ -151,6 +158,7 @@ export function attributeGrades(
   const namesOf = (matches: (each: (typeof attributed)[number]) => boolean): string[] =>
     attributed.filter(matches).map(({ name }) => name);
   const hasAnyTimes = attributed.some(showsLateness) || !!roster?.students.some(hasTimeOrStatus);
+  const needsTime = (each: TimedSubmission): boolean => isUntimed(each) && !vouched?.has(each.name);
   const teammates = attributed.flatMap(({ students, authors }) => students.filter((owner) => !authors.includes(owner)));
   return {
     grades: grades.map((grade) => {
@@ -168,7 +176,7 @@ export function attributeGrades(
     lacksNames: roster?.students.every(({ name }) => name === "") === true && attributed.some(isUnmatchedFullName),
     undecided: roster === undefined ? new Map<string, Caution>() : findUndecidedMatches(attributed, roster),
     doubles: findSeveralSubmissions(countedFor, studentOf),
-    untimed: late.dueMs === undefined || (late.percentADay > 0 && !hasAnyTimes) ? [] : namesOf(isUntimed),
+    untimed: late.dueMs === undefined || (late.percentADay > 0 && !hasAnyTimes) ? [] : namesOf(needsTime),
     penalties: new Map(attributed.map(({ name, timing }) => [name, timing.lateness?.percent ?? 0])),
   };
 }

@@ -55,7 +55,8 @@ function combineTimes(
   // A reopened attempt is no new submission, so the time of the last one stands.
   const lastTime = status?.reopenedOn ? submissions.at(0)?.time : undefined;
   return {
-    extension: own.extension || exported.extension,
+    extension: own.extension,
+    ownDueMs: own.ownDueMs === undefined ? exported.ownDueMs : Math.max(own.ownDueMs, exported.ownDueMs ?? 0),
     submittedAtMs: own.submittedAtMs,
     writtenTime: own.writtenTime ?? exported.writtenTime,
     status,

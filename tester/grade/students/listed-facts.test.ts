@@ -16,7 +16,7 @@ test("a student keeps her row when the platform reveals her name", () => {
   expect(after).toMatchObject([{ key: before[0].key, roster: { name: "Ada Lovelace" } }]);
 });
 
-test("the roster's own extension comes first, and namesakes give a student nothing", () => {
+test("a student gets the platform's deadline beside her extension, but nothing from namesakes", () => {
   const roster = new Roster("name,login,extension\nAda Lovelace,ada,1\nGrace Hopper,grace,\nWei Zhang,,", { dueMs: 0 });
   const people = [
     ["Ada Lovelace", "ada"],
@@ -24,9 +24,9 @@ test("the roster's own extension comes first, and namesakes give a student nothi
     ["Wei Zhang", "wei1"],
     ["Wei Zhang", "wei2"],
   ].map(([name, login], i) => ({ user: String(i), name, id: "", login, dueMs: Date.parse(DUE) }));
-  expect(withListedFacts(roster, people).students).toMatchObject([
-    { canvasId: "0", extension: "1 days" },
-    { canvasId: "1", extension: DUE },
+  expect(withListedFacts(roster, people, { dueMs: 0 }).students).toMatchObject([
+    { canvasId: "0", extension: "1 days", ownDueMs: Date.parse(DUE) },
+    { canvasId: "1", extension: "", ownDueMs: Date.parse(DUE) },
     { canvasId: "", extension: "" },
   ]);
 });

@@ -8,10 +8,31 @@ import { Directory } from "./match/directory";
 import { isExact } from "./match/match";
 import { findSameStudent } from "./match/same-student";
 
-/**
- * An extension on the roster takes priority. A student who matches several people of the manifest gets nothing from it.
- */
-export function withListedFacts(roster: RosterFacts, people: readonly ListedPerson[] | undefined): RosterFacts {
+export interface ClassDeadlines {
+  /** The class's. */
+  dueMs?: number | undefined;
+  /** The one that the instructor has typed. */
+  typedDueMs?: number | undefined;
+  /** Whether the class's is the platform's, so that a student who has none there has none at all. */
+  isPlatforms?: boolean;
+}
+
+/** Returns the deadline that her extension counts from, unless that is the course's. Without any, she is on time. */
+function ownDeadlineOf(
+  person: ListedPerson,
+  { dueMs, typedDueMs = 0, isPlatforms }: ClassDeadlines,
+): number | undefined {
+  if (dueMs === undefined) return undefined;
+  if (person.dueMs !== undefined) return Math.max(person.dueMs, typedDueMs);
+  return person.isWaived || isPlatforms ? Math.max(person.submittedAtMs ?? 0, dueMs) : undefined;
+}
+
+/** A student who matches several people of the manifest gets nothing from it. */
+export function withListedFacts(
+  roster: RosterFacts,
+  people: readonly ListedPerson[] | undefined,
+  deadlines: ClassDeadlines = {},
+): RosterFacts {
   if (people === undefined) return roster;
   const directory = new Directory(roster.students);
   const matches = people.map((person) => {
@@ -23,9 +44,8 @@ export function withListedFacts(roster: RosterFacts, people: readonly ListedPers
     const all = claims.get(student) ?? [];
     const best = all.length > 1 ? all.filter(({ match }) => isExact(match)) : all;
     if (best.length !== 1) return student;
-    const { user = student.canvasId, dueMs } = best[0].person;
-    const extension = student.extension || (dueMs === undefined ? "" : new Date(dueMs).toISOString());
-    return { ...student, canvasId: user, extension };
+    const [{ person }] = best;
+    return { ...student, canvasId: person.user ?? student.canvasId, ownDueMs: ownDeadlineOf(person, deadlines) };
   };
   return { students: roster.students.map(withFacts), grouping: roster.grouping, isLegacy: roster.isLegacy };
 }

@@ -18,7 +18,7 @@ const UNKNOWN_LATENESS = {
     clause: "a late penalty, but no times",
     heading: "late work costs points, and nothing says who was late",
     advice:
-      'Enter the time of each late submission in the roster\'s column "submitted", and grade the class again. If nobody was late, add --late-penalty 0.',
+      'Enter the time of each late submission in the roster\'s column "submitted", and grade the class again. If all these files came on time, add --on-time. A clone has no time of its own: see docs/instructors/rosters.md.',
   },
   zone: {
     why: "Whether this submission is late depends on the course’s time zone, which the grader doesn’t know.",
@@ -46,7 +46,9 @@ export function withWaiver(withDoubts: Grade): Grade {
   const { doubts = [], ...grade } = withDoubts;
   const source = sourceIn(withDoubts);
   // Work with a time is charged for it, so only a total makes its zone irrelevant.
-  const isSettled = (source === "zone" ? hasSetTotal : hasWaiver)(grade) || sheetOf({ labs: grade.labs }).earned === 0;
+  const isExempt = (source === "zone" ? hasSetTotal : hasWaiver)(grade);
+  // In a class without times, a 0 may be that of a late push over punctual work.
+  const isSettled = isExempt || (source !== "no times" && sheetOf({ labs: grade.labs }).earned === 0);
   const late = source === undefined ? [] : [{ ...latenessDoubt(source), ...(isSettled && { isSettled }) }];
   const all = [...late, ...rowProblemsOf({ doubts })];
   return all.length === 0 ? grade : { ...grade, doubts: all };
@@ -61,7 +63,7 @@ export function unknownLatenessOf({ doubts = [] }: Grade): (typeof UNKNOWN_LATEN
   ];
 }
 
-function hasWaiver({ adjustments = [] }: Grade): boolean {
+export function hasWaiver({ adjustments = [] }: Grade): boolean {
   return adjustments.some(({ kind, points }) => kind === "total" || points === 0);
 }
 

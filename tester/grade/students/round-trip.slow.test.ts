@@ -211,7 +211,7 @@ describe("Moodle's status", () => {
       [{ ...first, "roster.csv": "email,extension\nann@example.edu,1\nbob@example.edu," }],
       [
         "exit 0: Ann A 1.5, Bob B 1.5",
-        "Ann A (ann@example.edu)  1.5  extension: 1 day; note: counts as on time, but the platform shows it as 1 day late",
+        "Ann A (ann@example.edu)  1.5  extension: until 2026-12-08 23:59; note: counts as on time, but the platform shows it as 1 day late",
       ],
     ],
   ])("%s", expectCase);

@@ -71,7 +71,7 @@ export const studentRowSchema = z.object({
   isWaiting: z.literal(true).optional(),
   /** Set if the platform says that the student has submitted, but the download lacks that work. */
   isMissing: z.literal(true).optional(),
-  /** The student's own extension when the class was last graded. */
+  /** The student's deadline in the last grading, unless it was the class's. It may also be a length, as in `3 days`. */
   extension: z.string().optional(),
   /** The columns in which the last export takes no grade, because the student is excused or the grade is locked. */
   closedColumns: texts.optional(),

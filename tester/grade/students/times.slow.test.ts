@@ -96,7 +96,7 @@ describe("the roster's time counts", () => {
     [
       "without a note if an extension covers both",
       [{ ...GRADESCOPE, "roster.csv": "login,submitted,extension\nann,2026-12-12 10:00,7" }],
-      ["exit 0: ann 1.5", "Ann A (ann)  1.5  extension: 7 days", "Bob B (bob)  none  no submission"],
+      ["exit 0: ann 1.5", "Ann A (ann)  1.5  extension: until 2026-12-14 23:59", "Bob B (bob)  none  no submission"],
     ],
     [
       "against the date in a file's name",
@@ -184,7 +184,7 @@ describe("an extension", () => {
     [
       "counts in the gradebook, whatever another column says",
       [bookWith("extension,Approved", "ann,,2,no")],
-      ["exit 0: ann 1.5", "ann  1.5  extension: 2 days", "bob  none  no submission"],
+      ["exit 0: ann 1.5", "ann  1.5  extension: until 2026-12-09 23:59", "bob  none  no submission"],
     ],
     [
       "is a due date that is later than a classmate's",

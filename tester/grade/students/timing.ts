@@ -3,7 +3,7 @@ import { counted } from "../../base/text/counted";
 import type { HandedIn } from "../intake/handed-in";
 import type { Grade } from "../result";
 import { formatIsoTime, inZone } from "../time/parse-date";
-import { deadlineWith, extendDeadline, latenessOf, type LateRule } from "../time/deadline";
+import { deadlineOf, latenessOf, type LateRule, type OwnDeadline } from "../time/deadline";
 import type { Enrolled } from "../roster/roster";
 import type { Ownership } from "./teams";
 import type { SubmissionStatus } from "../platforms/platform";
@@ -22,8 +22,8 @@ export interface Timing extends Times {
   problems: string[];
 }
 
-function daysLate({ submittedAtMs, extension }: Times, rule: LateRule): number | undefined {
-  return latenessOf({ submittedAtMs, extension }, rule)?.days;
+function daysLate(times: Times, rule: LateRule): number | undefined {
+  return latenessOf(times, rule)?.days;
 }
 
 export function daysInWords(days: number | undefined): string {
@@ -32,15 +32,16 @@ export function daysInWords(days: number | undefined): string {
 
 /** Returns the two times that the late days were counted from, so that a student can check them. */
 export function timesOf(timing: Timing, { dueMs, zone }: LateRule): Pick<Grade, "times"> {
-  const { submittedAtMs, extension } = timing;
+  const { submittedAtMs } = timing;
   if (submittedAtMs === undefined || dueMs === undefined) return {};
-  const due = formatIsoTime(deadlineWith(extension, dueMs, zone), zone);
+  const due = formatIsoTime(deadlineOf(timing, { dueMs, zone }), zone);
   return { times: { submitted: formatIsoTime(submittedAtMs, zone), due } };
 }
 
-export function longestExtension(team: readonly Times[], { dueMs = 0, zone }: Partial<LateRule>): string {
-  const endMs = ({ extension }: Times): number => extendDeadline(extension, dueMs, zone);
-  return [...team].sort((a, b) => endMs(b) - endMs(a)).at(0)?.extension ?? "";
+/** A team takes its members' latest deadline. */
+function latestDeadline(team: readonly OwnDeadline[], rule: Partial<LateRule>): OwnDeadline {
+  const { extension = "", ownDueMs } = team.toSorted((a, b) => deadlineOf(b, rule) - deadlineOf(a, rule)).at(0) ?? {};
+  return { extension, ownDueMs };
 }
 
 /**
@@ -53,13 +54,13 @@ export function longestExtension(team: readonly Times[], { dueMs = 0, zone }: Pa
  */
 export function resolveTiming(submission: Dated & Ownership, timed: readonly Enrolled[], rule: LateRule): Timing {
   const { submittedAtMs: platformMs, datesMs = [], authors, owners } = submission;
-  const extension = longestExtension(owners, rule);
-  const daysAt = (submittedAtMs: number): number | undefined => daysLate({ submittedAtMs, extension }, rule);
+  const deadline = latestDeadline(owners, rule);
+  const daysAt = (submittedAtMs: number): number | undefined => daysLate({ submittedAtMs, ...deadline }, rule);
   const rosterTimesMs = timed
     .flatMap(({ submittedAtMs }) => submittedAtMs ?? [])
     .filter((ms) => platformMs === undefined || daysAt(ms) !== daysAt(platformMs));
   const exportedMs = latestOf(timed.flatMap(({ exportedAtMs }) => exportedAtMs ?? []));
-  const times = { submittedAtMs: latestOf(rosterTimesMs) ?? platformMs ?? exportedMs, extension };
+  const times = { submittedAtMs: latestOf(rosterTimesMs) ?? platformMs ?? exportedMs, ...deadline };
   // A date in a file's name has no time zone. It can show that the work is late, but it isn't exact enough to compute a
   // penalty from.
   const isDatedLate = rule.percentADay > 0 && datesMs.some((ms) => daysAt(inZone(ms, rule.zone)) !== undefined);
@@ -104,11 +105,11 @@ function timesIn({ platform, isLate, submittedAtMs, datesMs = [] }: Dated, { due
 /** Compares the time that counts with the platform's flag, the download's time or date, and the gradebook's time. */
 function findTimeDispute(
   platform: Dated & { statuses: SubmissionStatus[]; exportedMs: number | undefined },
-  { submittedAtMs, extension }: Times,
+  { submittedAtMs, ...deadline }: Times,
   rule: LateRule,
 ): string | undefined {
   if (rule.dueMs === undefined) return undefined;
-  const daysAt = (ms: number | undefined): number | undefined => daysLate({ submittedAtMs: ms, extension }, rule);
+  const daysAt = (ms: number | undefined): number | undefined => daysLate({ submittedAtMs: ms, ...deadline }, rule);
   const { isLate, statuses, exportedMs = submittedAtMs } = platform;
   const downloadDays = timesIn(platform, rule).map(daysAt);
   const [countedDays, gradebookDays] = [submittedAtMs, exportedMs].map(daysAt);

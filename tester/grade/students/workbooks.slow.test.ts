@@ -48,25 +48,25 @@ const markingDigit = (mark: string) => (xml: string) =>
 const uncomputed = (xml: string) => xml.replace("</workbook>", '<calcPr fullCalcOnLoad="1"/>$&');
 
 const EXTENDED = { data: [HEADER, [...ROW, 2]] };
-const TWO_DAYS = "ann 1.5: extension: 2 days";
+const TWO_DAYS = "ann 1.5: extension: until 2026-12-09 23:59";
 
 test.each<[string, Sheet, string]>([
   ["this lab's name", { ...EXTENDED, name: "Lab 2" }, TWO_DAYS],
   ["another lab's name", { ...EXTENDED, name: "Lab 2B" }, TWO_DAYS],
   ["another lab's heading", { data: [["", "Lab 2A", "Lab 2B"], ...EXTENDED.data] }, TWO_DAYS],
-  ["a bold digit", { ...EXTENDED, edit: markingDigit("<b/>") }, "ann 1.5: extension: 21 days"],
+  ["a bold digit", { ...EXTENDED, edit: markingDigit("<b/>") }, "ann 1.5: extension: until 2026-12-28 23:59"],
   ["a struck extension", { ...EXTENDED, edit: striking("C2") }, TWO_DAYS],
   [
     "a unit in the format",
     { data: [HEADER, [...ROW, number(12, 'General" hours"')]] },
-    "ann 1.35: 1 day late; extension: 12 hours",
+    "ann 1.35: 1 day late; extension: until 2026-12-08 11:59",
   ],
   [
     "a unit in the title",
     { data: [["CS 425 extensions, in hours"], HEADER, [...ROW, 12]] },
-    "ann 1.5: extension: 12 days",
+    "ann 1.5: extension: until 2026-12-19 23:59",
   ],
-  ["a unit without a header", { data: [HEADER, [...ROW, 12, "hours"]] }, "ann 1.5: extension: 12 days"],
+  ["a unit without a header", { data: [HEADER, [...ROW, 12, "hours"]] }, "ann 1.5: extension: until 2026-12-19 23:59"],
   [
     "a zone in the title",
     { data: [["All times in JST"], HEADER, ["ann", "2026-12-08 03:00"]] },
@@ -80,7 +80,7 @@ test.each<[string, Sheet, string]>([
   [
     "a whole day in a zone",
     { data: [HEADER, ["ann", "2026-12-10 02:00", number(46_365, 'yyyy-mm-dd "EST"')]] },
-    "ann 1.5: extension: until 2026-12-09 23:59",
+    "ann 1.5: extension: until 2026-12-10 04:59",
   ],
   ["a fraction of the last second", { data: [HEADER, ["ann", number(46_363.999997, "yyyy-mm-dd hh:mm")]] }, "ann 1.5"],
   ["a time merged over the extension", { data: [HEADER, ROW], merged: [1, 1, 1, 2] }, "ann 1.2: 2 days late"],
@@ -151,7 +151,11 @@ test.each<ClassCase>([
   [
     "a header that names the lab part counts, whatever else it says",
     [{ ...ANN, "roster.csv": "login,submitted,extension (not 2A)\nann,2026-12-09 10:00,1" }],
-    ["exit 0: ann 1.35", "Ann A (ann)  1.35  1 day late; extension: 1 day", "Bob B (bob)  none  no submission"],
+    [
+      "exit 0: ann 1.35",
+      "Ann A (ann)  1.35  1 day late; extension: until 2026-12-08 23:59",
+      "Bob B (bob)  none  no submission",
+    ],
   ],
   [
     "a team for other work in this lab part counts",

@@ -52,22 +52,33 @@ export function extendDeadline(extension: string, dueMs: number, zone?: Zone): n
   return moment;
 }
 
-/** Returns a student's own deadline. An extension never makes it earlier. */
-export function deadlineWith(extension: string, dueMs: number, zone?: Zone): number {
+/** Returns the deadline after an extension, which never makes it earlier. */
+function deadlineWith(extension: string, dueMs: number, zone?: Zone): number {
   return Math.max(dueMs, extendDeadline(extension, dueMs, zone));
 }
 
-interface HandIn {
+/** What sets a student's deadline apart from the class's. */
+export interface OwnDeadline {
+  extension: string;
+  /** Her deadline on the platform. */
+  ownDueMs?: number | undefined;
+}
+
+/** Returns a student's deadline: the platform's for her, or else the class's, and then her extension. */
+export function deadlineOf({ extension, ownDueMs }: OwnDeadline, { dueMs = 0, zone }: Partial<LateRule>): number {
+  return deadlineWith(extension, ownDueMs ?? dueMs, zone);
+}
+
+interface HandIn extends OwnDeadline {
   /** The platform marked the submission as late. */
   isLate?: boolean;
   submittedAtMs?: number | undefined;
-  extension: string;
 }
 
 /** Returns undefined if the submission was on time. */
-export function latenessOf({ isLate, submittedAtMs, extension }: HandIn, rule: LateRule): Lateness | undefined {
+export function latenessOf({ isLate, submittedAtMs, ...own }: HandIn, rule: LateRule): Lateness | undefined {
   if (submittedAtMs === undefined || rule.dueMs === undefined) return isLate ? { percent: 0 } : undefined;
-  const deadline = deadlineWith(extension, rule.dueMs, rule.zone);
+  const deadline = deadlineOf(own, rule);
   const countedMs = submittedAtMs - (rule.graceMinutes ?? 0) * MINUTE_MS;
   // Start from a low estimate and count up in calendar days, because a day may have 23 or 25 hours.
   let days = Math.max(0, Math.floor((countedMs - deadline) / (24 * HOUR_MS)) - 1);

@@ -152,19 +152,24 @@ class CanvasService implements Service {
     return this.api.download(file);
   }
 
+  /** The late status follows with the page, whose name records it. */
+  async savePoints(user: string, points: number): Promise<void> {
+    await this.api.write("PUT", this.pathOf(user), [["submission[posted_grade]", String(points)]]);
+  }
+
   async save(user: string, mark: Mark): Promise<void> {
     const { points, page, comment } = mark;
     const path = this.pathOf(user);
     const { attempt } = this.submissions.get(user)!;
     const cell = this.cells.get(user)!;
     const pages = this.pagesOf(user);
-    const fields: [string, string][] = [["submission[posted_grade]", String(points ?? "")]];
+    const fields: [string, string][] = [["submission[posted_grade]", String(points)]];
     // Final points already include the course's late penalty, so stop Canvas from deducting its own.
     const waives = isPenalizedTwice(cell, mark);
     if (waives) fields.push(["submission[late_policy_status]", "none"]);
     // The newest comments may already have this page, because a request that timed out can arrive after its retry.
-    const spare = page ? pages.slice(pages.findLastIndex(({ name }) => name !== page.name) + 1) : pages;
-    if (page && (waives || spare.shift() === undefined)) {
+    const spare = pages.slice(pages.findLastIndex(({ name }) => name !== page.name) + 1);
+    if (waives || spare.shift() === undefined) {
       const name = waives ? withWaiver(page.name, cell.daysLate) : page.name;
       const id = await this.api.upload(`${path}/comments/files`, { name, content: page.read() });
       fields.push(["comment[text_comment]", comment], ["comment[file_ids][]", id]);
@@ -235,12 +240,14 @@ class CanvasService implements Service {
     return submissions.some((each) => each.submitted_at && each.group?.id === group!.id);
   }
 
-  /** A grader can waive her deadline with the status "None" or "Extended", or type her late days. */
-  private deadlineOf(submission: Submission): Pick<Cell, "dueMs" | "daysLate"> {
+  /** A grader can waive her deadline with the status "None", "Extended" or a custom one, or type her late days. */
+  private deadlineOf(submission: Submission): Pick<Cell, "dueMs" | "isWaived" | "daysLate"> {
     const { user_id: user, late_policy_status: status, seconds_late, cached_due_date } = submission;
     const dueMs = cached_due_date ?? undefined;
+    const waived = { dueMs: undefined, isWaived: true } as const;
+    if (status === "extended" || submission.custom_grade_status_id) return waived;
     if (status === "late") return { dueMs, daysLate: Math.ceil((seconds_late ?? 0) / DAY_S) };
-    if (status !== "none") return { dueMs: status === "extended" ? undefined : dueMs };
+    if (status !== "none") return { dueMs };
     // A new attempt ends a status. Pages without a maximum in their name don't record a waiver.
     const pages = [...(this.gradedGroupOf(user)?.members ?? []), user].flatMap((each) =>
       this.pagesOf(each).filter(({ attempt }) => attempt === this.submissions.get(each)!.attempt),
@@ -248,7 +255,7 @@ class CanvasService implements Service {
     const ours = pages.findLast(
       ({ name, waiver }) => waiver ?? (this.settings.deductsForLateness && parsePageName(name)!.maximum === undefined),
     );
-    return { dueMs: ours && dueMs, daysLate: ours?.waiver?.daysLate };
+    return ours ? { dueMs, daysLate: ours.waiver?.daysLate } : waived;
   }
 
   private async whyClosed(own: Submission): Promise<string | undefined> {

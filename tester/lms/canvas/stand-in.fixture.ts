@@ -42,6 +42,7 @@ export interface Student {
   grader?: number;
   isExcused?: boolean;
   lateStatus?: string | undefined;
+  customStatus?: number;
   /** What a grader has typed beside the status "late". */
   secondsLate?: number | undefined;
   comments: { id: number; author: number; text: string; attempt?: number | undefined; files: StoredFile[] }[];
@@ -158,7 +159,11 @@ export class CanvasStandIn {
   }
 
   private isLate(student: Student): boolean {
-    return !student.isExcused && (student.lateStatus ? student.lateStatus === "late" : this.lateMsOf(student) > 0);
+    return (
+      !student.isExcused &&
+      !student.customStatus &&
+      (student.lateStatus ? student.lateStatus === "late" : this.lateMsOf(student) > 0)
+    );
   }
 
   private deductionOf(student: Student): number {
@@ -331,6 +336,7 @@ export class CanvasStandIn {
       posted_at: student.postedAt ?? null,
       late: this.isLate(student),
       seconds_late: this.lateMsOf(student) / 1_000,
+      custom_grade_status_id: student.customStatus ?? null,
       late_policy_status: student.lateStatus ?? null,
       ...(includes.includes("submission_comments") && { submission_comments: comments }),
       ...(includes.includes("submission_history") && {

@@ -34,6 +34,7 @@ export const submissionSchema = attemptSchema.extend({
   excused: flag,
   late: flag,
   late_policy_status: z.string().nullish(),
+  custom_grade_status_id: idSchema.nullish(),
   seconds_late: z.number().nullish(),
   submission_comments: z.array(commentSchema).default([]),
   submission_history: z.array(attemptSchema).default([]),

@@ -37,6 +37,7 @@ export class MoodleApi {
     private readonly connection: Connection,
   ) {}
 
+  /** Tries until it has an answer, so the call must be safe to repeat. */
   read<T>(name: string, args: Arguments, schema: z.ZodType<T>): Promise<T> {
     return this.connection.retry(async () => this.connection.parse(await this.call(name, args), schema));
   }

@@ -47,6 +47,11 @@ export function isUnreleased({ markingworkflow }: Settings, { lastattempt }: Sta
   return markingworkflow === 1 && lastattempt?.gradingstatus !== RELEASED;
 }
 
+/** Whether her state in the marking workflow is one in which Moodle may keep her grade. */
+export function isFrozen({ markingworkflow }: Settings, { lastattempt }: Status): boolean {
+  return markingworkflow === 1 && ["readyforrelease", RELEASED].includes(lastattempt?.gradingstatus ?? "");
+}
+
 export function gradeOf(settings: Settings, reading: GradeReading): CellGrade {
   const { status, item = {}, dueMs = Infinity } = reading;
   const attempts = parseAttempts(status, settings.teamsubmission === 1);
@@ -59,9 +64,11 @@ export function gradeOf(settings: Settings, reading: GradeReading): CellGrade {
   const pages = attempts.flatMap(({ feedbackFiles }) => feedbackFiles.map(({ name }) => name));
   return {
     points,
+    formerPoints: last.feedbackFiles.some(({ name }) => parsePageName(name)) ? undefined : lastPointsIn(attempts),
     counted,
     pages: pages.filter((name) => parsePageName(name)).slice(-1),
     isLocked,
+    takesOneWrite: reopensAttempts(settings) && !isFrozen(settings, status),
     closed: unseen?.hasPoints
       ? "Moodle doesn't show the grade that it would replace"
       : whyAttemptIsLost(settings, last),
@@ -77,6 +84,10 @@ function showsPenalty({ feedback }: Status): boolean {
   return feedback?.gradefordisplay?.includes("penalty-indicator") === true;
 }
 
+function lastPointsIn(attempts: readonly MoodleAttempt[]): number | undefined {
+  return attempts.findLast(({ points }) => points !== undefined)?.points;
+}
+
 function enteredPoints(
   settings: Settings,
   { item, saved }: GradeReading,
@@ -84,7 +95,7 @@ function enteredPoints(
 ): number | undefined {
   // An earlier attempt's grade counts as long as the gradebook has it, or would have it.
   const isCounted = typeof item?.graderaw === "number" || isBlind(settings);
-  const earlier = isCounted ? attempts.findLast(({ points }) => points !== undefined)?.points : undefined;
+  const earlier = isCounted ? lastPointsIn(attempts) : undefined;
   return attempts.at(-1)!.points ?? saved?.grade ?? earlier;
 }
 

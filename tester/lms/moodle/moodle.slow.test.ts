@@ -20,7 +20,7 @@ async function downloaded(scene: string): Promise<{ url: string; out: string }> 
 describe("an assignment for single students", () => {
   const POINTS = { ada: 100, jose: 27.5, ming: 90, sean: 100, olga: 105, dana: 0, rita: 27 };
   let out: string;
-  beforeAll(async () => ({ out } = await downloaded("plain: first")));
+  beforeEach(async () => ({ out } = await downloaded("plain: first")));
 
   test("the download has the files, the times, and each student's deadline", () => {
     const { students, submissions, maximum } = classIn(out);
@@ -67,12 +67,12 @@ describe("an assignment for single students", () => {
 
   test("a regrade leaves alone a resubmission, a grade changed by hand and an overridden one", async () => {
     const regraded = resultsOf(out, { ...POINTS, ada: 95, jose: 30, ming: 80, rita: 30 });
-    const { plan } = await upload(moodle.play("plain: changed"), regraded);
+    const { plan } = await upload(moodle.play("plain: changed"), regraded, { replace: ["ada"] });
     expect(moodle.saves.map((form) => form.get("grade"))).toEqual(["95"]);
     expect(inWords(plan)).toMatchObject({
       rita: "has submitted since the download, and keeps 27",
-      jose: "has 50, entered by hand; raftlab gives 30",
-      ming: "has 70, entered by hand; raftlab gives 80",
+      jose: "needs consent: person",
+      ming: "doesn't get 80: the gradebook has locked or overridden the grade at 70",
     });
   });
 });

@@ -4,16 +4,18 @@
  * her current entry in the gradebook, and a `Mark` is the points and page that she should get.
  */
 import * as z from "zod";
-import { idSchema, Refusal } from "../connection";
+import { idSchema, Refusal, type Attachment } from "../connection";
 import { mapInParallel } from "../in-parallel";
 import { parsePageName } from "../page-name";
 import type { Assignment, Cell, Mark, OnProgress, RemoteFile, Service, WebPlatform } from "../service";
-import { MoodleApi, MoodleError } from "./api";
+import { MoodleApi, MoodleError, type Arguments } from "./api";
 import { parseAttempts, statusSchema, workOf, type Status } from "./attempts";
-import { gradebookSchema, gradeOf, gradesSchema, isUnreleased, RELEASED } from "./grades";
+import { gradebookSchema, gradeOf, gradesSchema, isFrozen, isUnreleased, RELEASED } from "./grades";
 import type { GradeReading, SavedGrade } from "./grades";
 import { describeAssignment, isBlind, plainName, readSettings, type Settings } from "./settings";
 import { Teams } from "./teams";
+
+const GRADING_FORM = "mod_assign_submit_grading_form";
 
 const userSchema = z.object({
   id: idSchema,
@@ -90,53 +92,71 @@ class MoodleService implements Service {
     return this.api.download(file);
   }
 
-  /** Moodle replaces all feedback, so the comment and the files of other graders go back with ours. */
-  async save(user: string, mark: Mark): Promise<void> {
+  /**
+   * Since 5.2.4, Moodle silently keeps a grade that is released or ready for release. A correction then goes the way
+   * that a teacher's would: back to "In review", and on to its old state together with the new points.
+   */
+  async savePoints(user: string, points: number): Promise<void> {
+    if (this.settings.markingworkflow === 0 && !isBlind(this.settings)) return this.saveFeedback(user, points, []);
+    const form = this.formOf(user, points);
+    const mayBeKept = isFrozen(this.settings, this.statuses.get(user)!);
+    await this.api.write(GRADING_FORM, form);
+    if (!mayBeKept || (await this.readCell(user)).points === points) return;
+    try {
+      await this.api.write(GRADING_FORM, this.formOf(user, points, { workflowstate: "inreview" }));
+    } finally {
+      await this.api.read(GRADING_FORM, form, z.unknown());
+    }
+  }
+
+  save(user: string, { points, page }: Mark): Promise<void> {
+    return this.saveFeedback(user, points, [{ folder: "/", name: page.name, content: page.read() }]);
+  }
+
+  /** Moodle replaces all feedback, so the comment and the files of other graders go back too. An old page doesn't. */
+  private async saveFeedback(
+    user: string,
+    points: number,
+    pages: readonly (Attachment & { folder: string })[],
+  ): Promise<void> {
     const status = this.statuses.get(user)!;
     const { number, feedbackFiles, comment } = parseAttempts(status, this.isTeam).at(-1)!;
-    const { points, page, keepsFeedback } = mark;
-    if (keepsFeedback) return this.submitForm(user, number, points, {});
-    const files = page ? [{ folder: "/", name: page.name, content: Buffer.from(page.read()) as Uint8Array }] : [];
+    const files = [...pages];
     for (const file of feedbackFiles)
       if (!parsePageName(file.name)) files.push({ ...file, content: await this.api.download(file) });
     const area = await this.api.upload(files);
     if (isUnreleased(this.settings, status))
-      return this.submitForm(user, number, points, { [`files_${user}_filemanager`]: String(area) });
+      return this.api.write(GRADING_FORM, this.formOf(user, points, { [`files_${user}_filemanager`]: String(area) }));
     await this.api.write("mod_assign_save_grade", {
       assignmentid: this.settings.id,
       userid: user,
-      grade: points ?? -1,
+      grade: points,
       attemptnumber: number,
       addattempt: 0,
       workflowstate: this.settings.markingworkflow === 1 ? RELEASED : "",
       applytoall: 0,
       "plugindata[files_filemanager]": area,
       "plugindata[assignfeedbackcomments_editor][text]": comment?.text ?? "",
-      "plugindata[assignfeedbackcomments_editor][format]": comment?.format ?? 1,
+      "plugindata[assignfeedbackcomments_editor][format]": comment?.text ? comment.format : 1,
     });
   }
 
   /**
-   * Saves through the grading form, which keeps the feedback that it isn't given. Nothing is released: a grade that
-   * nobody has begun to mark becomes "Marking completed".
+   * Fills in the grading form, which keeps the feedback that it isn't given. Nothing is released: a grade that nobody
+   * has begun to mark becomes "Marking completed".
    */
-  private submitForm(
-    user: string,
-    attempt: number,
-    points: number | undefined,
-    fields: Record<string, string>,
-  ): Promise<void> {
-    const { gradingstatus = "notmarked" } = this.statuses.get(user)!.lastattempt ?? {};
+  private formOf(user: string, points: number, fields: Record<string, string> = {}): Arguments {
+    const status = this.statuses.get(user)!;
+    const { gradingstatus = "notmarked" } = status.lastattempt ?? {};
     const form = new URLSearchParams({
-      grade: String(points ?? ""),
-      attemptnumber: String(attempt),
+      grade: String(points),
+      attemptnumber: String(parseAttempts(status, this.isTeam).at(-1)!.number),
       addattempt: "0",
       applytoall: "0",
       workflowstate: gradingstatus === "notmarked" ? "readyforreview" : gradingstatus,
       ...fields,
     });
-    const args = { assignmentid: this.settings.id, userid: user, jsonformdata: JSON.stringify(form.toString()) };
-    return this.api.write("mod_assign_submit_grading_form", args);
+    return { assignmentid: this.settings.id, userid: user, jsonformdata: JSON.stringify(form.toString()) };
   }
 
   private async read(userid: string): Promise<Reading> {

@@ -1,5 +1,4 @@
 /** Moodle's settings that change how a grade arrives, on its stand-in. */
-import { planLines } from "../plan-text";
 import { classIn, download, inWords, pageFor, resultsOf, scratchFolders, upload } from "../session.fixture";
 import { plainName } from "./settings";
 import { MoodleStandIn, type Student } from "./stand-in.fixture";
@@ -48,6 +47,16 @@ test("Moodle's own penalty counts if the course has none, and goes when it is tu
   expect(cells()).toEqual([20, 16]);
 });
 
+test("a late resubmission doesn't bring Moodle's penalty on a punctual grade unasked", async () => {
+  await begin({ gradepenalty: 1 });
+  await send({}, false);
+  moodle.submit(mira, { "raft.ts": "more" }, 2);
+  await download(moodle.url, out);
+  await send({ otto: 17 }, false);
+  const { plan } = await upload(moodle.url, resultsOf(out, { mira: 20, otto: 17 }, false, "again"));
+  expect([inWords(plan).mira, cells()]).toEqual(["needs consent: penalty", [20, 13]]);
+});
+
 describe("with a marking workflow", () => {
   test("grades and pages go up unseen, and a released one stays released", async () => {
     await begin({ markingworkflow: 1 });
@@ -60,18 +69,49 @@ describe("with a marking workflow", () => {
     ]);
     mira.state = otto.state = "released";
     expect((await send({ otto: 18 })).cautions).toEqual(["Students see these grades at once."]);
-    expect([cells(), mira.saves, filesOf(otto)]).toEqual([[20, 18], 1, [pageFor("otto", 18)]]);
+    expect([cells(), mira.saves, filesOf(otto)]).toEqual([[20, 18], 2, [pageFor("otto", 18)]]);
+  });
+
+  test.each([
+    ["released", true],
+    ["readyforrelease", true],
+    ["released", false],
+  ])(
+    "a correction of a grade that is %s arrives in that state; Moodle freezes it: %s",
+    async (state, freezesGrades) => {
+      moodle.freezesGrades = freezesGrades;
+      await begin({ markingworkflow: 1 });
+      await send();
+      otto.state = state;
+      expect(inWords((await send({ otto: 18 })).outcomes)).toEqual({ otto: "same" });
+      expect([otto.grade, otto.state, filesOf(otto)]).toEqual([18, state, [pageFor("otto", 18)]]);
+    },
+  );
+
+  test("a grade that Moodle doesn't take keeps its page and its state", async () => {
+    await begin({ markingworkflow: 1 });
+    await send();
+    otto.state = "released";
+    moodle.server.interfere = (_, handle) => handle().finally(() => (otto.grade = 16));
+    expect(inWords((await send({ otto: 18 })).outcomes).otto).toContain("18 was saved, but the platform shows 16");
+    expect([otto.state, filesOf(otto)]).toEqual(["released", [pageFor("otto", 16)]]);
+  });
+
+  test("new points wait with their page if a grader has saved since the old one", async () => {
+    await begin({ markingworkflow: 1 });
+    await send();
+    otto.saves++;
+    expect(inWords((await send({ otto: 18 })).plan).otto).toContain("the old page can't be replaced until you release");
+    expect([otto.grade, filesOf(otto)]).toEqual([16, [pageFor("otto", 16)]]);
   });
 
   test("a grader's unreleased work stays, so her student's page comes after the release", async () => {
     await begin({ markingworkflow: 1 });
     Object.assign(mira, { comment: "See me", feedback: { "notes.txt": "notes" }, state: "inmarking", saves: 1 });
     Object.assign(otto, { grade: 12, saves: 1 });
-    expect(planLines((await send()).plan).slice(-3)).toEqual([
-      "  otto (otto) has 12, entered by hand; raftlab gives 16.",
-      "A grade entered by hand stays. To replace it, clear it and upload again.",
-      "1 page waits until you release the grades. Then upload again.",
-    ]);
+    const { plan, lines } = await send();
+    expect(inWords(plan).otto).toBe("needs consent: person");
+    expect(lines).toContain("1 page waits until you release the grades. Then upload again.");
     expect([mira.grade, mira.state, filesOf(mira)]).toEqual([20, "inmarking", ["notes"]]);
     mira.state = "released";
     await send();
@@ -95,7 +135,7 @@ test("a grade that Moodle has rescaled isn't a grade by hand", async () => {
   Object.assign(moodle.settings, { grade: 30 });
   [mira.grade, otto.grade] = [30, 25];
   await download(moodle.url, out);
-  await send({ mira: 27, otto: 27 });
+  await upload(moodle.url, resultsOf(out, { mira: 27, otto: 27 }), { agrees: true });
   expect(cells()).toEqual([27, 25]);
 });
 
@@ -117,6 +157,13 @@ describe("after new teams", () => {
     const { cells: read } = await download(moodle.url, out);
     expect(folders()).toEqual([undefined, "group-2", undefined]);
     expect(read.map(({ isOutsider }) => isOutsider)).toEqual([true, false, true]);
+  });
+
+  test("a student who clicked Submit for another group isn't listed as missing", async () => {
+    await begin({ teamsubmission: 1, submissiondrafts: 1 });
+    mira.group = 3;
+    const { cells: read } = await download(moodle.url, newFolder());
+    expect(read[0]).toMatchObject({ work: undefined, isOutsider: true });
   });
 
   test("a later download keeps the teams where Moodle's times prove nothing", async () => {

@@ -4,7 +4,7 @@
  */
 import { serve, type Answer, type Asked, type Server } from "../server.fixture";
 
-const DUE_S = Date.parse("2026-12-08T04:59:00Z") / 1_000;
+export const DUE_S = Date.parse("2026-12-08T04:59:00Z") / 1_000;
 const TEACHER = 3;
 
 type Files = Record<string, string>;
@@ -22,6 +22,7 @@ export interface Student {
   own?: HandIn;
   grade?: number | undefined;
   override?: number;
+  extensionS?: number;
   /** Moodle works it out when a grade is saved. */
   deducted?: number;
   comment: string;
@@ -41,9 +42,12 @@ export class MoodleStandIn {
     revealidentities: 0,
     markingworkflow: 0,
     gradepenalty: 0,
+    duedate: DUE_S,
   };
+  /** Whether it keeps a grade that is released or ready for release, as Moodle does since 5.2.4. */
+  freezesGrades = true;
   server!: Server;
-  private readonly teamWork = new Map<number, HandIn>();
+  readonly teamWork = new Map<number, HandIn>();
   private readonly drafts: Files[] = [{}];
 
   get url(): string {
@@ -76,7 +80,7 @@ export class MoodleStandIn {
     const { blindmarking, revealidentities } = this.settings;
     if (student.grade === undefined || this.isUnreleased(student) || blindmarking > revealidentities)
       return student.override;
-    return student.override ?? student.grade - (student.deducted ?? 0);
+    return student.override ?? Math.max(0, student.grade - (student.deducted ?? 0));
   }
 
   private workOf(student: Student): HandIn | undefined {
@@ -99,7 +103,7 @@ export class MoodleStandIn {
   private call(args: URLSearchParams): unknown {
     const student = this.students.find(({ id }) => id === Number(args.get("userid")))!;
     const configs = [{ plugin: "file", subtype: "assignfeedback" }];
-    const fixed = { id: 1, course: 1, duedate: DUE_S, attemptreopenmethod: "manual", maxattempts: 1, configs };
+    const fixed = { id: 1, course: 1, attemptreopenmethod: "manual", maxattempts: 1, configs };
     const form = new URLSearchParams(JSON.parse(args.get("jsonformdata") ?? '""') as string);
     const answers: Record<string, () => unknown> = {
       core_course_get_course_module: () => ({ cm: { course: 1, instance: 1 } }),
@@ -111,7 +115,7 @@ export class MoodleStandIn {
       mod_assign_get_assignments: () => ({ courses: [{ assignments: [{ ...fixed, ...this.settings }] }] }),
       mod_assign_list_participants: () =>
         this.students.map(({ id, login, group }) => ({ id, fullname: login, username: login, groupid: group })),
-      mod_assign_get_participant: () => ({ duedate: DUE_S }),
+      mod_assign_get_participant: () => ({ duedate: this.settings.duedate }),
       mod_assign_get_submission_status: () => this.statusOf(student),
       mod_assign_get_submissions: () => {
         const shown = [...this.teamWork].filter(([id]) => this.students.some(({ group }) => group === id));
@@ -134,10 +138,12 @@ export class MoodleStandIn {
 
   private save(student: Student, fields: URLSearchParams, draft: string | null): void {
     const grade = parseFloat(fields.get("grade")!);
-    if (student.override === undefined) student.grade = grade >= 0 ? grade : undefined;
+    const isFrozen = this.freezesGrades && ["readyforrelease", "released"].includes(student.state);
+    if (student.override === undefined && !isFrozen) student.grade = grade >= 0 ? grade : undefined;
     if (draft !== null) student.feedback = this.drafts[Number(draft)];
     student.state = fields.get("workflowstate") || "notmarked";
-    student.deducted = this.settings.gradepenalty && this.workOf(student)!.timeS > DUE_S ? 4 : 0;
+    const dueS = Math.max(this.settings.duedate, student.extensionS ?? 0);
+    student.deducted = this.settings.gradepenalty && (this.workOf(student)?.timeS ?? 0) > dueS ? 4 : 0;
     student.saves++;
   }
 
@@ -154,7 +160,13 @@ export class MoodleStandIn {
     const hasFeedback = (files.length > 0 || comment !== "") && !this.isUnreleased(student);
     const submissions = { submission: own && handInJson(own), teamsubmission: team && handInJson(team) };
     return {
-      lastattempt: { ...submissions, submissiongroup: group, graded: grade !== undefined, gradingstatus: state },
+      lastattempt: {
+        ...submissions,
+        submissiongroup: group,
+        extensionduedate: student.extensionS,
+        graded: grade !== undefined,
+        gradingstatus: state,
+      },
       ...((hasFeedback || this.countedOf(student) !== undefined) && {
         feedback: { grade: gradeJson(student), gradefordisplay, plugins },
       }),

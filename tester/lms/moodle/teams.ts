@@ -44,9 +44,11 @@ export class Teams {
     const status = this.statuses.get(user)!;
     const { submission: own, submissiongroup: group = 0 } = status.lastattempt ?? {};
     const present = { group, attempts: parseAttempts(status, true) };
-    // A click on "Submit" stamps only the member who clicked, so the times prove nothing.
-    if (this.settings.submissiondrafts === 1 || tookPart(status)) return present;
     const hasSubmitted = own?.status === "submitted";
+    // A click on "Submit" stamps only the member who clicked, so the times prove nothing.
+    if (this.settings.submissiondrafts === 1)
+      return hasSubmitted && !present.attempts.some(isMade) ? undefined : present;
+    if (tookPart(status)) return present;
     const former = hasSubmitted ? (await this.listSubmissions()).filter((each) => tookPart(status, each)) : [];
     if (former.length === 1) {
       const attempts = parseAttempts({ lastattempt: { teamsubmission: former[0] }, previousattempts: [] }, true);

@@ -11,7 +11,7 @@ import { printer } from "./printer";
 
 type RawGradeOptions = ChoiceTexts &
   ResourceOptions &
-  Pick<GradeOptions, "out" | "salt" | "only" | "force" | "failed" | "compare" | "queue"> & {
+  Pick<GradeOptions, "out" | "salt" | "only" | "force" | "failed" | "compare" | "queue" | "onTime"> & {
     forget?: string[];
     verify?: string;
   };

@@ -10,6 +10,7 @@ import {
   type TestGrade,
 } from "../../result";
 import { scoreOf } from "../../sheet";
+import { hasWaiver } from "../../students/missing-time";
 
 export function upgradeFields(file: GradesFile): GradesFile {
   const { grades, absent } = file;
@@ -33,8 +34,13 @@ function upgradeGrade(grade: Grade): Grade {
     ...grade,
     labs: labs.map(upgradeLab),
     ...(preview && { preview: preview.map(upgradeLab) }),
-    ...(doubts && { doubts: doubts.map(upgradeDoubt) }),
+    ...(doubts && { doubts: doubts.filter((each) => !isReleasedZero(each, grade)).map(upgradeDoubt) }),
   };
+}
+
+/** Version 0.13 gave a 0 even in a class without times. Without that doubt, an adjustment doesn't withhold it again. */
+function isReleasedZero({ source, isSettled }: Doubt, grade: Grade): boolean {
+  return source === "no times" && isSettled === true && !hasWaiver(grade);
 }
 
 /**

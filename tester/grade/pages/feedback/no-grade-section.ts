@@ -48,6 +48,7 @@ const OPEN_CAUSES: Readonly<Record<OpenKind, Cause>> = {
     why: "The grader can’t tell for sure which upload is yours.",
     next: "The instructor will match the uploads with their authors, and then grade yours.",
   },
+  "lab parts": { why: "It is unclear which lab parts this assignment is for.", next: GRADES_AGAIN },
 };
 
 /** For a grade that doesn't say in which way its submission is open. */

@@ -22,6 +22,8 @@ const factsSchema = z.object({
   team: z.string(),
   /** Her own deadline. Absent if she has none. */
   due: time.optional(),
+  /** Set if a grader has waived her deadline. */
+  isWaived: z.literal(true).optional(),
   /** The late days that a grader has typed on the platform. */
   daysLate: z.number().optional(),
   /** Set if the platform's own late penalty applies to her. */
@@ -70,6 +72,8 @@ const classFileSchema = z.object({
   due: time.optional(),
   students: z.array(studentSchema),
   submissions: z.array(submissionSchema),
+  /** The submissions that the platform no longer has. Their files are among the earlier attempts. */
+  removed: z.array(submissionSchema.required({ earlier: true })).optional(),
 });
 
 export type Facts = z.infer<typeof factsSchema>;
@@ -98,12 +102,19 @@ export function deadlineAt(time: string | number): number {
   return new Date(time).setUTCSeconds(59, 0);
 }
 
+/** Returns the name by which `--match` discards an attempt. @param index from 0, oldest first */
+export function attemptName(folder: string, index: number): string {
+  return `${folder}@${index + 1}`;
+}
+
+const versionSchema = z.object({ folder: z.string(), version: z.string() });
+
 /** The part of the file that a graded folder saves. One of version 0.12 has only each student's user and version. */
 export const originSchema = z.object({
   url: z.string(),
   maximum: z.number(),
   students: z.array(studentSchema.omit({ name: true, id: true, login: true, section: true }).partial({ team: true })),
-  submissions: z.array(submissionSchema.pick({ folder: true, version: true })).default([]),
+  submissions: z.array(versionSchema.extend({ earlier: z.array(versionSchema).optional() })).default([]),
 });
 
 export type Origin = z.infer<typeof originSchema>;

@@ -9,6 +9,7 @@ import { isDocument } from "../../../submission/file-name";
 import { VERSION_SUFFIX } from "../canvas/names";
 import type { Assignment, ListedSubmission, Manifest, Platform } from "../platform";
 import {
+  attemptName,
   CLASS_FILE,
   CLASS_FILE_BYTES_MAX,
   deadlineAt,
@@ -40,16 +41,27 @@ function readClassFile(text: string, file: string, last?: Assignment): Manifest 
   const submissions = new Map(
     contents.submissions.flatMap((each) => listAttempts(each, authors.get(each.folder) ?? [], dirname(file))),
   );
-  // An extension never makes a deadline earlier, so the class's deadline is the earliest of the students'.
-  const deadlines = students.flatMap(({ due }) => (due === undefined ? [] : deadlineAt(due)));
-  const dueMs = deadlines.length === 0 ? undefined : Math.min(...deadlines);
-  const people = students.map(({ user, name, id, login, section, team, due, folder = "" }) => {
-    // A student without a deadline is on time.
-    const ownMs = due === undefined ? (submissions.get(folder)?.submittedAtMs ?? 0) : deadlineAt(due);
-    const extension = dueMs !== undefined && ownMs > dueMs ? ownMs : undefined;
-    return { user, name, id, login, section, team: folder && team, folder, dueMs: extension };
+  const people = students.map(({ user, name, id, login, section, team, due, isWaived, folder = "" }) => {
+    const times = {
+      dueMs: due === undefined ? undefined : deadlineAt(due),
+      isWaived,
+      submittedAtMs: submissions.get(folder)?.submittedAtMs,
+    };
+    return { user, name, id, login, section, team: folder && team, folder, ...times };
   });
-  return { submissions, people, assignment: { ...originSchema.parse(contents), title, dueMs } };
+  const deadlines =
+    contents.due === undefined
+      ? { commonestDueMs: commonest(people.flatMap(({ dueMs }) => dueMs ?? [])) }
+      : { dueMs: deadlineAt(contents.due) };
+  return { submissions, people, assignment: { ...originSchema.parse(contents), title, ...deadlines } };
+}
+
+/** Of equally common times, it returns the earliest. */
+function commonest(timesMs: readonly number[]): number | undefined {
+  const groups = Map.groupBy(timesMs, (ms) => ms)
+    .values()
+    .toArray();
+  return groups.sort((a, b) => b.length - a.length || a[0] - b[0]).at(0)?.[0];
 }
 
 /** Returns a submission's attempts by their folders, without the earlier ones that the instructor has removed. */
@@ -69,7 +81,7 @@ function listAttempts(
     const changedAtMs = new Map(Object.entries(changed).map(([path, time]) => [path, Date.parse(time)]));
     const times = typedMs === undefined ? { submittedAtMs: ownMs, changedAtMs } : { submittedAtMs: typedMs };
     // The attempts without a time are the oldest.
-    const listed = { owner, alias: `${owner}@${i + 1}`, submitters, order: ownMs ?? i - attempts.length, ...times };
+    const listed = { owner, alias: attemptName(owner, i), submitters, order: ownMs ?? i - attempts.length, ...times };
     return [[folder, folder === owner ? { ...listed, problem } : listed]];
   });
 }

@@ -101,7 +101,8 @@ export class LabNames {
     return lookUpColumnName(this.withoutLabs(name))?.meaning;
   }
 
-  private namedBy({ name }: Pick<Column, "name">): string[] {
+  /** Returns each lab, lab part or other assignment that a name mentions, as in `2a`, `2` or `hw3`. */
+  namedBy({ name }: Pick<Column, "name">): string[] {
     return (expandLabSeries(name).match(this.pattern) ?? []).map((text) => keyOf(text).replace(/^lab/, ""));
   }
 

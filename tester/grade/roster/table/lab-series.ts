@@ -5,14 +5,21 @@
  * part.
  */
 const SERIES =
-  /(?<![\p{L}\d])(?:lab[ _-]?)?(\d)([a-f]+(?:\s*(?:-|–|\.\.|to|[/+&,]|and)\s*(?:\1)?[a-f](?![\p{L}\d]))*)(?![\p{L}\d])/giu;
+  /(?<![\p{L}\d])(?:lab[ _-]?)?(\d)([a-f]+(?:\s*(?:[-–—]|\.\.|to|through|thru|[/+&,]|and)\s*(?:\1)?[a-f](?![\p{L}\d]))*)(?![\p{L}\d])/giu;
 
 function lettersIn(series: string): string[] {
   const plain = series.toLowerCase().replace(/and|[\s\d]/g, "");
-  const letters = plain.replace(/([a-f])(?:-|–|\.\.|to)([a-f])/g, (_range, from: string, to: string) =>
+  const letters = plain.replace(/([a-f])(?:[-–—]|\.\.|to|through|thru)([a-f])/g, (_range, from: string, to: string) =>
     [..."abcdef"].filter((letter) => letter === from || (letter > from && letter <= to)).join(""),
   );
   return letters.match(/[a-f]/g) ?? [];
+}
+
+/** Replaces each range, such as `2A-2C`, with its first part. A list, such as `2A and 2C`, stays. */
+export function collapseRanges(header: string): string {
+  return header.replace(SERIES, (whole, number: string, series: string) =>
+    /^[a-f]\s*(?:[-–—]|\.\.|to|through|thru)\s*\d?[a-f]$/i.test(series) ? `Lab ${number}${series[0]}` : whole,
+  );
 }
 
 export function expandLabSeries(header: string): string {

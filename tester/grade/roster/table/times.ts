@@ -41,6 +41,8 @@ const LOOKS_SUBMITTED = [
 export interface Times {
   /** `3 days`, `48 hours`, a time with its UTC offset, or "" for no extension. */
   extension: string;
+  /** Her deadline on the platform. It replaces the class's, and her extension counts from it. */
+  ownDueMs?: number | undefined;
   submittedAtMs?: number | undefined;
   /** That time with its offset, if the offset is written and isn't the class's. */
   writtenTime?: string | undefined;

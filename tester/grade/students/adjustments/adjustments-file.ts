@@ -17,7 +17,7 @@ import { describeAdjustment, type Adjustment } from "../../../score/corrections"
 import { listUnder } from "../../listener";
 import { studentKey } from "../../student";
 import { sheetOf } from "../../sheet";
-import { givenFor } from "./totals";
+import { givenFor, hasLapsed } from "./totals";
 import { rowAboveHeaderError } from "../../roster/table/layout";
 
 export const ADJUSTMENTS_FILES = ["adjustments.csv", "adjustments.xlsx"];
@@ -372,9 +372,10 @@ export function areSameAdjustments(one: readonly Adjustment[] = [], other: reado
   return one.length === other.length && one.every((each, i) => isSameAdjustment(each, other[i]));
 }
 
-/** Returns a grade's adjustments, and then those of single members. */
+/** Returns a grade's adjustments, then those of single members, and then the lapsed ones. */
 export function adjustmentsIn(grade: Grade): Adjustment[] {
-  return [...(grade.adjustments ?? []), ...(grade.memberAdjustments ?? [])].map((each) => givenFor(grade, each));
+  const { adjustments = [], memberAdjustments = [], lapsedAdjustments = [] } = grade;
+  return [...adjustments, ...memberAdjustments, ...lapsedAdjustments].map((each) => givenFor(grade, each));
 }
 
 /** Returns the adjustments that these grades have. */
@@ -386,8 +387,10 @@ export function adjustmentsOf(grades: readonly Grade[]): Adjustments {
 
 /** Returns the grades with these adjustments instead of their old ones. The last notes repeat the adjustments. */
 export function applyAdjustments(grades: readonly Grade[], all: Adjustments): Grade[] {
-  return grades.map(({ adjustments: before = [], memberAdjustments: _, ...grade }) => {
-    const rows = (all.get(grade.submission) ?? []).map((each) => givenFor(grade, inPointsOf(grade, each)));
+  return grades.map(({ adjustments: before = [], memberAdjustments: _, lapsedAdjustments: __, ...grade }) => {
+    const given = (all.get(grade.submission) ?? []).map((each) => givenFor(grade, inPointsOf(grade, each)));
+    const lapsedAdjustments = given.filter((each) => hasLapsed(grade, each));
+    const rows = given.filter((each) => !hasLapsed(grade, each));
     // If teammates hand in copies, a member may turn out to have hers to herself.
     const isAlone = grade.students?.length === 1;
     const isShared = ({ member }: Adjustment): boolean =>
@@ -399,6 +402,7 @@ export function applyAdjustments(grades: readonly Grade[], all: Adjustments): Gr
       notes: [...grade.notes.slice(0, grade.notes.length - before.length), ...adjustments.map(describeAdjustment)],
       ...(adjustments.length > 0 && { adjustments }),
       ...(memberAdjustments.length > 0 && { memberAdjustments }),
+      ...(lapsedAdjustments.length > 0 && { lapsedAdjustments }),
     };
   });
 }

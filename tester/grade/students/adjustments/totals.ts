@@ -12,14 +12,22 @@ function workOf({ labs, submissionHash }: Grade): string {
   return `${labs.map(({ lab }) => lab).join()} ${submissionHash}`;
 }
 
-/** Records that a total is for this grade's work, unless it was given earlier. */
+/** Records that a total, or a 0 for missing work, is for this grade's work, unless it was given earlier. */
 export function givenFor(grade: Grade, adjustment: Adjustment): Adjustment {
-  return adjustment.kind === "total" ? { ...adjustment, givenFor: adjustment.givenFor ?? workOf(grade) } : adjustment;
+  const isForWork = adjustment.kind === "total" || (grade.isAbsent && adjustment.points === 0);
+  return isForWork ? { ...adjustment, givenFor: adjustment.givenFor ?? workOf(grade) } : adjustment;
+}
+
+/** Whether this is a 0 for missing work, which has no hash, and the student has handed in since. */
+export function hasLapsed({ isAbsent }: Grade, { points, givenFor }: Adjustment): boolean {
+  return !isAbsent && points === 0 && givenFor?.endsWith(" ") === true;
 }
 
 /** Withholds a grade whose total was given for other work. */
 export function withTotalChecked({ doubts = [], ...grade }: Grade): Grade {
-  const isOutdated = grade.adjustments?.some((each) => each.givenFor !== undefined && each.givenFor !== workOf(grade));
+  const isOutdated = grade.adjustments?.some(
+    ({ kind, givenFor }) => kind === "total" && givenFor !== undefined && givenFor !== workOf(grade),
+  );
   const all = [...doubts.filter(({ source }) => source !== "total"), ...(isOutdated ? [OUTDATED_TOTAL] : [])];
   return all.length === 0 ? grade : { ...grade, doubts: all };
 }
