@@ -176,7 +176,7 @@ function writeSamples(): void {
   writeNames(version, scripts);
   writeFolder("class");
   raftlab(`init course --kit ^${version}`);
-  writeFolder("course");
+  writeFolder("course", /^salt\./);
   raftlab("handout handout --labs 2a");
   writeFolder("handout", /\.tgz$|^docs\/|^labs\/.*\/(?!README)/);
   writeGrades();
