@@ -6,6 +6,7 @@ import { isFile } from "../../base/disk";
 import { SETTINGS_FILE } from "../../base/kit-root";
 import { BUILT } from "../../base/outputs";
 import { readFiles } from "../../base/read-text";
+import { few } from "../../base/text/few";
 import { UsageError } from "../../base/usage-error";
 import { readWrittenFiles, type FolderContents } from "../../base/written-folder";
 import { courseSettings } from "../../grade/settings";
@@ -15,6 +16,8 @@ import { isStudentFile } from "../handout/starter";
 import { collectImportClosure } from "../sources";
 import { findSolution, type Publication, type Solution } from "./find-solution";
 import { isOurStarter } from "./our-starter";
+
+const NAMED_MAX = 5;
 
 /** These hold packages, git's data and the tester, and no file of the course's. */
 const NOT_THE_COURSES = /(^|\/)(node_modules|\.git)(\/|$)|^tester(\/|$)/;
@@ -30,7 +33,7 @@ function describeSolution(solution: Solution, folder: string): string {
     case "no todo":
       return `${file} has no todo() left for lab ${solution.labs.join(", ")}, and may hold a solution. ${remedy} ${otherwise(`"${solution.labs.join('", "')}"`)}`;
     case "passes":
-      return `${file} may hold a solution: it passes ${solution.tests.join(", ")}. ${remedy} ${otherwise("the lab part or these tests")}`;
+      return `${file} may hold a solution: it passes ${few(solution.tests, NAMED_MAX).join(", ")}. ${remedy} ${otherwise("the lab part or these tests")}`;
   }
 }
 
