@@ -2,7 +2,6 @@
  * Sets up the output of the commands that run tests: the terminal report with everything that it needs to know about
  * the course, and the files that options such as `--json` request.
  */
-import { writeFileSync } from "node:fs";
 import { renderMarksTable } from "../report/terminal/marks";
 import { readPageParts } from "../report/page-parts";
 import { createProgress } from "../report/terminal/progress";
@@ -13,8 +12,9 @@ import { kitIdentity, labHashes } from "../run/kit-identity";
 import type { SuiteResult } from "../run/result";
 import { formatJsonFile } from "../base/text/json";
 import { line, shown, type Shown } from "../base/text/shown";
-import { describeMachineError, withFile } from "../base/machine-error";
+import { describeMachineError } from "../base/machine-error";
 import { writeUserPath } from "../base/user-path";
+import { writeWholeFile } from "../base/whole-file";
 import {
   allLabsAbout,
   electiveLabs,
@@ -155,7 +155,7 @@ function warnUnwritable(error: unknown): void {
 
 /** Writes a file that the user requested. @throws UsageError if the path isn't writable */
 export function writeRequestedFile(file: string, text: string): void {
-  writeUserPath(file, () => withFile(file, () => writeFileSync(file, text)));
+  writeUserPath(file, () => writeWholeFile(file, text));
 }
 
 /** Writes the file that an option such as --json names, if it was given. */

@@ -5,9 +5,10 @@ import { kitRoot } from "../../base/kit-root";
 import { readFiles, readJson } from "../../base/read-text";
 import { formatJsonFile } from "../../base/text/json";
 import { listFiles } from "../course-sources/list-files";
+import { isStudentFile } from "../handout/starter";
 import { hashOfSource, isOurStarter } from "./our-starter";
 
-const starter = readFiles(kitRoot(), listFiles(kitRoot(), "starter"));
+const starter = readFiles(kitRoot(), listFiles(kitRoot(), "starter").filter(isStudentFile));
 
 test("our starter's hashes are up to date; if not, run make docs", () => {
   const file = join(__dirname, "our-starter.json");

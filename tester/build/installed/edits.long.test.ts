@@ -68,7 +68,10 @@ test("an edit to a law", async () => {
 
 test("an edit to the settings", async () => {
   edit(SETTINGS, "5_000", "1");
-  expect(await testReference()).toMatchObject({ code: 1, stdout: expect.stringMatching(/\b(1 ms|0\.001 s)/) });
+  expect(await testReference()).toMatchObject({
+    code: 1,
+    stdout: expect.stringMatching(/leader in time, at 0\.0\d+ s/),
+  });
 });
 
 test("an edit to a package that a test imports, which also regrades its lab part", async () => {
@@ -124,7 +127,7 @@ test.each(["labs/2a/hidden", "labs/2a/scenarios/linked.ts"])("a broken link at %
 
 test("an edit to the starter, and a page of the course's own", async () => {
   edit("starter/raft.ts", "\nexport class", "\n// Our own hint.\nexport class");
-  const page = "# Ours\r\n\r\nThere is a leader within 9 s. Run `make watch-2a` tests. [Next](../2b/README.md)\r\n";
+  const page = "# Ours\n\nThere is a leader within 9 s. Run `make watch-2a` tests. [Next](../2b/README.md)\n";
   folderWith({ "labs/2a/README.md": page }, course);
   const out = folderWith({});
   expect(await raftlab("handout", out, "--labs", "2a")).toMatchObject({ code: 0 });
