@@ -50,13 +50,3 @@ function hintOf({ run, failure, diagnosis }: RunReport): string | undefined {
   if (!failure?.origin?.isCertain || !diagnosis?.readAgain) return undefined;
   return findReadmeHint(diagnosis.broken[0].rule, protocolOfLab(run.lab))?.replace(/`|\*\*/g, "");
 }
-
-/**
- * Parses a stored excerpt. Older versions stored plain text instead of JSON: a line with the cause, followed by the
- * indented frame. The oldest stored only the frame.
- */
-export function parseExcerpt(stored: string): Excerpt {
-  if (stored.startsWith('{"headline":')) return JSON.parse(stored) as Excerpt;
-  const [headline] = /^(\S.*)?/.exec(stored)!;
-  return { headline, frameText: stored.slice(headline.length).replace(/^\n/, "") };
-}

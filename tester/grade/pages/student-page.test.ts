@@ -6,7 +6,8 @@ import { FAILED_TEST, FULL_GRADE, gradeWith, labWith, REJECTED_LAB, testWith } f
 import { failedOnHiddenSeed, withoutHiddenTests } from "../hidden";
 import type { Grade, TestGrade } from "../result";
 import { ODD_NAMES, sampleGrades } from "./class-grades.fixture";
-import { parseExcerpt, type Excerpt } from "./excerpt";
+import { parseExcerpt } from "../folder/upgrade/older-excerpt";
+import type { Excerpt } from "./excerpt";
 import { renderStudentPage } from "./student-page";
 import { visibleLines } from "./feedback/visible-text.fixture";
 

@@ -1,10 +1,11 @@
 /** A row of adjustments that a folder has already applied keeps the meaning that it had then. */
 import type { Adjustment } from "../../../score/corrections";
+import { withTeamMeaning } from "../../folder/upgrade/older-adjustments";
 import type { Grade } from "../../result";
-import { keyOf } from "../../roster/table/columns";
 import { studentKey } from "../../student";
 import { adjustmentsIn, isSameAdjustment } from "./adjustments-file";
 import type { ClassList } from "./class-list";
+import { effectOf } from "./effect";
 
 export class AppliedRows {
   /** The last grades with adjustments. A new attempt or a new partner may have renamed their submissions. */
@@ -38,39 +39,10 @@ export class AppliedRows {
   }
 }
 
-function effectOf({ kind, points, written, lab, reason }: Adjustment): string {
-  return JSON.stringify([kind, written ?? points, lab, keyOf(reason)]);
-}
-
 /** A total stays one for the work that it was first applied to, also if it has become one member's since. */
 function withWorkOfTotal(row: Adjustment, grades: readonly Grade[]): Adjustment {
   const isRow = (each: Adjustment): boolean =>
     isSameAdjustment({ ...each, member: row.member && (each.member ?? row.member) }, row);
   const givenFor = grades.flatMap(adjustmentsIn).find(isRow)?.givenFor;
   return givenFor === undefined ? row : { ...row, givenFor };
-}
-
-/**
- * Up to version 0.12, a member's row counted for her whole team, and equal rows of several members counted once. A
- * team's stored adjustment without `namesTeam` may come from such rows.
- */
-function withTeamMeaning(rows: readonly Adjustment[], grades: readonly Grade[]): Adjustment[] {
-  const takeFrom = (all: Adjustment[], row: Adjustment): Adjustment | undefined => {
-    const at = all.findIndex((each) => effectOf(each) === effectOf(row));
-    return at < 0 ? undefined : all.splice(at, 1)[0];
-  };
-  const teams = grades.filter(({ students = [] }) => students.length > 1);
-  const older = teams.flatMap(({ adjustments = [] }) => adjustments).filter(({ namesTeam }) => !namesTeam);
-  const shared = rows.filter(({ member }) => member === undefined);
-  for (const row of shared) takeFrom(older, row);
-  const kept = new Set<Adjustment>();
-  const own = [...Map.groupBy(rows, ({ member }) => member)].flatMap(([member, hers]) => {
-    const left = [...older];
-    return hers.filter((row) => {
-      const applied = member && takeFrom(left, row);
-      if (applied) kept.add(applied);
-      return member && !applied;
-    });
-  });
-  return [...shared, ...kept, ...own];
 }
