@@ -6,6 +6,7 @@ import { statSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { BUILT, builtPath, outputsOfCourse, PRECOMPUTED, SITE_PARTS } from "../../base/outputs";
 import { isFolder, listFolder } from "../../base/disk";
+import { withUnixLineEnds } from "../../base/line-ends";
 import { makeFolder } from "../../base/make-folder";
 import { packageFolder } from "../../base/packages";
 import { sha256 } from "../../base/platform/sha256";
@@ -62,7 +63,9 @@ export class Overlay {
     const own = COURSE_FOLDERS.flatMap((folder) => listFiles(course, folder));
     this.shipped = withoutOverriddenLab(listPackedFiles(kit), own);
     const settings = generateCompleteSettings(kit, course);
-    this.own = readFiles(course, own).set(SETTINGS_FILE, Buffer.from(settings));
+    // Git for Windows checks a course out with CRLF, and its kit must be the same as elsewhere.
+    const files = [...readFiles(course, own)].map(([path, bytes]) => [path, withUnixLineEnds(bytes)] as const);
+    this.own = new Map(files).set(SETTINGS_FILE, Buffer.from(settings));
     this.links = Object.keys(allDependencies(readManifest(kit))).flatMap((name): [string, string][] => {
       const folder = packageFolder(name, kit);
       return folder === undefined || folder === packageFolder(name, course) ? [] : [[name, folder]];
