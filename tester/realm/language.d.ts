@@ -15,6 +15,11 @@ interface JSON {
   isRawJSON(value: unknown): value is { readonly rawJSON: string };
 }
 
+interface ErrorConstructor {
+  /** Gives `target` the current stack, without the frames from `constructor` inward. */
+  captureStackTrace(target: object, constructor?: Function): void;
+}
+
 interface ArrayBuffer {
   get detached(): boolean;
   /** Moves the bytes to a new buffer, and detaches this one. */

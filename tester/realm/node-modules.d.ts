@@ -158,6 +158,8 @@ declare module "util" {
   type Modifier = "reset" | "bold" | "dim" | "italic" | "underline" | "doubleunderline" | "strikethrough" | "inverse";
   type Style = Shade | `bg${Capitalize<Shade>}` | Modifier | "blink" | "hidden" | "framed" | "overlined" | "none";
 
+  /** Resolves when the signal aborts. */
+  export function aborted(signal: AbortSignal, resource: object): Promise<void>;
   /** Returns a function that prints only if `process.env.NODE_DEBUG` names the section. */
   export function debuglog(section: string): ((...args: unknown[]) => void) & { enabled: boolean };
   /** Returns what `console.log` would print. */

@@ -23,6 +23,8 @@ const ADVICE: readonly (readonly [names: RegExp, instead: string])[] = [
   [/^process\.(on|once)$/, "catch an error in the function that awaits it"],
   [/^process\.pid$/, "use me, or crypto.randomUUID() for an ID"],
   [/^process\./, "use constants for settings, and process.env for a debug switch"],
+  [/^inspect\.\w+$/, "give the class a toString method, and print its result"],
+  [/^assert\.partialDeepStrictEqual$/, "compare the fields with assert.deepStrictEqual"],
   [/^(Math\.)?sumPrecise$/, "write numbers.reduce((a, b) => a + b, 0)"],
 ];
 

@@ -3,7 +3,7 @@
  * words.
  */
 import { NODE_MODULES, withoutPrefix } from "../engine/runtime/node-modules/names";
-import { describeUnavailable } from "./global-advice";
+import { describeUnavailable, isLeftOut } from "./global-advice";
 
 export const IMPORT_RULE = `a submission may import only "raftlab", its own files, and Node's ${NODE_MODULES.slice(0, -1).join(", ")} and ${NODE_MODULES.at(-1)}`;
 
@@ -39,7 +39,7 @@ const FOR_MEMBERS: Readonly<Record<string, Advice | undefined>> = {
   perf_hooks: [[/^/, "use performance.now()"]],
   util: [
     [/^types$/, "use instanceof"],
-    [/^aborted$/, 'use once(signal, "abort") from "node:events"'],
+    [/^stripVTControlCharacters$/, "leave the call out, because styleText adds no styles here"],
     [/^inherits$/, "use extends"],
     [/^formatWithOptions$/, "use format and inspect"],
   ],
@@ -61,7 +61,7 @@ export function describeRefusedImport(specifier: string): string {
 
 /** Returns the error for a member that one of the allowed Node modules lacks. */
 export function describeRefusedMember(module: string, member: string): string {
-  if (module === "process") return describeUnavailable(`process.${member}`);
+  if (isLeftOut(`${module}.${member}`)) return describeUnavailable(`${module}.${member}`);
   const instead = adviceFor(member, FOR_MEMBERS[module] ?? []) ?? "docs/students/interface.md#imports lists what is";
   return `uses ${module}.${member}, which isn't available to submissions: ${instead}`;
 }

@@ -13,6 +13,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { constants, createContext, Script } from "node:vm";
 import { endEventNow, setRejectionHandler } from "../../base/platform/end-of-event";
+import { usePortablePow } from "../../base/platform/portable-pow";
 import { installStackWriter, restoreHostStackWriter, type StackWriter } from "../../base/platform/stack-writer";
 import type { Program } from "./program";
 import { EffectReader } from "./effect-reader";
@@ -101,6 +102,7 @@ export class LoadedProgram implements Bootable {
   private shared: Context | undefined;
 
   constructor(readonly program: Program) {
+    usePortablePow(program.script);
     this.script = new Script(program.script, { filename: SUBMISSION_NAME });
     this.reader = new EffectReader(program);
   }

@@ -38,6 +38,8 @@ test.each([
   ["void Temporal.Now.instant();", /^uses Temporal, .*: use Date\.now\(\)/],
   ['/// <reference lib="esnext" />\nexport let at: Temporal.Instant;', /^uses Temporal, .*: use Date\.now\(\)/],
   ['import { setTimeout } from "timers/promises"; void setTimeout(() => 0, 1);', /hides the global setTimeout/],
+  ["setTimeout(() => 0).close();", /^calls close on a timer: use clearTimeout$/],
+  ['import { inspect } from "node:util"; inspect.custom;', /^uses inspect\.custom, .*: give the class a toString/],
   ["new WeakRef({});", /^uses WeakRef, .*: keep an ordinary reference/],
   ["new ArrayBuffer(1).resize(2);", /^uses resize, .*: make a larger ArrayBuffer/],
   ["Math.sumPrecise([]);", /^uses Math\.sumPrecise, .*: write numbers\.reduce/],

@@ -45,6 +45,7 @@ function rewordNameError(message: string, before: string): string | undefined {
   if (name !== undefined) return isLeftOut(name) ? describeUnavailable(name) : undefined;
   const [, member] = MEMBER.exec(message) ?? [];
   if (member === undefined) return undefined;
+  if (member === "close" && message.includes("type 'number'")) return "calls close on a timer: use clearTimeout";
   const path = `${OWNER.exec(before)?.[1]}.${member}`;
   if (isLeftOut(path)) return describeUnavailable(path);
   return message.includes("change your target library") ? describeUnavailable(member) : undefined;

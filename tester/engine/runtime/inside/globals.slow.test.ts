@@ -174,3 +174,10 @@ test.each(["ArrayBuffer", "(new Uint8Array(1).buffer.constructor)", "(class exte
     expect(await worthOf(`new ${constructor}(3).slice(1) instanceof ArrayBuffer`)).toBe(true);
   },
 );
+
+test("a power comes from V8's own code, and not from the C library, whose result here ends in 4", async () => {
+  const [, effects] = await effectsInChild("requestVote(base) { return [1.1 ** 4, Math.pow(base, 4)]; }", [
+    ["request", 1, "Raft.requestVote", "1.1"],
+  ]);
+  expect(effects).toContainEqual(["answer", 1, "[1.4641000000000006,1.4641000000000006]"]);
+});

@@ -135,6 +135,7 @@ const UTILITIES = [
   ),
   "see(util.isDeepStrictEqual([1], [1]), util.isDeepStrictEqual([1], ['1']), util.debuglog('raft').enabled)",
   "see(await promisify(setTimeout)(1, 'a'), await promisify((n, done) => done(null, n + 1))(1))",
+  "setTimeout(() => stop.abort()); await util.aborted(signal, e); see(signal.aborted, await util.aborted(signal, e))",
   "await promisify((done) => done(new RangeError()))()",
   "see(callbacks.setTimeout === setTimeout, callbacks.promises.setTimeout === delay, hooks.performance === performance)",
   "see(env === process.env, env.NO_SUCH_NAME, globalThis.AbortController === AbortController)",

@@ -47,8 +47,13 @@ function debuglog(section: string, sections = ""): unknown {
   return Object.assign(log, { enabled });
 }
 
+function aborted(signal: AbortSignal): Promise<unknown> {
+  return signal.aborted ? Promise.resolve() : new Promise((resolve) => signal.addEventListener("abort", resolve));
+}
+
 export function createUtil(env: Readonly<Record<string, string | undefined>>): object {
   return {
+    aborted,
     debuglog: (section: string) => debuglog(section, env["NODE_DEBUG"]),
     format: (...args: unknown[]) => format(args),
     inspect: (value: unknown, options?: unknown) => inspectWith("inspect", value, options, INSPECTED_LEVELS),
