@@ -3,8 +3,10 @@
  * is stored among the editor's files, in base64 and under its path in the zip with a slash in front, so Undo covers it.
  */
 import { strFromU8, strToU8 } from "fflate";
+import { foldName } from "../submission/file-name";
 import type { SubmittedFile } from "../submission/file-selection";
 import type { Path } from "../submission/tree";
+import { withNumber } from "./numbered-name";
 
 type Files = Readonly<Record<string, string>>;
 
@@ -28,11 +30,19 @@ export function shownNames(names: readonly string[]): string[] {
   return names.filter((name) => name !== SOURCE_FOLDER).map((name) => name.replace(/^\//, ""));
 }
 
-/** Returns the contents of the zip that gives back all stored files. */
+/**
+ * Returns the contents of the zip that gives back all stored files. An attachment from one zip may have the same path
+ * as a file from another. It then gets a number.
+ */
 export function zipContents({ [SOURCE_FOLDER]: folder = "", ...files }: Files): Record<string, Uint8Array> {
-  const names = Object.keys(files);
-  return Object.fromEntries([
-    ...names.filter(isAttachment).map((name) => [name.slice(1), strToU8(atob(files[name]), true)] as const),
-    ...names.filter((name) => !isAttachment(name)).map((name) => [folder + name, strToU8(files[name])] as const),
-  ]);
+  const contents = new Map<string, [path: string, bytes: Uint8Array]>();
+  const add = (path: string, bytes: Uint8Array): void => {
+    let free = path;
+    for (let n = 2; contents.has(foldName(free)); n++) free = withNumber(path, n);
+    contents.set(foldName(free), [free, bytes]);
+  };
+  for (const [name, text] of Object.entries(files)) if (!isAttachment(name)) add(folder + name, strToU8(text));
+  for (const [name, text] of Object.entries(files))
+    if (isAttachment(name)) add(name.slice(1), strToU8(atob(text), true));
+  return Object.fromEntries(contents.values());
 }

@@ -3,13 +3,14 @@
  * gives all its files, also those that the grader would ignore, because it may be the user's only backup.
  */
 import { few } from "../base/text/few";
-import { foldName, isPortable, isSystemFile, isTestFile, isZip, showName } from "../submission/file-name";
+import { SUMS } from "../base/written-folder";
+import { foldName, isPortable, isSystemFile, isTestFile, isZip, OWN_FOLDER, showName } from "../submission/file-name";
 import { findSourceFolder } from "../submission/source-folder";
 import { listSorted, Refusal, Unreadable, type Path, type Tree } from "../submission/tree";
 import { decodeSource, FILE_BYTES_MAX } from "../submission/source-text";
 import { isEntryFile, isMainFile, takeFiles, whyInvalidName } from "../submission/take";
 import type { SubmittedFile } from "../submission/file-selection";
-import { attach, recordSourceFolder, shownNames } from "./attachments";
+import { attach, isAttachment, recordSourceFolder, shownNames } from "./attachments";
 import { openZip } from "./browser-zip";
 
 interface ChosenFile {
@@ -40,8 +41,11 @@ const GENERATED: readonly string[] = ["node_modules", ".git", ".raftlab"];
 /** Each file gets a tab, and may unpack to a thousand times its size. */
 const OPENED_MAX = 300;
 const NAMED_MAX = 10;
-/** A browser stores about 5 MB for a site, and her code needs room too. */
-const ATTACHED_BYTES_MAX = 2 ** 20;
+/** The page holds all attachments in memory. */
+const ATTACHED_BYTES_MAX = 50 * 2 ** 20;
+
+/** The folders of a repository in which the student works. */
+const OWN_FOLDERS: readonly string[] = ["starter", OWN_FOLDER];
 
 function listFiles(tree: Tree, folder: Path = []): Path[] {
   const items = listSorted(tree, folder).filter(({ name }) => !GENERATED.includes(name) && !isSystemFile(name));
@@ -58,6 +62,44 @@ function readEditable(tree: Tree, path: Path, name: string): string | undefined 
     if (error instanceof Unreadable) return undefined;
     throw error;
   }
+}
+
+/** Returns the paths that a handout's checksums list, which are the course's files. */
+function listCourseFiles(tree: Tree, paths: readonly Path[]): Set<string> {
+  const listedIn = (sums: Path): string[] =>
+    [...(readEditable(tree, sums, SUMS) ?? "").matchAll(/^\w{64} {2}(.+)/gm)].map(([, path]) =>
+      [...sums.slice(0, -1), path].join("/"),
+    );
+  return new Set(paths.filter((path) => path.at(-1) === SUMS).flatMap(listedIn));
+}
+
+/** Lists the files of the student's folders, then her other files, and last the course's, since room may run out. */
+function listOwnFirst(tree: Tree): Path[] {
+  const paths = listFiles(tree);
+  const ofCourse = listCourseFiles(tree, paths);
+  const rankOf = (path: Path): number =>
+    path.some((name) => OWN_FOLDERS.includes(name)) ? 0 : ofCourse.has(path.join("/")) ? 2 : 1;
+  return paths.sort((one, other) => rankOf(one) - rankOf(other));
+}
+
+/**
+ * Returns the subfolder in which these files belong, with a slash, or "". A file dialog doesn't tell that `store.ts`
+ * came from `versioned/`, nor does a zip of that folder's files. Files that were chosen together stay together.
+ */
+function findSubfolder(names: readonly string[], known: readonly string[]): string {
+  if (names.some((name) => known.includes(name) || isEntryFile(name))) return "";
+  const folders = names.flatMap((name) =>
+    known.filter((path) => path.endsWith(`/${name}`)).map((path) => path.slice(0, -name.length)),
+  );
+  return folders.at(0) ?? "";
+}
+
+function moveToSubfolder(files: readonly SubmittedFile[], known: readonly string[]): SubmittedFile[] {
+  const folder = findSubfolder(
+    files.map(({ name }) => name).filter((name) => !isAttachment(name)),
+    known,
+  );
+  return files.map(({ name, text }) => ({ name: isAttachment(name) ? name : folder + name, text }));
 }
 
 function noteOn(names: readonly string[], sentence: string): string[] {
@@ -94,7 +136,7 @@ function readAttachments(tree: Tree, paths: readonly Path[], entries: readonly s
 function readFolder(tree: Tree, folder: Path, entries: readonly string[]): OpenedFiles {
   const files: SubmittedFile[] = [];
   const others: Path[] = [];
-  for (const path of listFiles(tree)) {
+  for (const path of listOwnFirst(tree)) {
     const name = path.slice(folder.length).join("/");
     const isInside = folder.every((each, i) => path[i] === each);
     const text = isInside && files.length < OPENED_MAX ? readEditable(tree, path, name) : undefined;
@@ -105,12 +147,17 @@ function readFolder(tree: Tree, folder: Path, entries: readonly string[]): Opene
   return { files: attached.length === 0 ? files : [...files, ...attached, recordSourceFolder(folder)], notes };
 }
 
-function fromZip({ name, bytes }: ChosenFile, { protocol, main, entries }: ExpectedFiles): OpenedFiles {
+function fromZip(
+  { name, bytes }: ChosenFile,
+  { protocol, main, entries }: ExpectedFiles,
+  known: readonly string[],
+): OpenedFiles {
   const refuse = (why: string): OpenedFiles => ({ files: [], notes: [`${name} ${why}`] });
   try {
     const tree = openZip(bytes);
     const place = findSourceFolder(tree, protocol, entries);
-    const { files, notes } = readFolder(tree, place.folder, entries);
+    const { files: found, notes } = readFolder(tree, place.folder, entries);
+    const files = moveToSubfolder(found, known);
     const loaded = files
       .map((file) => foldName(file.name))
       .filter((each) => isEntryFile(each) || [main, ...entries].includes(each));
@@ -141,14 +188,27 @@ function fromSingleFile({ name, bytes }: ChosenFile): OpenedFiles {
   }
 }
 
-/** Returns the contents of the chosen files by name, with the attachments. */
+/**
+ * Returns the contents of the chosen files by name, with the attachments.
+ *
+ * @param known the files that the lab part needs, and those that the user has added
+ */
 export function readChosenFiles(
   chosen: readonly ChosenFile[],
   expected = RAFT,
+  known: readonly string[] = [],
 ): { files: Record<string, string>; notes: string[] } {
-  const opened = chosen.map((file) => (isZip(file.name) ? fromZip(file, expected) : fromSingleFile(file)));
+  const zips = chosen.filter(({ name }) => isZip(name)).map((file) => fromZip(file, expected, known));
+  const singles = chosen.filter(({ name }) => !isZip(name)).map(fromSingleFile);
+  const files = [
+    ...zips.flatMap((zip) => zip.files),
+    ...moveToSubfolder(
+      singles.flatMap((each) => each.files),
+      known,
+    ),
+  ];
   return {
-    files: Object.fromEntries(opened.flatMap(({ files }) => files.map(({ name, text }) => [name, text]))),
-    notes: opened.flatMap(({ notes }) => notes),
+    files: Object.fromEntries(files.map(({ name, text }) => [name, text])),
+    notes: [...zips, ...singles].flatMap(({ notes }) => notes),
   };
 }

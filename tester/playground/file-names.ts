@@ -4,6 +4,7 @@ import { MemoryTree } from "../submission/memory-tree";
 import { findSourceFolder } from "../submission/source-folder";
 import { whyInvalidName } from "../submission/take";
 import type { ExpectedFiles } from "./chosen-files";
+import { withNumber } from "./numbered-name";
 
 type Files = Readonly<Record<string, string>>;
 
@@ -34,7 +35,7 @@ export function nameAmong(known: readonly string[], files: Files): { files: File
   for (const name of names) {
     const spell = (path: string): string => spellLike([...known, ...named.keys()], path);
     let own = spell(name);
-    for (let n = 2; named.has(own) || (n > 2 && own in files); n++) own = spell(name.replace(/(\.\w+)?$/, `-${n}$&`));
+    for (let n = 2; named.has(own) || (n > 2 && own in files); n++) own = spell(withNumber(name, n));
     if (own !== name) notes.push(`${name} opens as ${own}, because names may not differ only in case.`);
     named.set(own, files[name]);
   }
