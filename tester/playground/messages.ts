@@ -80,7 +80,7 @@ export interface SuiteSummary {
   role: Role;
   /** How many tests passed. */
   status: string;
-  /** The points, and how long the runs took. */
+  /** A line with the points, and then lines with remarks, such as how long the runs took. */
   summary: string;
   /** The runs that count toward a verdict. */
   runs: readonly Pick<RunOutcome, "token" | "traceHash">[];
@@ -107,6 +107,7 @@ export interface FromDriver {
 /** A message to a runner worker. Send `load` before a program's runs. The replies are the same as a child process's. */
 export type ToRunner =
   | { kind: "load"; program: Program; inside: string; quickjs: WebAssembly.Module }
-  | { kind: "run"; request: RunRequest };
+  /** `isEndless` is set if the run has been played before, and ended in an endless loop. */
+  | { kind: "run"; request: RunRequest; isEndless: boolean };
 
 export type FromRunner = Extract<FromChild, { kind: "reply" | "fault" }>;

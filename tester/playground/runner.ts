@@ -9,8 +9,9 @@
 import { getOrInsert } from "../base/get-or-insert";
 import { QuickJSProgram } from "../engine/runtime/quickjs";
 import { handleRequest } from "../extra-runs/handle-request";
-import type { RunRequest } from "../run/child/child-messages";
+import { describeError } from "./error-text";
 import type { FromRunner, ToRunner } from "./messages";
+import { excuseFullStack } from "./stack-limit";
 
 let toLoad: Extract<ToRunner, { kind: "load" }>;
 /**
@@ -32,22 +33,24 @@ function load(message: typeof toLoad): void {
   void buildFor(false);
 }
 
-async function executeRun(request: RunRequest): Promise<FromRunner> {
+async function executeRun({ request, isEndless }: Extract<ToRunner, { kind: "run" }>): Promise<FromRunner> {
   const inspects = request.inspects === true;
   try {
     const loaded = await buildFor(inspects);
+    if (isEndless) loaded.expectEndlessLoop();
     const reply = await handleRequest(loaded, request);
+    reply.outcome = excuseFullStack(reply.outcome, loaded);
     if (loaded.isSpent) builds.delete(inspects);
     else loaded.end();
     return { kind: "reply", reply, residentMb: 0 };
   } catch (error) {
     // The engine is unusable if the error came from within it.
     builds.delete(inspects);
-    return { kind: "fault", text: error instanceof Error ? (error.stack ?? error.message) : String(error) };
+    return { kind: "fault", text: describeError(error) };
   }
 }
 
 export function handleMessage(message: ToRunner): void {
-  if (message.kind === "run") void executeRun(message.request).then((answer) => postMessage(answer));
+  if (message.kind === "run") void executeRun(message).then((answer) => postMessage(answer));
   else load(message);
 }

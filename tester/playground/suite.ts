@@ -23,6 +23,7 @@ import { serviceFiles } from "../course/roles";
 import { checkEdits } from "../extra-runs/audits/stories/library";
 import { MemoryTree } from "../submission/memory-tree";
 import { Sources } from "../submission/sources";
+import { describeError } from "./error-text";
 import { drive } from "./hand/driver";
 import type {
   TestRequest,
@@ -174,15 +175,19 @@ async function runTests(request: TestRequest, assets: Assets): Promise<SuiteSumm
   sender.end(isSingleTest);
   for (const text of renderSuiteWarnings(suite, DEFAULT_IMPL, width)) send({ kind: "warnings", text });
   if (suite.fault !== undefined) send({ kind: "text", text: describeKitError(suite.fault) });
-  const summary = renderSummary(suite, { paint: createPaint(false), impl: DEFAULT_IMPL })
-    .replace(HOW_TO_MEASURE, "For points, enter grade under Seeds")
-    .replaceAll("\n", " · ");
+  // The page breaks the lines itself. It begins with the result, so the paragraph above that goes last.
+  const options = { paint: createPaint(false), impl: DEFAULT_IMPL, width: Infinity };
+  const summary = renderSummary(suite, options)
+    .replace(HOW_TO_MEASURE, "For points, enter grade under Seeds.")
+    .split("\n\n")
+    .reverse()
+    .join("\n");
   const runs = suite.scenarios.flatMap((each) => each.runs).map(({ token, traceHash }) => ({ token, traceHash }));
   return { role, status: formatPassedCount(suite.scenarios, scenarios.length), summary, runs };
 }
 
 const describeKitError = (error: unknown): string =>
-  `tester: an error in raftlab, not in your code: ${String((error as Error).stack ?? error)}`;
+  `tester: an error in raftlab, not in your code: ${describeError(error)}`;
 
 let driveQueue: Promise<unknown> = Promise.resolve();
 

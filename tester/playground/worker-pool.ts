@@ -2,6 +2,9 @@
 import pLimit, { type LimitFunction } from "p-limit";
 import type { Program } from "../engine/runtime/program";
 import { GivenUp, KitError } from "../base/fault";
+import { tokenOf } from "../course/token";
+import { ENDLESS_EVENT } from "../laws/endless-event";
+import { inspectionOf } from "../run/suite/inspector";
 import type { Runner } from "../run/runner";
 import type { RunReply, RunRequest } from "../run/child/child-messages";
 import type { Assets, FromRunner, ToRunner } from "./messages";
@@ -24,32 +27,29 @@ export class WorkerPool implements Runner {
     private readonly program: Program,
     private readonly assets: Assets,
     jobs: number | LimitFunction,
+    /** The inspected replays of the runs that ended in an endless loop, by token. */
+    private readonly loops = new Map<string, RunReply>(),
   ) {
     this.limit = typeof jobs === "number" ? pLimit(jobs) : jobs;
   }
 
   /** Returns another pool for the same program, which shares this pool's limit on jobs but is closed separately. */
   beside(): Runner {
-    return new WorkerPool(this.program, this.assets, this.limit);
+    return new WorkerPool(this.program, this.assets, this.limit, this.loops);
   }
 
-  run(request: RunRequest, onStart?: () => void): Promise<RunReply> {
+  async run(request: RunRequest, onStart?: () => void): Promise<RunReply> {
+    const inspected = request.inspects && this.loops.get(tokenOf(request));
+    if (inspected) return inspected;
     return this.limit(async () => {
       if (this.isClosed) throw new GivenUp();
       onStart?.();
-      const worker = this.idle.pop() ?? this.startRunner();
-      const answer = await new Promise<FromRunner>((resolve, reject) => {
-        worker.onmessage = ({ data }: MessageEvent<FromRunner>) => resolve(data);
-        worker.onerror = ({ message }) => reject(new KitError(message));
-        worker.postMessage({
-          kind: "run",
-          request: { ...request, protocol: this.program.protocol },
-        } satisfies ToRunner);
-      });
-      (this.isClosed ? spare : this.idle).push(worker);
-      if (this.isClosed) throw new GivenUp();
-      if (answer.kind === "fault") throw new KitError(answer.text);
-      return answer.reply;
+      const reply = await this.execute(request);
+      const { outcome } = reply;
+      // The report will want this replay. In the queue, it would wait for other runs of the same slow loop.
+      if (outcome.violation?.law === ENDLESS_EVENT && !request.inspects)
+        this.loops.set(tokenOf(outcome), await this.execute(inspectionOf(outcome), { isEndless: true }));
+      return reply;
     });
   }
 
@@ -59,6 +59,20 @@ export class WorkerPool implements Runner {
   close(): void {
     this.isClosed = true;
     spare.push(...this.idle.splice(0));
+  }
+
+  private async execute(request: RunRequest, { isEndless = false } = {}): Promise<RunReply> {
+    const worker = this.idle.pop() ?? this.startRunner();
+    const answer = await new Promise<FromRunner>((resolve, reject) => {
+      worker.onmessage = ({ data }: MessageEvent<FromRunner>) => resolve(data);
+      worker.onerror = ({ message }) => reject(new KitError(message));
+      const { protocol } = this.program;
+      worker.postMessage({ kind: "run", request: { ...request, protocol }, isEndless } satisfies ToRunner);
+    });
+    (this.isClosed ? spare : this.idle).push(worker);
+    if (this.isClosed) throw new GivenUp();
+    if (answer.kind === "fault") throw new KitError(answer.text);
+    return answer.reply;
   }
 
   private startRunner(): Worker {

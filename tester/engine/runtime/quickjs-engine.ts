@@ -23,6 +23,9 @@ export const MEMORY_MAX_MB = 256;
  */
 const STACK_MAX = 96 * 1_024;
 
+/** The stack counts as full once its last bytes were used. That many hold a function with hundreds of variables. */
+const STACK_END = 8 * 1_024;
+
 /**
  * The number of bytes reserved for the allocator at startup. Reserved pages cost nothing until they are used. If the
  * memory had to grow later, the added pages would leak on each {@link QuickJSEngine.restore}.
@@ -37,6 +40,9 @@ const RESERVED = 128 * MB;
 const SUSPECT_CHECKS = 4_000;
 const SUSPECT_GROWTH = 64 * MB;
 
+/** Takes the place of `SUSPECT_CHECKS` in a run that is already known to end in an endless loop. */
+const KNOWN_LOOP_CHECKS = 5;
+
 /** The number of checks after which a call is interrupted. That stops code without counted steps, such as a regex. */
 const CHECKS_MAX = 6_000;
 
@@ -46,6 +52,8 @@ export type Runtime = readonly [runtime: number, context: number];
 export class QuickJSEngine {
   /** The package's API. It operates on the current runtime, which `enter` selects. */
   vm!: QuickJS;
+  /** Whether the run repeats one that ended in an endless loop. A long call then needn't prove that again. */
+  expectsLoop = false;
   /** The unhandled rejections, by promise id. Holding on to the promise keeps its id from being reused. */
   private readonly rejections = new Map<number, { promise: JSValueHandle; reason: JSValueHandle }>();
   private checks = 0;
@@ -75,6 +83,15 @@ export class QuickJSEngine {
   /** Whether the memory has outgrown what was reserved. Only a new engine gets the added pages back. */
   get hasGrown(): boolean {
     return this.memoryBytes > this.loadedBytes;
+  }
+
+  /**
+   * Whether a call since the last {@link restore} has come to the end of its stack, whose bytes are zero until then.
+   * The error of an overflow wouldn't do, since a program may catch it. Read this only between calls.
+   */
+  get hasFilledStack(): boolean {
+    const { memory, __stack_pointer: top } = this.exports;
+    return new Uint8Array(memory.buffer, (top.value as number) - STACK_MAX, STACK_END).some((byte) => byte !== 0);
   }
 
   /** Creates a runtime, and makes it the current one. */
@@ -128,6 +145,7 @@ export class QuickJSEngine {
 
   /** Restores the image that {@link keep} saved. Runtimes created since then are destroyed. */
   restore(): void {
+    this.expectsLoop = false;
     new Uint8Array(this.exports.memory.buffer).set(this.image);
   }
 
@@ -141,7 +159,8 @@ export class QuickJSEngine {
 
   private shouldInterrupt(): boolean {
     if (++this.checks === 1) this.firstCheckBytes = this.memoryBytes;
-    if (this.checks > SUSPECT_CHECKS || this.memoryBytes > this.firstCheckBytes + SUSPECT_GROWTH) {
+    const checksMax = this.expectsLoop ? KNOWN_LOOP_CHECKS : SUSPECT_CHECKS;
+    if (this.checks > checksMax || this.memoryBytes > this.firstCheckBytes + SUSPECT_GROWTH) {
       const { onSuspect } = this;
       this.onSuspect = undefined;
       onSuspect?.();

@@ -52,6 +52,19 @@ export class QuickJSProgram implements Bootable {
     return this.engine.hasGrown;
   }
 
+  /** Whether a server has used up its stack since the last {@link end}. Under V8, it would have had far more. */
+  get hasFilledStack(): boolean {
+    return this.engine.hasFilledStack;
+  }
+
+  /**
+   * Stops the next run's first long loop early. That would fail a correct program, so it is only for the replay of a
+   * run that ended in an endless loop. With probes, counting all its steps again takes ten times as long as the run.
+   */
+  expectEndlessLoop(): void {
+    this.engine.expectsLoop = true;
+  }
+
   /** Resets the engine at the end of a run, and preloads realms for the next one. */
   end(): void {
     this.engine.restore();

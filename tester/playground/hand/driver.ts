@@ -20,6 +20,7 @@ import { runOnce } from "../../run/run-once";
 import { MemoryTree } from "../../submission/memory-tree";
 import { formatProblem } from "../../submission/compiler/problem";
 import type { Assets, DriveResult, DriveRequest } from "../messages";
+import { excuseFullStack } from "../stack-limit";
 import { generateTestFile } from "./test-file";
 import { testNameFor } from "./test-name";
 
@@ -69,10 +70,11 @@ async function run(
   // moves in its code, so it has none.
   const edits = title === undefined && moves.length > 0 ? printEdits([{ kind: "moves", moves }]) : "";
   const states: Inspected[] = [];
-  const { outcome, trace } = await runOnce(loaded, { ...definition, ...inheritedFields(lab, name) }, seed, edits, {
+  const played = await runOnce(loaded, { ...definition, ...inheritedFields(lab, name) }, seed, edits, {
     states,
   });
-  if (title === undefined) return { outcome, events: trace.events, states };
+  const outcome = excuseFullStack(played.outcome, loaded);
+  if (title === undefined) return { outcome, events: played.trace.events, states };
   // Whether this protocol's servers lose their state in a crash.
   const forgets = protocolOf(protocolOfLab(lab)).differences?.forgets !== undefined;
   const test = { lab, name: testNameFor(title), title, seed, setting: handSetupOf(part, servers), moves, forgets };

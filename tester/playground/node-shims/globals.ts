@@ -1,5 +1,8 @@
 /** Replacements for the Node globals that the kit uses. esbuild injects them into the browser's bundles. */
 
+// WebKit lacks this symbol, and QuickJS's package needs it to report an exception.
+(Symbol as { dispose?: symbol }).dispose ??= Symbol.for("Symbol.dispose");
+
 export const process = {
   argv: [] as string[],
   env: {} as Record<string, string | undefined>,

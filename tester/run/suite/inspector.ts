@@ -7,6 +7,7 @@
  */
 import { GivenUp, MachineError, shouldThrowHiddenErrors } from "../../base/fault";
 import type { Program } from "../../engine/runtime/program";
+import type { RunRequest } from "../child/child-messages";
 import type { RunOutcome } from "../outcome";
 import type { ScenarioResult } from "../result";
 import type { Runner } from "../runner";
@@ -87,10 +88,14 @@ function isSameRun(replay: RunOutcome, { traceHash, violation }: RunOutcome): bo
   return other.n === violation.n && other.atUs === violation.atUs && other.error.text === violation.error.text;
 }
 
+/** Returns the request that repeats a run, and records what happens inside its servers. */
+export function inspectionOf({ lab, scenario, seed, edits }: RunOutcome): RunRequest {
+  return { lab, scenario, seed, edits, trace: "never", inspects: true };
+}
+
 async function replayForStates(run: RunOutcome, { program, runner }: Runnable): Promise<StatesAndCode | undefined> {
-  const { lab, scenario, seed, edits } = run;
   const { branches, probes, texts } = program;
-  const { outcome, states } = await runner.run({ lab, scenario, seed, edits, trace: "never", inspects: true });
+  const { outcome, states } = await runner.run(inspectionOf(run));
   if (states === undefined || !isSameRun(outcome, run)) return undefined;
   return { states, code: { branches, probes, texts } };
 }

@@ -1,0 +1,43 @@
+import { findScenario } from "../course/registry";
+import { compile } from "../run/gate/compile";
+import { loadInQuickJS } from "../run/quickjs";
+import { runOnce } from "../run/run-once";
+import { toyRaft } from "../run/toy.fixture";
+import { MemoryTree } from "../submission/memory-tree";
+import { excuseFullStack } from "./stack-limit";
+
+const DEPTH = "const depth = (n: number): number => (n === 0 ? 0 : depth(n - 1) + 1);";
+
+/** Plays runs of one program in one engine, as the playground does. */
+async function play(statements: string, ...tests: string[]) {
+  const compiled = await compile(new MemoryTree({ "raft.ts": toyRaft(DEPTH + statements) }), "raft");
+  if (!compiled.ok) throw new Error("it doesn't compile");
+  const loaded = await loadInQuickJS(compiled.program);
+  const outcomes = [];
+  for (const name of tests) {
+    outcomes.push(excuseFullStack((await runOnce(loaded, findScenario("2a", name)!, 1, "")).outcome, loaded));
+    loaded.end();
+  }
+  return outcomes;
+}
+
+test("a recursion that is too deep for a browser gets no verdict, but the next run's failure does", async () => {
+  const [deep, shallow] = await play("depth(peers.length === 1 ? 3_000 : 250);", "lone-server", "initial-election");
+  expect(deep).toMatchObject({
+    verdict: "unknown",
+    reason: expect.stringMatching(/browser's limit .* at raft\.ts:5\./),
+  });
+  expect(deep.violation).toBeUndefined();
+  expect(shallow.violation?.law).toBe("leader");
+});
+
+test.each([
+  ["is caught", "try { depth(3_000); } catch {}"],
+  ["is in a built-in", `JSON.parse("[".repeat(3_000) + "]".repeat(3_000));`],
+  [
+    "is in an async function",
+    "const go = async (n: number): Promise<void> => { if (n) await go(n - 1); }; void go(3_000);",
+  ],
+])("a failure gets no verdict after an overflow that %s", async (_, statements) => {
+  expect((await play(statements, "lone-server"))[0].verdict).toBe("unknown");
+});
