@@ -66,9 +66,30 @@ export const isReady = () => page.waitForSelector("body[data-ready]");
 
 export const edit = (text: string) => open({ "raft.ts": text });
 
+/** Runs in the page, and resolves to the result of a request to the playground's stored values. */
+const askStorage = (request: string): string => `new Promise((resolve) => {
+  indexedDB.open("raftlab").onsuccess = ({ target: { result: database } }) => {
+    const transaction = database.transaction("values", "readwrite");
+    const asked = transaction.objectStore("values").${request};
+    transaction.oncomplete = () => resolve(asked.result, database.close());
+  };
+})`;
+
+export const readStorage = () => page.evaluate<unknown[]>(askStorage("getAll()"));
+
+export async function clearStorage(): Promise<void> {
+  await page.evaluate(`localStorage.clear(), ${askStorage("clear()")}`);
+}
+
+export async function untilStored(name: string, text: string): Promise<void> {
+  const read = askStorage(`get(${JSON.stringify(`submission:${name}`)})`);
+  while ((await page.evaluate(read)) !== text) await page.waitForTimeout(20);
+}
+
+/** Opens the page with only these files changed. They are stored as by 0.12. */
 export async function open(files: Record<string, string>): Promise<void> {
-  const kept = JSON.stringify(JSON.stringify(files));
-  await page.evaluate(`localStorage.clear(), localStorage.setItem("raftlab.submission", ${kept})`);
+  await clearStorage();
+  await page.evaluate(`localStorage.setItem("raftlab.submission", ${JSON.stringify(JSON.stringify(files))})`);
   await page.reload();
   await isReady();
 }
@@ -77,7 +98,7 @@ export async function open(files: Record<string, string>): Promise<void> {
 export async function upload(text: string): Promise<void> {
   page.once("dialog", (dialog) => void dialog.accept());
   await page.setInputFiles("#upload", { name: "raft.ts", mimeType: "text/plain", buffer: Buffer.from(text) });
-  await page.waitForFunction(`localStorage.getItem("raftlab.submission:raft.ts") === ${JSON.stringify(text)}`);
+  await untilStored("raft.ts", text);
 }
 
 export async function run(name: string, seeds: string): Promise<string> {

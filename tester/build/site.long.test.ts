@@ -16,6 +16,7 @@ import { toyRaft } from "../run/toy.fixture";
 import { assembleVersionedReference } from "../dev/versioned-reference.fixture";
 import {
   browser,
+  clearStorage,
   describePlayground,
   edit,
   failureText,
@@ -23,6 +24,7 @@ import {
   isReady,
   open,
   page,
+  readStorage,
   REFERENCE,
   replayToken,
   requests,
@@ -119,7 +121,7 @@ describePlayground(() => {
     await edit("// my own");
     const folder = folders.add(TALKATIVE);
     const { stdout } = await raftlab(["link", "2a/initial-election/2", "--impl", folder, "--site", served.address]);
-    const stored = await page.evaluate("JSON.stringify(localStorage)");
+    const stored = await readStorage();
     await page.goto(stdout.trim().slice(0, -200));
     await page.waitForSelector("#state >> text=This link is incomplete");
     await page.goto(stdout.trim());
@@ -127,7 +129,7 @@ describePlayground(() => {
     await page.waitForSelector("#run:enabled");
     expect(await page.innerText("#link")).toContain("2a/initial-election/2");
     await page.selectOption("#lab", "2b");
-    expect(await page.evaluate("JSON.stringify(localStorage)")).toBe(stored);
+    expect(await readStorage()).toEqual(stored);
     await page.click("#linked a");
     await isReady();
     expect(await page.innerText(".cm-content")).toBe("// my own");
@@ -139,6 +141,7 @@ describePlayground(() => {
     expect(await page.isVisible("#results")).toBe(false);
     await run("", "2a/re-election/3");
     await page.waitForSelector("#errors >> text=not assignable to type 'boolean'");
+    expect(await page.innerText("#summary")).toBe("0 of 1 test passed, but the code has type errors.");
     expect(await page.inputValue("#seeds")).toBe("3..3");
     expect(parseFragment((await page.getAttribute("#link", "href"))!)?.token).toBe("2a/re-election/3");
   });
@@ -197,7 +200,7 @@ describePlayground(() => {
   });
 
   test("every lab part's starter compiles, and reports its first stub", async () => {
-    await page.evaluate("localStorage.clear()");
+    await clearStorage();
     await page.goto(served.address);
     await isReady();
     for (const lab of labNames()) {

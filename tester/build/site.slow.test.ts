@@ -30,6 +30,7 @@ import {
   run,
   served,
   TALKATIVE,
+  untilStored,
   upload,
 } from "./site.fixture";
 
@@ -55,6 +56,11 @@ async function downloadedFiles(): Promise<Record<string, string>> {
   const [download] = await Promise.all([page.waitForEvent("download"), page.click("#download")]);
   const files = Object.entries(unzipSync(readFileSync(await download.path())));
   return Object.fromEntries(files.map(([name, bytes]) => [name, strFromU8(bytes)]));
+}
+
+async function openZip(files: Record<string, string>): Promise<void> {
+  const zip = zipSync(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, strToU8(text)])));
+  await page.setInputFiles("#upload", { name: "old.zip", mimeType: "application/zip", buffer: Buffer.from(zip) });
 }
 
 describePlayground(() => {
@@ -199,6 +205,7 @@ describePlayground(() => {
       "Your code has changed since this run.",
     ]);
     await page.locator(".cm-content").press("Control+z");
+    await untilStored("raft.ts", readFileSync(join(wrong, "raft.ts"), "utf8"));
     await page.reload();
     await page.waitForSelector(`#token >> text=${before}`);
     await page.selectOption("#servers", "3");
@@ -233,17 +240,61 @@ describePlayground(() => {
       "raft.test.ts": "// test",
       "photo.png": "\0é",
     };
-    const zip = zipSync(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, strToU8(text)])));
     const asked = page.waitForEvent("dialog");
-    await page.setInputFiles("#upload", { name: "old.zip", mimeType: "application/zip", buffer: Buffer.from(zip) });
+    await openZip(files);
     expect((await asked).message()).toMatch(/^This replaces your raft\.ts\. /);
-    await page.waitForSelector("#files >> text=notes.md");
+    await untilStored("notes.md", files["notes.md"]);
     await page.reload();
     await isReady();
     expect(await downloadedFiles()).toEqual({ ...mine, ...files });
     expect(await graveFaults(page)).toEqual([]);
     await page.click("#undo-files");
     expect(await downloadedFiles()).toEqual(mine);
+  });
+
+  test("beside a large PDF, every version comes back after a reload and ten undos and redos", async () => {
+    const versions = [await downloadedFiles()];
+    for (const letter of "ab") {
+      const files = { "raft.ts": `// ${letter}`, "report.pdf": `%PDF\0${letter.repeat(2 ** 20)}` };
+      await openZip(files);
+      await untilStored("raft.ts", files["raft.ts"]);
+      await page.click("role=tab[name='raft.ts']");
+      await page.locator(".cm-content").fill(`// edited ${letter}`);
+      await untilStored("raft.ts", `// edited ${letter}`);
+      versions.push({ ...versions[0], ...files, "raft.ts": `// edited ${letter}` });
+    }
+    await page.reload();
+    await isReady();
+    const steps = [
+      ["undo", 1],
+      ["undo", 0],
+      ["redo", 1],
+      ["redo", 2],
+    ] as const;
+    for (let round = 0; round < 5; round++)
+      for (const [direction, version] of steps) {
+        await page.click(`#${direction}-files`);
+        expect(await downloadedFiles()).toEqual(versions[version]);
+      }
+  });
+
+  test("the result appears only if the types were checked and have no errors", async () => {
+    const summarize = async (text: string): Promise<string> => {
+      await upload(text);
+      await run("lone-server", "grade");
+      await page.waitForSelector("#summary:not(:has-text('Checking'))");
+      return page.innerText("#summary");
+    };
+    page.removeAllListeners("dialog");
+    expect(await summarize(LATE_ERROR)).toMatch(/^Lab 2A: /);
+    expect(await summarize(`${LATE_ERROR}\nexport const wrong: boolean = 0;`)).toBe(
+      "0 of 1 test passed, but the code has type errors.",
+    );
+    await page.route("**/playground-language.js.packed", (route) => route.fulfill({ status: 404 }), { times: 1 });
+    await page.reload();
+    await isReady();
+    expect(await summarize(LATE_ERROR)).toBe("0 of 1 test passed. There are no points without a type check.");
+    expect(await page.innerText("#errors")).toMatch(/^The types weren't checked: can't load playground-language/);
   });
 
   test("the handbook's search finds sections, and it links back to the playground", async () => {

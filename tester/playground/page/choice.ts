@@ -64,7 +64,9 @@ export class TestChoice {
     const tests = [{ name: "", title: "all tests" }, ...part.tests];
     if (isByHand) tests.push({ name: test!, title: "driven by hand" });
     if (tests.every(({ name }) => name !== test)) return false;
-    this.test.replaceChildren(...tests.map(({ name, title }) => new Option(title, name)));
+    this.test.replaceChildren(
+      ...tests.map(({ name, title }) => new Option(name === "" ? title : `${name}: ${title}`, name)),
+    );
     this.lab.value = part.lab;
     this.test.value = test!;
     this.seeds.value = seeds;

@@ -1,5 +1,5 @@
 /** One set of files in the editor, such as the user's Raft or an example, and the replacements that can be undone. */
-import { StoredGroup } from "./storage";
+import { PageStorage, type StoredGroup } from "./storage";
 import { StoredStack } from "./stored-stack";
 import type { EditorFiles } from "./zip";
 
@@ -17,20 +17,17 @@ export class FileSet {
 
   /**
    * @param first the files before any change
-   * @param name its name in the browser's storage, or undefined if the changes last only as long as the tab
+   * @param storage by default, the changes last only as long as the tab
    */
   constructor(
     readonly first: EditorFiles,
-    name?: string,
+    storage = new PageStorage(),
+    name = "",
   ) {
-    this.changed = new StoredGroup(name);
-    const history = new StoredGroup(name && `history.${name}`);
-    this.stacks = { undo: new StoredStack(history, "undo"), redo: new StoredStack(history, "redo") };
-  }
-
-  /** Whether the browser has refused to store some of the user's work. */
-  get isAtRisk(): boolean {
-    return this.changed.hasRefused;
+    this.changed = storage.group(name);
+    const stack = (direction: Direction): StoredStack<Replaced> =>
+      new StoredStack(storage.group(`history.${name}.${direction}`));
+    this.stacks = { undo: stack("undo"), redo: stack("redo") };
   }
 
   load(): EditorFiles {

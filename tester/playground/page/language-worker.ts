@@ -8,10 +8,16 @@ export class LanguageWorker {
   private readonly worker: Worker;
   /** The callbacks of the requests that are waiting for a reply, oldest first. */
   private readonly waiting: ((answer: FromLanguage) => void)[] = [];
+  /** Set once the worker has crashed. It is the answer to every request. */
+  private failure: FromLanguage | undefined;
 
   constructor(script: string, declarations: Declarations) {
     this.worker = startWorker(script, "language");
-    this.worker.addEventListener("message", ({ data }: MessageEvent<FromLanguage>) => this.waiting.shift()!(data));
+    this.worker.addEventListener("message", ({ data }: MessageEvent<FromLanguage>) => this.waiting.shift()?.(data));
+    this.worker.addEventListener("error", ({ message }) => {
+      this.failure = { error: message || "TypeScript can't start" };
+      for (const answer of this.waiting.splice(0)) answer(this.failure);
+    });
     this.worker.postMessage({ kind: "load", declarations } satisfies ToLanguage);
   }
 
@@ -24,7 +30,9 @@ export class LanguageWorker {
       this.waiting.push((reply) =>
         "error" in reply ? reject(new Error(reply.error)) : resolve(reply.answer as MethodResult<M>),
       );
-      this.worker.postMessage({ kind: "ask", written, method, given } satisfies ToLanguage);
+      if (this.failure === undefined)
+        this.worker.postMessage({ kind: "ask", written, method, given } satisfies ToLanguage);
+      else this.waiting.pop()!(this.failure);
     });
   }
 }

@@ -3,21 +3,21 @@
  * servers by hand, and views timelines. Nothing leaves the browser.
  */
 import { formatProblem, type Problem } from "../../submission/compiler/problem";
-import type { Role } from "../../submission/compiler/compile";
 import { find, onClick } from "../../report/element";
 import type { Kit } from "../kit";
 import type { EditedSubmission } from "../language/language";
 import { parseFragment, type LinkedRun } from "../link";
-import type { TestRequest, Assets, FromSuite } from "../messages";
+import type { TestRequest, Assets, FromSuite, SuiteSummary } from "../messages";
 import { TestChoice } from "./choice";
 import { HandPane } from "./hand-pane";
 import type { AskLanguage } from "./language-help";
 import type { LanguageWorker } from "./language-worker";
+import { openStorage } from "./open-storage";
 import { ResultsPane } from "./results";
 import { RunHistory } from "./run-history";
 import { SidePane } from "./side-pane";
 import { loadAssets, loadKit, loadLanguage, loadWasm } from "./site-files";
-import { StoredGroup } from "./storage";
+import { PageStorage } from "./storage";
 import { SuiteWorker } from "./suite-worker";
 import { Workspace } from "./workspace";
 import { isSameCode } from "./zip";
@@ -48,21 +48,20 @@ class Playground {
    */
   constructor(
     kit: Kit,
+    storage: PageStorage,
     private readonly linked: LinkedRun | undefined,
     private readonly language: Promise<LanguageWorker>,
   ) {
     const ask: AskLanguage = async (method, ...args) =>
       (await language).ask(this.toSubmission(this.workspace.code), method, ...args);
-    this.workspace = new Workspace(kit, linked?.files, ask, () => this.codeChanged());
-    // A page that was opened from a link stores nothing, because its code and its run are somebody else's.
-    const stored = new StoredGroup(linked === undefined ? "choice" : undefined);
-    this.hand = new HandPane(kit.scenes, new RunHistory(stored), {
+    this.workspace = new Workspace(kit, storage, linked?.files, ask, () => this.codeChanged());
+    this.hand = new HandPane(kit.scenes, new RunHistory(storage), {
       files: () => this.workspace.code,
       run: (request) => this.suite!.drive(request),
       explain: (token) => this.replay(token),
       openPlace: (place) => this.openPlace(place),
     });
-    this.choice = new TestChoice(kit.labs, stored, (lab) => {
+    this.choice = new TestChoice(kit.labs, storage.group("choice"), (lab) => {
       this.discardResults();
       this.workspace.setLab(lab);
       this.hand.setLab(lab);
@@ -76,7 +75,7 @@ class Playground {
     onClick("stop", () => {
       this.suite?.stop();
       this.results.disableLinks();
-      this.results.end("");
+      this.results.end();
       this.setRunning(false, "Stopped.");
     });
   }
@@ -154,13 +153,13 @@ class Playground {
     if (message.kind === "page") return this.showPage(message);
     const { ran } = message;
     const state = ran?.status ?? "No tests ran.";
-    this.results.end(ran?.summary ?? "");
+    this.results.end();
     this.setRunning(false, state);
     // On a narrow screen the results are below the cluster and the code, so they may be out of view.
     find("results").scrollIntoView({ block: "nearest" });
     // The kit's own tests compare these runs' trace hashes with the hashes that the command line produces.
     find("report").dataset["runs"] = JSON.stringify(ran?.runs ?? []);
-    if (ran !== undefined) void this.showTypeCheck(this.request!, ran.role);
+    if (ran !== undefined) void this.showSummary(this.request!, ran);
   }
 
   /**
@@ -177,16 +176,26 @@ class Playground {
     this.token = token;
   }
 
-  /** Tests run without waiting for the type check, so warn the user if the grader would reject the code. */
-  private async showTypeCheck(request: TestRequest, role: Role): Promise<void> {
-    const { errors, warnings } = await (await this.language).ask(this.toSubmission(request.files), "check", role);
+  /** Tests run without waiting for the type check. As in the grader, there are no points unless it passes. */
+  private async showSummary(request: TestRequest, { role, status, summary }: SuiteSummary): Promise<void> {
+    this.results.summarize(`${status}. Checking the types…`);
+    const checked = await this.language
+      .then((language) => language.ask(this.toSubmission(request.files), "check", role))
+      .catch((error: Error) => error);
     if (request !== this.request) return;
+    if (checked instanceof Error) {
+      this.results.errors.add(`The types weren't checked: ${checked.message}. Reload the page, and run again.`);
+      this.results.summarize(`${status}. There are no points without a type check.`);
+      return showStatus("Types not checked");
+    }
+    const { errors, warnings } = checked;
     const lineOf = (each: Problem): string => formatProblem({ ...each, file: each.file && `starter/${each.file}` });
     for (const each of warnings) this.results.warnings.add(`${lineOf(each)}\n`);
-    if (errors.length === 0) return;
+    if (errors.length === 0) return this.results.summarize(summary);
     this.results.errors.add(
       ["The grader awards no points until you fix these type errors:", ...errors.map(lineOf)].join("\n"),
     );
+    this.results.summarize(`${status}, but the code has type errors.`);
     showStatus("Type errors");
   }
 
@@ -228,7 +237,12 @@ async function begin(): Promise<void> {
   const esbuild = loadWasm("esbuild.wasm");
   const kit = await loadKit();
   const assets = loadAssets(kit, esbuild);
-  const playground = new Playground(kit, linked, loadLanguage(assets));
+  const language = loadLanguage(assets);
+  // A run reports it if TypeScript hasn't loaded.
+  language.catch(() => undefined);
+  // A page that was opened from a link stores nothing, because its code and its run are somebody else's.
+  const storage = linked === undefined ? await openStorage() : new PageStorage();
+  const playground = new Playground(kit, storage, linked, language);
   playground.start(await assets);
 }
 

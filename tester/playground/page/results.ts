@@ -88,7 +88,7 @@ export class ResultsPane {
   clear(): void {
     for (const each of [this.errors, this.warnings, this.notes, this.groups, this.rows]) each.clear();
     this.waiting = [];
-    for (const id of ["tests", "summary"]) find(id).replaceChildren();
+    for (const id of ["tests", "summary", "remarks"]) find(id).replaceChildren();
   }
 
   expect(tests: readonly ListedTest[]): void {
@@ -119,9 +119,15 @@ export class ResultsPane {
     for (const link of find("tests").querySelectorAll<HTMLButtonElement>("button.link")) link.disabled = true;
   }
 
-  /** Shows the summary, and lists the tests that have no result. */
-  end(summary: string): void {
-    find("summary").textContent = summary;
+  /** Shows the summary's first line above the list, and its other lines within it. */
+  summarize(summary: string): void {
+    const [first, ...others] = summary.split("\n");
+    find("summary").textContent = first;
+    find("remarks").textContent = others.join("\n");
+  }
+
+  /** Lists the tests that have no result. */
+  end(): void {
     for (const test of this.waiting.filter(({ name }) => !this.rows.has(name)))
       this.show({ ...test, verdict: "not-run", cause: "", note: "", report: "" });
   }

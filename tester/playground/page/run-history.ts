@@ -1,5 +1,5 @@
 /** Remembers the latest hand-driven run, and each lab part's earlier ones for Undo. A run is stored as its token. */
-import type { StoredGroup } from "./storage";
+import type { PageStorage } from "./storage";
 import { StoredStack } from "./stored-stack";
 
 interface EarlierRun {
@@ -9,19 +9,19 @@ interface EarlierRun {
 }
 
 export class RunHistory {
-  constructor(private readonly group: StoredGroup) {}
+  constructor(private readonly storage: PageStorage) {}
 
   /** The run that a reload opens. */
   get latest(): string | undefined {
-    return this.group.load()["hand"];
+    return this.storage.group("choice").load()["hand"];
   }
 
   set latest(token: string | undefined) {
-    this.group.store({ hand: token });
+    this.storage.group("choice").store({ hand: token });
   }
 
   earlierIn(lab: string): StoredStack<EarlierRun> {
-    return new StoredStack(this.group, `undo.${lab}`);
+    return new StoredStack(this.storage.group(`choice.undo.${lab}`));
   }
 
   setAside(run: EarlierRun): void {

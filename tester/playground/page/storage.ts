@@ -1,69 +1,108 @@
 /**
- * The page's local storage: groups of named strings. Each string has a key of its own, because two tabs that rewrite
- * one key lose each other's changes.
+ * What the page keeps between visits: groups of named values, in IndexedDB. Each value has a key of its own, because
+ * two tabs that rewrite one key lose each other's changes.
+ *
+ * The page reads a copy in memory, so it never waits. The changes of one click are stored together or not at all.
+ * Nothing makes way if the disk is full: refused changes stay in memory, and go with the next one.
  */
-type Texts = Record<string, string>;
+import { openDB, type IDBPDatabase } from "idb";
 
-export class StoredGroup {
+const DATABASE = "raftlab";
+const TABLE = "values";
+
+export interface StoredGroup<Value = string> {
+  /** Returns the values, sorted by name. */
+  load(): Record<string, Value>;
+  /** `undefined` removes a value. */
+  store(changes: Readonly<Partial<Record<string, Value>>>): void;
+}
+
+/** Dispatches `change` when another tab has changed a value, and `settle` when the browser has answered a write. */
+export class PageStorage extends EventTarget {
+  /** Whether the browser has refused the latest write. */
+  hasRefused = false;
+  private stored = new Map<string, unknown>();
   /** The changes that are only in this tab's memory. `undefined` is a removal. */
-  private readonly unstored = new Map<string, string | undefined>();
-  private readonly key: string | undefined;
+  private readonly unstored = new Map<string, unknown>();
+  /** Undefined if the values last only as long as the tab. */
+  private database: Promise<IDBPDatabase> | undefined;
+  private otherTabs: BroadcastChannel | undefined;
+  private isWriteDue = false;
 
-  /** @param name undefined for a group that neither reads nor changes what the browser has stored */
-  constructor(name: string | undefined) {
-    this.key = name && `raftlab.${name}`;
+  /** Reads what the browser has stored. If that fails, every write is refused, since it might replace unseen work. */
+  async open(otherTabs: BroadcastChannel): Promise<void> {
+    this.otherTabs = otherTabs;
+    otherTabs.onmessage = ({ data }: MessageEvent<string[]>) => void this.reread(data);
+    this.database = this.connect();
+    await this.database.catch(() => undefined);
   }
 
-  /** Whether the browser has refused a change that it should have stored. */
-  get hasRefused(): boolean {
-    return this.key !== undefined && this.unstored.size > 0;
+  /** Whether closing the tab now would lose a change that should be stored. */
+  get hasUnstored(): boolean {
+    return this.database !== undefined && this.unstored.size > 0;
   }
 
-  load(): Texts {
-    const texts = new Map([...Object.entries(this.read()), ...this.unstored]);
-    return Object.fromEntries([...texts].filter(([, text]) => text !== undefined)) as Texts;
+  group<Value = string>(group: string): StoredGroup<Value> {
+    const prefix = `${group}:`;
+    return {
+      load: () => {
+        const found = [...new Map([...this.stored, ...this.unstored])]
+          .filter(([key, value]) => key.startsWith(prefix) && value !== undefined)
+          .sort(([one], [other]) => (one < other ? -1 : 1));
+        return Object.fromEntries(found.map(([key, value]) => [key.slice(prefix.length), value as Value]));
+      },
+      store: (changes) => {
+        for (const [name, value] of Object.entries(changes)) this.unstored.set(prefix + name, value);
+        if (this.hasUnstored && !this.isWriteDue) void this.write();
+      },
+    };
   }
 
-  /** `undefined` removes a string. */
-  store(changes: Readonly<Partial<Texts>>): void {
-    for (const [name, text] of Object.entries(changes)) {
-      if (this.write(name, text)) this.unstored.delete(name);
-      else this.unstored.set(name, text);
-    }
+  /** Takes over the changes of other tabs: to these keys, or to any. */
+  async reread(keys?: readonly string[]): Promise<void> {
+    const database = await this.database?.catch(() => undefined);
+    if (database === undefined) return;
+    const found = await read(database, keys);
+    this.stored = keys === undefined ? found : new Map([...this.stored, ...found]);
+    this.dispatchEvent(new Event("change"));
   }
 
-  private read(): Texts {
-    if (this.key === undefined) return {};
+  private async connect(): Promise<IDBPDatabase> {
+    const database = await openDB(DATABASE, 1, { upgrade: (created) => void created.createObjectStore(TABLE) });
+    this.stored = await read(database);
+    return database;
+  }
+
+  private async write(): Promise<void> {
+    this.isWriteDue = true;
     try {
-      const prefix = `${this.key}:`;
-      const keys = Object.keys(localStorage).filter((key) => key.startsWith(prefix));
-      const texts = keys.sort().map((key) => [key.slice(prefix.length), localStorage.getItem(key)!] as const);
-      return { ...Object.fromEntries(texts), ...readCombined(this.key) };
+      // The caller makes its other changes during this wait.
+      const database = await this.database!.finally(() => (this.isWriteDue = false));
+      const changes = new Map(this.unstored);
+      await write(database, changes);
+      for (const [key, value] of changes) {
+        this.stored.set(key, value);
+        if (this.unstored.get(key) === value) this.unstored.delete(key);
+      }
+      this.otherTabs!.postMessage([...changes.keys()]);
+      this.hasRefused = false;
     } catch {
-      return {}; // Storage is disabled.
+      this.hasRefused = true;
     }
-  }
-
-  /** @returns false if the change isn't stored */
-  private write(name: string, text: string | undefined): boolean {
-    if (this.key === undefined) return false;
-    try {
-      if (text === undefined) localStorage.removeItem(`${this.key}:${name}`);
-      else localStorage.setItem(`${this.key}:${name}`, text);
-      const { [name]: moved, ...others } = readCombined(this.key);
-      if (moved !== undefined) localStorage.setItem(this.key, JSON.stringify(others));
-      return true;
-    } catch {
-      return false;
-    }
+    this.dispatchEvent(new Event("settle"));
   }
 }
 
-/** Up to 0.12, a group was one JSON object. A string moves out of it with its next change. */
-function readCombined(key: string): Texts {
-  try {
-    return { ...(JSON.parse(localStorage.getItem(key) ?? "{}") as Texts) };
-  } catch {
-    return {};
-  }
+async function read(database: IDBPDatabase, wanted?: readonly string[]): Promise<Map<string, unknown>> {
+  const { store } = database.transaction(TABLE);
+  const keys = wanted ?? ((await store.getAllKeys()) as string[]);
+  return new Map(await Promise.all(keys.map(async (key) => [key, (await store.get(key)) as unknown] as const)));
+}
+
+async function write(database: IDBPDatabase, changes: ReadonlyMap<string, unknown>): Promise<void> {
+  const { store, done } = database.transaction(TABLE, "readwrite");
+  const requests = [...changes].map(([key, value]) =>
+    value === undefined ? store.delete(key) : store.put(value, key),
+  );
+  await Promise.all([...requests, done]);
 }

@@ -1,30 +1,28 @@
-/** A stack in the page's storage, for Undo. It outlasts a reload. */
+/** A stack in the page's storage, for Undo. It outlasts a reload, and no entry ever makes way for another. */
 import type { StoredGroup } from "./storage";
 
-/** The oldest entries make way at this size, so that they never take the room that the code needs. */
-const CHARS_MAX = 300_000;
+const POSITION_DIGITS = 9;
 
 export class StoredStack<Entry> {
-  constructor(
-    private readonly group: StoredGroup,
-    private readonly name: string,
-  ) {}
+  constructor(private readonly entries: StoredGroup<Entry>) {}
 
   get top(): Entry | undefined {
-    return this.entries.at(-1);
+    return Object.values(this.entries.load()).at(-1);
   }
 
   push(entry: Entry): void {
-    const entries = [...this.entries, entry];
-    while (entries.length > 1 && JSON.stringify(entries).length > CHARS_MAX) entries.shift();
-    this.group.store({ [this.name]: JSON.stringify(entries) });
+    const position = Number.parseInt(this.topName ?? "0") + 1;
+    // Two tabs may push at the same position, so a name ends at random.
+    const ending = crypto.getRandomValues(new Uint32Array(1))[0];
+    this.entries.store({ [`${String(position).padStart(POSITION_DIGITS, "0")} ${ending}`]: entry });
   }
 
   pop(): void {
-    this.group.store({ [this.name]: JSON.stringify(this.entries.slice(0, -1)) });
+    const { topName } = this;
+    if (topName !== undefined) this.entries.store({ [topName]: undefined });
   }
 
-  private get entries(): Entry[] {
-    return JSON.parse(this.group.load()[this.name] ?? "[]") as Entry[];
+  private get topName(): string | undefined {
+    return Object.keys(this.entries.load()).at(-1);
   }
 }

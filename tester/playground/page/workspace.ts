@@ -1,7 +1,5 @@
-/**
- * Manages the submission's files in the playground: their tabs, the editor, and saving them in the browser's local
- * storage.
- */
+/** Manages the submission's files in the playground: their tabs, the editor, and the buttons that replace them. */
+import { getOrInsert } from "../../base/get-or-insert";
 import { few } from "../../base/text/few";
 import { find, onClick } from "../../report/element";
 import { isAttachment, shownNames } from "../attachments";
@@ -13,6 +11,7 @@ import type { MarkedLine } from "../messages";
 import { Editor } from "./editor";
 import { FileSet, type Direction, type FileChanges } from "./file-set";
 import type { AskLanguage } from "./language-help";
+import type { PageStorage } from "./storage";
 import { Tabs } from "./tabs";
 import { download, type EditorFiles } from "./zip";
 
@@ -40,6 +39,7 @@ export class Workspace {
    */
   constructor(
     private readonly kit: Kit,
+    private readonly storage: PageStorage,
     private readonly linked: EditorFiles | undefined,
     ask: AskLanguage,
     private readonly onChange: () => void,
@@ -95,12 +95,9 @@ export class Workspace {
     const external = this.linked ?? this.kit.examples[this.example.value];
     const first = external ?? this.starter;
     const name = this.lab.starter === "" ? "submission" : `submission.${this.lab.starter}`;
-    if (!this.sets.has(first)) this.sets.set(first, new FileSet(first, external === undefined ? name : undefined));
-    return this.sets.get(first)!;
-  }
-
-  private get isAtRisk(): boolean {
-    return [...this.sets.values()].some(({ isAtRisk }) => isAtRisk);
+    return getOrInsert(this.sets, first, () =>
+      external ? new FileSet(first) : new FileSet(first, this.storage, name),
+    );
   }
 
   private addListeners(): void {
@@ -121,11 +118,7 @@ export class Workspace {
       this.editor.forget();
       this.load();
     });
-    // Reload the files when another tab changes them, or when the user navigates back to this page.
-    for (const event of ["storage", "pageshow"]) addEventListener(event, () => this.load());
-    addEventListener("beforeunload", (event) => {
-      if (this.isAtRisk) event.preventDefault();
-    });
+    this.storage.addEventListener("change", () => this.load());
   }
 
   private load(): void {
@@ -136,18 +129,13 @@ export class Workspace {
       find(`${direction}-files`).hidden = names.length === 0;
       find(`${direction}-names`).textContent = names.join(", ");
     }
-    this.changed();
-  }
-
-  private changed(): void {
-    find("unkept").hidden = !this.isAtRisk;
     this.onChange();
   }
 
   private edit(name: string, text: string): void {
     this.files = { ...this.files, [name]: text };
     this.set.edit({ [name]: text });
-    this.changed();
+    this.onChange();
   }
 
   private replace(changes: FileChanges): void {
@@ -184,7 +172,8 @@ export class Workspace {
 
   private async openUploads(chosen: readonly File[]): Promise<void> {
     const read = chosen.map(async (file) => ({ name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) }));
-    const opened = readChosenFiles(await Promise.all(read), this.lab);
+    const added = Object.keys(this.files).filter((name) => !(name in this.starter));
+    const opened = readChosenFiles(await Promise.all(read), this.lab, [...this.lab.files, ...added]);
     const editable = withoutAttachments(opened.files);
     const names = Object.keys(editable);
     if (names.length === 0) return alert(opened.notes.join("\n"));

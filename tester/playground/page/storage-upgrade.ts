@@ -1,0 +1,59 @@
+/**
+ * Takes over what playgrounds up to 0.13 have put into the browser's local storage.
+ *
+ * The originals stay, since an open tab or another course's site at the same address may still use them. If such a page
+ * changes a file later, that version is taken over too, and Undo brings back the one that it replaces.
+ */
+import { FileSet } from "./file-set";
+import type { PageStorage } from "./storage";
+import { StoredStack } from "./stored-stack";
+
+type Texts = Readonly<Record<string, string>>;
+
+/** Returns the value of a text in JSON, or undefined if it is damaged. */
+function parse(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Returns the texts by `group:name`. In 0.13 each had such a key. Before that, a group was one object, which wins. */
+function listTexts(local: Texts): Texts {
+  const own = Object.entries(local).filter(([key]) => key.startsWith("raftlab."));
+  const single = own.filter(([key]) => key.includes(":"));
+  const combined = own
+    .filter(([key]) => !key.includes(":"))
+    .flatMap(([key, json]) =>
+      Object.entries((parse(json) ?? {}) as Texts).map(([name, text]) => [`${key}:${name}`, text]),
+    );
+  return Object.fromEntries([...single, ...combined].map(([key, text]) => [key.slice("raftlab.".length), text]));
+}
+
+function isStack(key: string): boolean {
+  return key.startsWith("history.") || key.startsWith("choice:undo.");
+}
+
+function takeStack(storage: PageStorage, key: string, json: string): void {
+  const stack = new StoredStack(storage.group<unknown>(key.replace(":", ".")));
+  for (const entry of (parse(json) ?? []) as unknown[]) stack.push(entry);
+}
+
+function takeText(storage: PageStorage, key: string, text: string): void {
+  const [group, name] = key.split(/:(.*)/s);
+  const stored = storage.group(group);
+  if (group.startsWith("submission") && name in stored.load())
+    new FileSet({}, storage, group).replace({ [name]: text });
+  else stored.store({ [name]: text });
+}
+
+/** @param local the contents of the browser's local storage */
+export function upgradeStorage(storage: PageStorage, local: Texts): void {
+  const taken = storage.group("taken-from-local-storage");
+  const known = taken.load();
+  const changed = Object.entries(listTexts(local)).filter(([key, text]) => known[key] !== text);
+  for (const [key, json] of changed) if (isStack(key)) takeStack(storage, key, json);
+  for (const [key, text] of changed) if (!isStack(key)) takeText(storage, key, text);
+  taken.store(Object.fromEntries(changed));
+}
