@@ -243,6 +243,21 @@ describeIf(hasChromium, "no Chromium")("in Chromium", () => {
     await page.close();
   });
 
+  test("a click enlarges a pane of code, and nothing moves while the mouse is down", async () => {
+    const page = await open(await writeGreeterPage(), [], "Story");
+    await page.setViewportSize({ width: 1280, height: 560 });
+    const first = page.locator(".ran-lines").first();
+    const last = page.locator(".ran-lines").last();
+    const { height } = (await first.boundingBox())!;
+    await first.click({ position: { x: 2, y: 2 } });
+    const enlarged = (await first.boundingBox())!;
+    expect(enlarged.height).toBeGreaterThan(height);
+    await last.hover({ position: { x: 2, y: 2 } });
+    await page.mouse.down();
+    expect(await first.boundingBox()).toEqual(enlarged);
+    await page.close();
+  });
+
   test("a field's writes open by keyboard, from the code and from the state, and each leads to its line", async () => {
     const file = join(folder, "writes.html");
     writeFileSync(file, renderRunPage(await inspectLines(FORGETFUL), "starter", readPageParts("timeline-page"))!);

@@ -21,6 +21,8 @@ export class StepCodeView {
       if (target instanceof HTMLButtonElement && target.matches(".link")) onOpen(Number(target.value));
       else if ((target as Element).matches(".place")) onPlace((target as Element).textContent!);
     });
+    // The focus moves when the mouse goes down. A pane that grew then would move the target away from the click.
+    for (const event of ["click", "keyup"]) this.card.addEventListener(event, () => this.enlargeFocusedPane());
   }
 
   show(step: number): void {
@@ -31,6 +33,12 @@ export class StepCodeView {
     for (const side of this.card.querySelectorAll<HTMLElement>(".side"))
       linkFieldsInCode(this.run, side, this.run.placeOf(Number(side.dataset.n)));
     this.card.querySelectorAll<HTMLElement>("[data-focus]").forEach(reveal);
+  }
+
+  private enlargeFocusedPane(): void {
+    const focused = this.card.querySelector(".side:has(.ran-lines:focus)");
+    if (focused === null) return;
+    for (const side of this.card.querySelectorAll(".side")) side.classList.toggle("chosen", side === focused);
   }
 }
 
