@@ -16,11 +16,13 @@ import { describeIf } from "../dev/skip.fixture";
 export const examples = mkdtempSync(join(tmpdir(), "examples-"));
 afterAll(() => rmSync(examples, { recursive: true }));
 
-/** Not a real Raft, but it sends requests, sleeps, uses random numbers and saves state. */
+/** Not a real Raft, but it sends requests, sleeps, uses random numbers and newer features, and saves state. */
 export const TALKATIVE =
   'import { randomInt } from "node:crypto"; ' +
   toyRaft(`const tick = async () => {
       console.log(new Date(), Math.random(), randomInt(1000));
+      using late = setTimeout(() => console.log(process.env.NOTE, new Set([me]).union(new Set([9]))), 1).unref();
+      AbortSignal.timeout(2).addEventListener("abort", (event) => console.log(event.target.reason.name));
       persister.save(String(await peers[0].call("Raft.requestVote", { me })));
       setTimeout(tick, 100 * Math.random());
     };
