@@ -97,6 +97,7 @@ export function checkOutputFolder(folder: string, contents: FolderContents, { vi
       files: new Map([...contents, ...staying]),
       isKnown: (path, bytes) => contents.get(path)?.equals(bytes) === true || isOurStarter(bytes),
       isOlder: (path) => written.has(path),
+      mayBeStudents: true,
     },
     folder,
   );

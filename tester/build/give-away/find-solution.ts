@@ -22,6 +22,8 @@ export interface Publication {
   isKnown(path: string, bytes: Buffer): boolean;
   /** Whether an earlier run released the file. It lacks the `todo` calls of lab parts that were added since. */
   isOlder?(path: string): boolean;
+  /** Whether the files may be a student's, and so need the grader's sandbox. The course's own are trusted. */
+  mayBeStudents?: boolean;
 }
 
 /** A source, and the starter files whose place it could take. */
@@ -58,7 +60,7 @@ export async function findSolution(publication: Publication): Promise<Solution |
     .flatMap((version) => findClosedGaps(version, given));
   if (closed !== undefined) return closed;
   for (const program of collectPrograms(files, unknown, versions)) {
-    const tests = await listPassedTests(program, given);
+    const tests = await listPassedTests(program, given, publication.mayBeStudents ? "auto" : "none");
     if (tests.length > 0) return { kind: "passes", path: program.origin, tests };
   }
   return undefined;

@@ -33,18 +33,23 @@ async function compile(
 
 /**
  * Returns the tests that it passes in the first lab part where it passes any. One seed is enough: a solution passes
- * many tests. A handout's folder may hold a student's code, so it runs in the grader's sandbox.
+ * many tests.
  *
  * @param given the lab parts and tests that it may pass
+ * @param sandbox a value of `--sandbox`
  * @throws KitError if the tests can't be run
  */
-export function listPassedTests(published: PublishedProgram, given: readonly string[]): Promise<string[]> {
+export function listPassedTests(
+  published: PublishedProgram,
+  given: readonly string[],
+  sandbox: string,
+): Promise<string[]> {
   const labs = published.labs.filter((lab) => !given.includes(lab));
   if (labs.length === 0) return Promise.resolve([]);
   return inScratchFolder(async (scratch) => {
     for (const [path, bytes] of published.files) writeWholeFile(join(scratch, path), bytes);
     const impl = join(scratch, published.folder);
-    const { confinement } = chooseConfinement("auto");
+    const { confinement } = chooseConfinement(sandbox);
     const gated = await compile(impl, published, confinement.sandbox);
     if (gated === undefined) return [];
     const scenarios = labs

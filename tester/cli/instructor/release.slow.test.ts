@@ -32,6 +32,7 @@ test("a later handout adds what its parts need, and neither step has the hidden 
 
   folderWith({ "starter/raft.ts": `// A new remark.\n${kitText("starter/raft.ts")}` }, kit);
   const second = await raftlab("handout", out, "--labs", "3a,px-1");
+  expect(second.stderr).toBe("");
   expect(second.stdout).toContain(
     "earlier handout: 2a.\nThe handout is missing lab parts that these need or link to: 2b, 2c.\n",
   );
