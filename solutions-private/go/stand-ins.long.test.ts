@@ -6,7 +6,7 @@ import { loadProgram } from "../../tester/submission/load";
 import type { GoProgram } from "../../tester/go/wasm/program";
 import type { Program } from "../../tester/engine/runtime/program";
 import { brokenRules, diagnose } from "../../tester/explain/raft/diagnose";
-import { OWN_INDICES_NOTE } from "../../tester/explain/raft/own-indices";
+import { OWN_INDICES_NOTE } from "../../tester/explain/wording/raft/unreadable-parts";
 import { compileIn } from "../../tester/run/gate/compile-in-child";
 import { runOnce, type Run } from "../../tester/run/run-once";
 import { HAS_GO, writeEdition, writeForm } from "./forms.fixture";

@@ -4,7 +4,7 @@
  */
 import { rule, type Rule } from "../../tester/explain/diagnosis";
 import { RULES } from "../../tester/explain/raft/rule";
-import { TIMING_RULES } from "../../tester/explain/timing";
+import { TIMING_RULES } from "../../tester/explain/timing-rule";
 
 const UNWITNESSED_RULES = {
   "vote-where-it-is-free": rule(

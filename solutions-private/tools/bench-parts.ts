@@ -9,7 +9,7 @@ import { findScenario } from "../../tester/course/registry";
 import type { Scenario } from "../../tester/course/scenario";
 import type { LoadedProgram } from "../../tester/engine/runtime/realm";
 import type { Inspected } from "../../tester/engine/trace/inspected";
-import { runReportOf } from "../../tester/explain/run-report";
+import { runReportOf } from "../../tester/explain/wording/failure";
 import { readHistory } from "../../tester/history/read/history";
 import { plainTexts } from "../../tester/history/read/key-value";
 import { check } from "../../tester/laws/linearizability/check";

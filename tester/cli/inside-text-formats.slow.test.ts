@@ -12,7 +12,7 @@ import { renderClassPage } from "../grade/pages/class-page";
 import { renderStudentPage } from "../grade/pages/student-page";
 import type { Grade, LabGrade } from "../grade/result";
 import { gradeWith, labWith, testWith } from "../grade/grade.fixture";
-import { runReportOf } from "../explain/run-report";
+import { runReportOf } from "../explain/wording/failure";
 import { renderFailure, logSection } from "../report/failure";
 import { renderHistoryPage } from "../history/views/html";
 import type { HistoryReport } from "../history/views/history-report";

@@ -54,6 +54,13 @@ export default {
       "Check the result of this wait. Otherwise use reach, which records a mark, or waitUpTo.",
       [`ExpressionStatement > ${WAIT}`, `ExpressionStatement > UnaryExpression > ${WAIT}`],
     ),
+    "no-sentences": forbid("Return a typed finding, and word it in explain/wording/.", [
+      "Literal[value=/[A-Za-z] [A-Za-z]/]",
+      "TemplateElement[value.raw=/[A-Za-z] | [A-Za-z]/]",
+    ]),
+    "no-wording": forbid("A finder returns data. Leave the wording to its caller.", [
+      "ImportDeclaration[source.value=/[.].wording.|base.text.(counted|shown)/]",
+    ]),
     "no-empty-match": forbid("Every value matches {} here. Compare this field with toEqual.", [
       "CallExpression[callee.property.name='toMatchObject'] > ObjectExpression[properties.length=0]",
       "CallExpression[callee.property.name='toMatchObject'] Property > ObjectExpression[properties.length=0]",

@@ -18,6 +18,8 @@ const VIOLATIONS = {
   promise: ["typescript(no-floating-promises)", "Promise.resolve();"],
   match: ["raftlab(no-empty-match)", "expect(a).toMatchObject({});", "expect(a).toMatchObject([{ b: { c: {} } }]);"],
   skip: ["eslint(no-restricted-properties)", "f(test.only);", "f(a ? describe : describe.skip);"],
+  sentence: ["raftlab(no-sentences)", 'f("has voted");', "f(`${a} votes`);"],
+  wording: ["raftlab(no-wording)", 'import { g } from "../wording/px";', 'import { h } from "../base/text/counted";'],
   width: ["raftlab(comment-width)", "// ".padEnd(121, "a"), `/** ${"a ".repeat(60)}*/`],
 };
 type ViolationKind = keyof typeof VIOLATIONS;
@@ -29,7 +31,8 @@ const ALLOWED = [
   "const [first] = [...a, 1];",
   "// ".padEnd(120, "a"),
   "// https://".padEnd(121, "a"),
-  `f("// ${"a ".repeat(60)}");`,
+  `f("// ${"1 ".repeat(60)}");`,
+  "f(`${a} ${a}`);",
 ];
 const LINES = [...ALLOWED, ...new Set(Object.values(VIOLATIONS).flatMap(([, ...lines]) => lines))];
 
@@ -48,8 +51,10 @@ const EXPECTED: Record<string, ViolationKind[]> = {
   "tester/cli/say.ts": PRODUCT,
   "tester/course/a.ts": [...PRODUCT, "wait"],
   "tester/engine/runtime/a.ts": [...KIT, "size", "promise"],
-  "tester/explain/a.ts": [...PRODUCT, "output", "node"],
-  "tester/explain/raft/a.ts": [...PRODUCT, "node"],
+  "tester/explain/a.ts": [...PRODUCT, "output", "node", "sentence", "wording"],
+  "tester/explain/raft/a.ts": [...PRODUCT, "node", "sentence", "wording"],
+  "tester/explain/raft/diagnose.ts": [...PRODUCT, "node", "sentence"],
+  "tester/explain/wording/a.ts": [...PRODUCT, "node"],
   "tester/grade/page/a.ts": [...KIT, "chance", "size", "output", "node"],
   "tester/report/a.ts": [...PRODUCT, "output", "files"],
 };

@@ -1,5 +1,5 @@
 import type { TraceEvent } from "../engine/trace/event";
-import { describeAbsentAmong, describeAbsentServers } from "./absent-servers";
+import { describeAbsentAmong, describeAbsentServers } from "./wording/absences";
 
 const EVENTS = [
   { kind: "run", servers: 3 },

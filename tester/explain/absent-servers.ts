@@ -1,69 +1,40 @@
 /**
- * Tells a failure report which servers the tester's faults had taken out of the cluster (crashed, paused or cut off) at
+ * Finds which servers the tester's faults had taken out of the cluster (crashed, paused or cut off) at
  * a given event of the trace.
  */
-import { listed } from "../base/text/shown";
 import { Links } from "../engine/net/links";
-import { nameIn, nameOf, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/event";
+import type { EventOf, NodeId, TraceEvent } from "../engine/trace/event";
 
-/** How a server is absent after each kind of event. `""` means that it is running. */
-const ABSENCE_AFTER: Partial<Record<TraceEvent["kind"], string>> = {
-  boot: "",
-  resume: "",
+/** A "disconnected" server can reach no other. A "partitioned" one can't reach the server from which we look. */
+export type Absence = "down" | "paused" | "killed" | "disconnected" | "partitioned";
+
+const STATE_AFTER: Partial<Record<TraceEvent["kind"], Absence | "running">> = {
+  boot: "running",
+  resume: "running",
   crash: "down",
   pause: "paused",
   kill: "killed",
 };
 
-/** Returns a state such as `paused` for each server that can't talk to `from` at event `n`, in the servers' order. */
-export function absencesAt(events: readonly TraceEvent[], n: number, from: NodeId): Map<NodeId, string> {
+/** Returns the absence of each server that can't talk to `from` at event `n`, in the servers' order. */
+export function absencesAt(events: readonly TraceEvent[], n: number, from: NodeId): Map<NodeId, Absence> {
   const run = events[0] as EventOf<"run">;
   const links = new Links();
-  const states = new Map<NodeId, string>();
+  const states = new Map<NodeId, Absence | "running">();
   for (const event of events.slice(0, n + 1)) {
     if (event.kind === "fault") links.apply(event);
     else if ("server" in event && event.server < run.servers)
-      states.set(event.server, ABSENCE_AFTER[event.kind] ?? states.get(event.server) ?? "");
+      states.set(event.server, STATE_AFTER[event.kind] ?? states.get(event.server) ?? "running");
   }
   // If `from` itself is disconnected, only it is reported as cut off, not every server that it can't reach.
   const isAlone = links.isDisconnected(from);
-  const describeLink = (id: NodeId): string => {
-    if (links.isDisconnected(id)) return "cut off";
-    return isAlone || (links.isOpen(from, id) && links.isOpen(id, from)) ? "" : `cut off from ${nameIn(run, from)}`;
-  };
-  const all = [...states].sort(([a], [b]) => a - b).map(([id, state]) => [id, state || describeLink(id)] as const);
-  return new Map(all.filter(([, absence]) => absence !== ""));
-}
-
-function describeAbsences(absences: Iterable<[NodeId, string]>, events: readonly TraceEvent[]): string | undefined {
-  const { servers } = events[0] as EventOf<"run">;
-  const clauses = [...Map.groupBy([...absences], ([, absence]) => absence)].map(
-    ([absence, all]) =>
-      `${listed(all.map(([id]) => nameOf(id, servers)))} ${all.length === 1 ? "is" : "are"} ${absence}`,
-  );
-  return clauses.length === 0 ? undefined : clauses.join(", and ");
-}
-
-/**
- * Returns a sentence such as `S1 is cut off, and S2 is paused.`, or undefined if all servers are up and can reach
- * `from`.
- */
-export function describeAbsentServers(events: readonly TraceEvent[], n: number, from: NodeId = 0): string | undefined {
-  const clauses = describeAbsences(absencesAt(events, n, from), events);
-  return clauses && `${clauses}.`;
-}
-
-/** Returns a remark on those of `servers` that a fault has hit, as the first of them sees it: `S1 is cut off`. */
-export function describeAbsentAmong(
-  servers: readonly NodeId[],
-  events: readonly TraceEvent[],
-  n: number,
-): string | undefined {
-  const absences = [...absencesAt(events, n, servers[0])];
-  return describeAbsences(
-    absences.filter(([id, absence]) => servers.includes(id) && absence !== ABSENCE_AFTER.kill),
-    events,
-  );
+  const absences = new Map<NodeId, Absence>();
+  for (const [id, state] of [...states].sort(([a], [b]) => a - b)) {
+    if (state !== "running") absences.set(id, state);
+    else if (links.isDisconnected(id)) absences.set(id, "disconnected");
+    else if (!isAlone && !(links.isOpen(from, id) && links.isOpen(id, from))) absences.set(id, "partitioned");
+  }
+  return absences;
 }
 
 /**

@@ -1,7 +1,8 @@
 /**
  * The types of a diagnosis: what the trace of a failed run shows about its cause. A law is an invariant that the tester
  * checks, and it decides the verdict. A diagnosis only explains that verdict, by naming the protocol rules that a
- * server broke and by listing facts and key events.
+ * server broke and by listing facts and key events. These types hold finished sentences, which wording/ makes from the
+ * data of the finders (finding.ts).
  */
 import type { NodeId, TraceEvent } from "../engine/trace/event";
 import type { Inspected } from "../engine/trace/inspected";
@@ -83,9 +84,6 @@ export interface Fact {
   method?: Rule["method"];
   subcase?: Subcase | undefined;
 }
-
-/** A fact without its kind, or a clause of a finding. */
-export type Observation = Omit<Fact, "kind">;
 
 /** One line of the report's narrative: an event that led to the violation, described in `text`. */
 export interface KeyEvent {

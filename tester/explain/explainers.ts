@@ -3,34 +3,36 @@
  *
  * If an explainer is missing or throws, the report names no rule.
  */
-import type { Violation } from "../laws/violation";
-import type { Broken, Explanation, Explainer, Fact } from "./diagnosis";
-import { isAboutProgress } from "./ranking";
-import { TraceIndex } from "./trace-index";
-import { selectKeyEvents } from "./key-events";
-import { groupsIn } from "../engine/trace/groups";
 import type { TraceEvent } from "../engine/trace/event";
+import { groupsIn } from "../engine/trace/groups";
 import type { Inspected } from "../engine/trace/inspected";
-import { dialects, protocolIn } from "../protocols/protocols";
+import type { Violation } from "../laws/violation";
 import { baseProtocolOf } from "../protocols/base-protocol";
+import { dialects, protocolIn } from "../protocols/protocols";
 import type { Dialect } from "../protocols/raft/dialects/dialect";
+import type { Broken, Explanation, Explainer } from "./diagnosis";
+import { brokenInWholeRun, splitIntoGroups } from "./groups";
+import { rankKeyEvents } from "./key-events";
 import * as px from "./px/diagnose";
 import * as raft from "./raft/diagnose";
-import { brokenInWholeRun, splitIntoGroups } from "./groups";
+import { isAboutProgress } from "./ranking";
 import { findingsBeforeStalls } from "./stalled-run";
-import { describeEarlyCandidate, findTimingMistake } from "./timing";
+import { findTimingMistake, findEarlyCandidate } from "./timing";
+import { TIMING_RULES } from "./timing-rule";
+import { TraceIndex } from "./trace-index";
 import * as vr from "./vr/diagnose";
+import { tellKeyEvents } from "./wording/story/key-events";
+import { TIMING_MISTAKES, TIMING_FACTS } from "./wording/timing";
+import { namesIn, toBrokenRule, toFact } from "./wording/wording";
 
 const EXPLAINERS: Readonly<Partial<Record<string, Explainer>>> = { raft, vr, px };
 
 /** The fallback for a protocol without an explainer. It lists what happened but names no rule. */
 const FALLBACK_EXPLAINER: Explainer = {
-  diagnose: (events, violation) => ({
-    broken: [],
-    story: selectKeyEvents(new TraceIndex(events), undefined, violation),
-    waiting: [],
-    hidden: [],
-  }),
+  diagnose(events, violation) {
+    const run = new TraceIndex(events);
+    return { broken: [], story: tellKeyEvents(rankKeyEvents(run, undefined, violation), run), waiting: [], hidden: [] };
+  },
   brokenRules: () => [],
 };
 
@@ -101,6 +103,7 @@ export function brokenRules(events: readonly TraceEvent[], states?: readonly Ins
   return found.sort((a, b) => a.n - b.n);
 }
 
+/** Explains a failed run by its protocol's rules. If none of them is certainly broken, it also checks the timers. */
 export function diagnose(
   events: readonly TraceEvent[],
   violation: Violation,
@@ -109,11 +112,23 @@ export function diagnose(
   const found = explainerOf(events).diagnose(events, violation, states);
   // A broken rule may cause any pattern of elections, and a stalled thread any delay.
   const hasOtherCause = found.broken.some(({ isHint }) => !isHint) || events.some(({ kind }) => kind === "stall");
-  if (hasOtherCause) return found;
-  const mistake = findTimingMistake(events, violation);
-  // If no line sets the timeout that is at fault, a leader's long silence may still point to the heartbeats' timer.
-  const isRelevant = ({ kind }: Fact): boolean => kind === "no-heartbeat" && mistake?.subcase === "unplaced-timer";
-  if (mistake !== undefined) return { ...found, broken: [mistake], facts: found.facts?.filter(isRelevant) };
-  const early = describeEarlyCandidate(events, violation);
-  return early.length === 0 ? found : { ...found, facts: (found.facts ?? []).toSpliced(1, 0, ...early) };
+  return hasOtherCause ? found : withTiming(found, events, violation);
+}
+
+/** Blames the program's timers if they account for the failure. Otherwise it adds at most one fact about them. */
+function withTiming(found: Explanation, events: readonly TraceEvent[], violation: Violation): Explanation {
+  const names = namesIn(events);
+  const facts = found.facts ?? [];
+  const timing = findTimingMistake(events, violation);
+  if (timing !== undefined) {
+    // If no line sets the timeout that is at fault, a leader's long silence may still point to the heartbeats' timer.
+    const silences = timing.subcase === "unplaced-timer" ? facts.filter(({ kind }) => kind === "no-heartbeat") : [];
+    return {
+      ...found,
+      broken: [toBrokenRule(timing, TIMING_RULES, TIMING_MISTAKES, names)],
+      facts: found.facts && silences,
+    };
+  }
+  const early = findEarlyCandidate(events, violation);
+  return early === undefined ? found : { ...found, facts: facts.toSpliced(1, 0, toFact(TIMING_FACTS, early, names)) };
 }

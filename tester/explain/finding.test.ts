@@ -1,7 +1,7 @@
 import { Findings } from "./finding";
 
 test("for a repeatedly broken rule, the first and last violations are kept", () => {
-  const findings = new Findings<"rule" | "other">({ servers: 3 });
+  const findings = new Findings<"rule" | "other", string>();
   for (let n = 1; n <= 1_000; n++) findings.add("rule", { n, atUs: n }, [0], "again");
   findings.add("other", { n: 1_001, atUs: 1_001 }, [0], "once");
   const kept = findings.all.map(({ n }) => n);

@@ -2,13 +2,18 @@
  * Collects findings for the diagnosis of a failed run. A finding says that a server broke one rule of its protocol at
  * one event. Detectors report findings as they read the trace, and ranking.ts picks the likely cause.
  */
-import { nameIn, type Naming, type NodeId, type TraceEvent } from "../engine/trace/event";
-import type { Broken, Rule as RuleWords } from "./diagnosis";
+import type { NodeId, TraceEvent } from "../engine/trace/event";
+import type { Broken, Fact } from "./diagnosis";
 import type { NodeEvent } from "./trace-index";
 
-/** A broken rule, identified by its key in the protocol's table. */
-export interface Finding<Rule extends string = string> extends Omit<Broken, "words" | "source"> {
+/** A broken rule, identified by its key in the protocol's table. `n`, `ranAt` and `earlier` cite the events. */
+export interface Finding<Rule extends string = string, Mistake = unknown> extends Omit<
+  Broken,
+  "words" | "source" | "what"
+> {
   rule: Rule;
+  /** What the first of `servers` did, as data. wording/ has a sentence for each kind. */
+  mistake: Mistake;
   /** The log index or term that the finding is about. It is compared with the index or term of the violation. */
   index?: number;
   term?: number;
@@ -22,22 +27,12 @@ export interface Finding<Rule extends string = string> extends Omit<Broken, "wor
   isStandstill?: true;
 }
 
-export function toBrokenRule<Rule extends string>(
-  rules: Readonly<Record<Rule, RuleWords>>,
-  { rule, servers, n, atUs, what, isHint, ranAt, subcase }: Finding<Rule>,
-): Broken {
-  return {
-    rule,
-    ...rules[rule],
-    servers,
-    n,
-    atUs,
-    what,
-    ...(isHint && { isHint }),
-    ...(ranAt && { ranAt }),
-    ...(subcase && { subcase }),
-  };
-}
+/** A guess. By default, it is about the event and the servers of the violation. */
+export type Hint<Rule extends string, Mistake> = Pick<Finding<Rule, Mistake>, "rule" | "mistake"> &
+  Partial<Finding<Rule, Mistake>>;
+
+/** The nodes and events that a fact is about. A finder returns them with the fact's kind and its own numbers. */
+export type Cited = Pick<Fact, "nodes" | "at" | "index" | "subcase">;
 
 /**
  * A server may break a rule many times, often harmlessly, so we keep only its first and last findings for each rule.
@@ -45,31 +40,21 @@ export function toBrokenRule<Rule extends string>(
 const FIRST_MAX = 25;
 const LAST_MAX = 25;
 
-type Details = Omit<Finding, "rule" | "servers" | "n" | "atUs" | "what">;
+type Details = Omit<Finding, "rule" | "servers" | "n" | "atUs" | "mistake">;
 
 /** Collects the detectors' findings before they are ranked. */
-export class Findings<Rule extends string = string> {
+export class Findings<Rule extends string, Mistake> {
   /** In trace order. */
-  private readonly retained = new Set<Finding<Rule>>();
-  private readonly byRuleAndServer = new Map<string, Finding<Rule>[]>();
+  private readonly retained = new Set<Finding<Rule, Mistake>>();
+  private readonly byRuleAndServer = new Map<string, Finding<Rule, Mistake>[]>();
 
-  constructor(private readonly run: Naming) {}
-
-  get all(): Finding<Rule>[] {
+  get all(): Finding<Rule, Mistake>[] {
     return [...this.retained];
   }
 
-  name(node: NodeId): string {
-    return nameIn(this.run, node);
-  }
-
-  /**
-   * Records that the server of an event broke a rule. `predicate` continues a sentence that starts with the server's
-   * name, and `peer` is another server that was involved.
-   */
-  blame(rule: Rule, at: NodeEvent, predicate: string, { peer, ...more }: Details & { peer?: NodeId } = {}): void {
-    const what = `${this.name(at.server)}${/^\w/.test(predicate) ? " " : ""}${predicate}`;
-    this.add(rule, at, peer === undefined ? [at.server] : [at.server, peer], what, more);
+  /** Records that the server of an event broke a rule. `peer` is another server that was involved. */
+  blame(rule: Rule, at: NodeEvent, mistake: Mistake, { peer, ...more }: Details & { peer?: NodeId } = {}): void {
+    this.add(rule, at, peer === undefined ? [at.server] : [at.server, peer], mistake, more);
   }
 
   /** The server at fault must come first in `servers`. */
@@ -77,12 +62,12 @@ export class Findings<Rule extends string = string> {
     rule: Rule,
     { n, atUs }: Pick<TraceEvent, "n" | "atUs">,
     servers: NodeId[],
-    what: string,
+    mistake: Mistake,
     more: Details = {},
   ): void {
     const key = `${rule} ${servers[0]}`;
     const sameRuleAndServer = this.byRuleAndServer.get(key) ?? [];
-    const finding = { rule, servers, n, atUs, what, ...more };
+    const finding = { rule, servers, n, atUs, mistake, ...more };
     this.byRuleAndServer.set(key, sameRuleAndServer);
     sameRuleAndServer.push(finding);
     this.retained.add(finding);

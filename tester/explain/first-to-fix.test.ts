@@ -1,8 +1,8 @@
-import { FAILED, PASSED_RESULT, resultWith, VIOLATION } from "../run/result.fixture";
 import { LONG_EVENTS } from "../run/limits";
-import { runReportOf } from "./run-report";
+import { FAILED, PASSED_RESULT, resultWith, VIOLATION } from "../run/result.fixture";
 import { withRunReport, type ExplainedResult } from "./explain";
 import { chooseFirstToFix, firstToFix } from "./first-to-fix";
+import { runReportOf } from "./wording/failure";
 
 interface FailureKind {
   certain?: string;

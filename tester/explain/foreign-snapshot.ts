@@ -3,14 +3,21 @@
  * leader that doesn't restore its snapshot after a restart may send a wrong one. The violation then shows only on the
  * receiver.
  */
-import { brief } from "../engine/trace/brief";
-import { formatSeconds } from "../engine/trace/event";
+import type { EventOf } from "../engine/trace/event";
 import type { Violation } from "../laws/violation";
 import type { Finding } from "./finding";
 import type { TraceIndex } from "./trace-index";
 
+export interface ForeignSnapshot {
+  kind: "foreign-snapshot";
+  message: EventOf<"send" | "answer">;
+  snapshot: string;
+  /** The sender's restart between its last saved snapshot and the message. */
+  boot: EventOf<"boot"> | undefined;
+}
+
 /** A finding without its rule. The caller adds the rule, because each protocol has a different name for it. */
-type FindingWithoutRule = Omit<Finding, "rule">;
+type FindingWithoutRule = Omit<Finding<string, ForeignSnapshot>, "rule">;
 
 /**
  * Blames the sender if a server saves or delivers a snapshot that it received, and the sender's disk holds a different
@@ -31,9 +38,11 @@ export function findForeignSnapshot(run: TraceIndex, { law, n }: Violation): Fin
   if (saved === undefined || !json.includes(JSON.stringify(text))) return undefined;
   if (json.includes(JSON.stringify(saved.snapshot).slice(1, -1))) return undefined;
   const boot = run.eventsOf("boot", message.server, saved.n, message.n).at(-1);
-  const [sender, receiver] = [message.server, message.to].map(run.name);
-  const restarted = boot === undefined ? "" : `, which restarted at ${formatSeconds(boot.atUs)},`;
-  const what = `${sender}${restarted} sends ${receiver} ${brief(JSON.stringify(text))} instead of the snapshot on its disk`;
   const at = { n: message.n, atUs: message.atUs, earlier: (boot ?? saved).n };
-  return { ...at, servers: [message.server], what, isHint: true };
+  return {
+    ...at,
+    servers: [message.server],
+    mistake: { kind: "foreign-snapshot", message, snapshot: text, boot },
+    isHint: true,
+  };
 }

@@ -1,4 +1,4 @@
-import { foldRepeats } from "./key-events";
+import { foldRepeats } from "./wording/story/key-events";
 
 test("a run of equal lines becomes its first line, with a count", () => {
   const lines = ["a", "b", "b", "b", "a"].map((text, n) => ({ n, atUs: n, text }));

@@ -1,32 +1,23 @@
 /**
- * Selects the key events of a failed run: the few events of the trace that led to the violation. They form the
+ * Ranks the key events of a failed run: the few events of the trace that led to the violation. They form the
  * narrative that the report prints under "What led to this".
  */
+import type { NodeId, TraceEvent } from "../engine/trace/event";
+import { isIdle } from "../engine/trace/event-describer";
 import type { Violation } from "../laws/violation";
-import { EventDescriber, isIdle, type MessageWords } from "../engine/trace/event-describer";
-import type { NodeId } from "../engine/trace/event";
-import type { KeyEvent } from "./diagnosis";
 import type { Finding } from "./finding";
 import type { TraceIndex } from "./trace-index";
 
-/** The maximum number of key events, which are listed under "What led to this". */
-const LINES_MAX = 12;
 /** The maximum number of messages to follow backward from an event. */
 const HOPS_MAX = 4;
 
 /**
- * Returns the few events that led to a violation. It follows messages backward from the violation and from the first
- * broken rule, and then adds the elections, the entry's history and the faults of the servers involved. The lines only
- * describe what happened; the finding explains what was wrong.
+ * Returns the events that led to a violation, the most important first. It follows messages backward from the violation
+ * and from the first broken rule, and then adds the elections, the entry's history and the faults of the servers.
  */
-export function selectKeyEvents(
-  run: TraceIndex,
-  firstFinding: Finding | undefined,
-  violation: Violation,
-  words?: MessageWords,
-): KeyEvent[] {
-  const selector = new KeyEventSelector(run, words);
-  // Each candidate event gets a priority, from 0 (the highest) to 7. Only the best `LINES_MAX` events are shown.
+export function rankKeyEvents(run: TraceIndex, firstFinding: Finding | undefined, violation: Violation): TraceEvent[] {
+  const selector = new KeyEventSelector(run);
+  // Each candidate event gets a priority, from 0 (the highest) to 7.
   const end = Math.min(violation.n, run.events.length - 1);
   if (firstFinding !== undefined) selector.mark(firstFinding.n, 0);
   if (firstFinding?.earlier !== undefined) selector.mark(firstFinding.earlier, 1);
@@ -37,31 +28,14 @@ export function selectKeyEvents(
   selector.addLeaders(firstFinding?.term, firstFinding?.n ?? end);
   selector.addEntry(firstFinding?.index, firstFinding?.n ?? end);
   selector.addFaults([...new Set([...(firstFinding?.servers ?? []), ...violation.servers])], end);
-  return selector.lines();
-}
-
-/** Collapses consecutive identical lines into the first one, with a count. */
-export function foldRepeats(lines: readonly KeyEvent[]): KeyEvent[] {
-  return lines.flatMap((line, i) => {
-    if (line.text === lines[i - 1]?.text) return [];
-    let times = 1;
-    while (lines[i + times]?.text === line.text) times++;
-    return times === 1 ? line : { ...line, text: `${line.text} (${times} times)` };
-  });
+  return selector.ranked();
 }
 
 class KeyEventSelector {
   /** The priority of each candidate event, by event number. 0 is the highest. */
   private readonly marks = new Map<number, number>();
 
-  private readonly describer: EventDescriber;
-
-  constructor(
-    private readonly run: TraceIndex,
-    words?: MessageWords,
-  ) {
-    this.describer = new EventDescriber(run.events, run.servers, words, run.name);
-  }
+  constructor(private readonly run: TraceIndex) {}
 
   mark(n: number, priority: number): void {
     this.marks.set(n, Math.min(priority, this.marks.get(n) ?? priority));
@@ -125,15 +99,10 @@ class KeyEventSelector {
     }
   }
 
-  /** Returns the events with the highest priority, in trace order. The later event wins a tie. */
-  lines(): KeyEvent[] {
-    const candidates = [...this.marks].flatMap(([n, priority]) => {
-      const line = this.describer.sentence(this.run.events[n]);
-      return line === undefined ? [] : [{ n, weight: priority, line }];
-    });
-    const selected = candidates.sort((a, b) => a.weight - b.weight || b.n - a.n).slice(0, LINES_MAX);
-    return foldRepeats(
-      selected.sort((a, b) => a.n - b.n).map(({ n, line }) => ({ n, atUs: this.run.events[n].atUs, text: line })),
-    );
+  /** Returns the marked events by priority. The later event wins a tie. */
+  ranked(): TraceEvent[] {
+    return [...this.marks]
+      .sort(([n, priority], [otherN, other]) => priority - other || otherN - n)
+      .map(([n]) => this.run.events[n]);
   }
 }

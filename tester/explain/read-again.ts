@@ -9,6 +9,7 @@ import { parseVoterChange } from "../engine/trace/voters";
 import { protocolIn } from "../protocols/protocols";
 import type { Diagnosis, Explanation } from "./diagnosis";
 import type { RuleName } from "./raft/rule";
+import { describePassage } from "./wording/passages";
 
 function findTeachingLab(rule: string, protocol: string): string | undefined {
   return labsAbout(protocol).find((lab) => labPart(lab).teaches[rule] !== undefined);
@@ -20,8 +21,7 @@ function findTeachingLab(rule: string, protocol: string): string | undefined {
 export function readAgainFor(rule = "", protocol = defaultProtocol()): string {
   const lab = findTeachingLab(rule, protocol);
   if (lab === undefined) return "";
-  const passage = labPart(lab).teaches[rule];
-  return `labs/${lab}/README.md, ${passage === "build" ? '"What to build"' : `"Hints", ${passage}`}`;
+  return describePassage(lab, labPart(lab).teaches[rule]);
 }
 
 /**

@@ -1,13 +1,13 @@
-import type { Diagnosis } from "./diagnosis";
-import { RULES } from "./raft/rule";
-import { FAILED, VIOLATION } from "../run/result.fixture";
 import type { EventData } from "../engine/trace/event";
 import { runEvent } from "../engine/trace/run-event.fixture";
 import { Trace } from "../engine/trace/trace";
-import { runReportOf } from "./run-report";
 import { renderFailure } from "../report/failure";
 import { createPaint } from "../report/terminal/paint";
 import { buildTimelineReport } from "../report/timeline/page-content";
+import { FAILED, VIOLATION } from "../run/result.fixture";
+import type { Diagnosis } from "./diagnosis";
+import { RULES } from "./raft/rule";
+import { runReportOf } from "./wording/failure";
 
 const trace = new Trace();
 const EVENTS: EventData[] = [

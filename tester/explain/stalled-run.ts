@@ -1,13 +1,12 @@
 /**
- * Decides whether a failed run's stalls are its cause, and explains the run if they are. A stall is a delay that the
- * tester imposes on one thread, to expose a race.
+ * Decides whether a failed run's stalls are its cause, and finds its key events if they are. A stall is a delay that
+ * the tester imposes on one thread, to expose a race.
  *
  * A stall is named only if the run passes without stalls, and a slow network couldn't have had the same effect
  * (run/stall-report.ts).
  */
-import { EventDescriber } from "../engine/trace/event-describer";
+import type { TraceEvent } from "../engine/trace/event";
 import { findStallSpans } from "../engine/trace/stalls";
-import type { EventOf, TraceEvent } from "../engine/trace/event";
 import { isTrigger } from "../engine/trace/turns";
 import type { Broken, Explainer, Explanation } from "./diagnosis";
 
@@ -57,8 +56,7 @@ export function hasCauseBesidesStalls(
 }
 
 /** The key events are the start and the end of the last stalls, and the latest change of their servers in between. */
-export function explainStalls(events: readonly TraceEvent[], broken: Broken[]): Explanation {
-  const describer = new EventDescriber([], (events[0] as EventOf<"run">).servers);
+export function findStallEvents(events: readonly TraceEvent[]): TraceEvent[] {
   const cited = findStallSpans(events)
     .slice(-STALLS_MAX)
     .flatMap(({ stall, end }) => {
@@ -68,8 +66,5 @@ export function explainStalls(events: readonly TraceEvent[], broken: Broken[]): 
       );
       return [stall, ...changes, ...(end === undefined ? [] : [end])];
     });
-  const story = [...new Set(cited)]
-    .sort((a, b) => a.n - b.n)
-    .map((event) => ({ n: event.n, atUs: event.atUs, text: describer.sentence(event)! }));
-  return { broken, story, waiting: [], hidden: [] };
+  return [...new Set(cited)].sort((a, b) => a.n - b.n);
 }

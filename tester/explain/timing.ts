@@ -18,12 +18,12 @@ import {
   type ElectionTiming,
   type Timeout,
 } from "../engine/trace/election-timing";
-import { formatSeconds, nameIn, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/event";
-import { formatTimeouts } from "../engine/trace/failover-sample";
+import type { TraceEvent } from "../engine/trace/event";
 import type { Violation } from "../laws/violation";
 import { protocolIn } from "../protocols/protocols";
 import { findStartOfWait } from "../run/order/beginning";
-import { rule, type Broken, type Fact, type Rule } from "./diagnosis";
+import type { Finding, Cited } from "./finding";
+import type { TIMING_RULES } from "./timing-rule";
 import { RECENT_US } from "./trace-index";
 
 /** The advice of the READMEs (docs/internals/bounds.md#the-rate-of-slow-failovers). */
@@ -33,20 +33,22 @@ const SPREAD_US = 150_000;
 /** This many split votes in one wait are no coincidence. */
 const SPLITS_MIN = 3;
 
-export const TIMING_RULES = {
-  "timeouts-differ": rule(
-    "Raft §5.2",
-    "each election timeout must be drawn anew at random, from a range of at least 150 ms, such as 300 to 600 ms",
-  ),
-  "timeouts-outlast-heartbeats": rule(
-    "Raft §5.6",
-    "several heartbeats and round trips must fit into each timeout, so send a heartbeat about every 100 ms, and wait 300 to 1,000 ms",
-  ),
-  "timeouts-fit-the-limit": rule(
-    "Raft §5.6",
-    "several timeouts in a row must fit into the time limit, so keep them at 1,000 ms or less, such as 300 to 600 ms",
-  ),
-} satisfies Record<string, Rule>;
+export type TimingMistake = { timers: NonNullable<ReturnType<typeof summarizeTimers>> } & TimerFault;
+
+type TimerFault =
+  | { kind: "before-heartbeat"; timeoutUs: number; areHeartbeatsRare: boolean }
+  | { kind: "before-votes"; roundTripUs: number }
+  | { kind: "racing"; timeoutUs: number }
+  /** `retries` is set if the timeouts after a split vote vary less than the others. */
+  | {
+      kind: "split-votes";
+      splits: number;
+      rival: Candidacy;
+      own: Candidacy;
+      isSteady: boolean;
+      retries: ReturnType<typeof timeoutRangeOf> | undefined;
+    }
+  | { kind: "too-long"; splits: number; hasCandidates: boolean; waitedUs: number };
 
 /** The demands that timers alone can break. */
 const ELECTION_DEMANDS: readonly string[] = ["leader", "calm", "same-term"];
@@ -56,7 +58,6 @@ const RACING_US = 20_000;
 /** The end of a failed run. */
 interface Scene extends ElectionTiming {
   violation: Violation;
-  name: (server: NodeId) => string;
   /** How long the cluster had been without a leader, if that is its failure. */
   waitedUs: number;
   /** The candidacies and the split votes of that time, among the servers that had to elect one. */
@@ -68,13 +69,9 @@ interface Verdict {
   rule: keyof typeof TIMING_RULES;
   /** The candidacy that shows the mistake. */
   witness: Candidacy;
-  what: string;
+  fault: TimerFault;
   /** Set if the mistake may as well be in another timer, so that no code is shown. */
   isUnplaced?: boolean;
-}
-
-function ms(us: number): string {
-  return `${Math.round(us / 1_000)} ms`;
 }
 
 /** Returns the shortest and the longest of some timeouts. */
@@ -88,59 +85,53 @@ function spreadOf(timeouts: readonly Timeout[]): number {
   return longestUs - shortestUs;
 }
 
-function describeTimers(timing: Pick<ElectionTiming, "timeouts" | "heartbeatUs">): string {
-  const timers = summarizeTimers(timing)!;
-  const heartbeats = timers.heartbeatMs === undefined ? "" : `, and a heartbeat every ${timers.heartbeatMs} ms`;
-  return `Timers seen: timeouts of ${formatTimeouts(timers)}${heartbeats}`;
-}
-
 /** Finds a follower that ran before the next heartbeat was due, or candidates that give up before any reply is back. */
 function findTooShort(scene: Scene): Verdict | undefined {
-  const { candidacies, attempts, timeouts, heartbeatUs, roundTripUs = 0, violation, name } = scene;
+  const { candidacies, attempts, timeouts, heartbeatUs, roundTripUs = 0, violation } = scene;
   const rule = "timeouts-outlast-heartbeats";
   const witness = candidacies.findLast(
     ({ fire, timeout }) => violation.atUs - fire.atUs < RECENT_US && isEarly(timeout, heartbeatUs),
   );
   if (witness !== undefined) {
-    const { server, timeout } = witness;
     const [shortestUs] = rangeOf(timeouts);
-    const mistake =
-      shortestUs >= SHORTEST_US ? "The heartbeats are too rare" : "The timeout is shorter than the heartbeats";
-    const what = `${mistake}. ${name(server)} ran for leader ${ms(timeout!.lengthUs)} after a heartbeat, before the next one`;
-    return { rule, witness, what, isUnplaced: shortestUs >= SHORTEST_US / 2 };
+    const fault = {
+      kind: "before-heartbeat",
+      timeoutUs: witness.timeout!.lengthUs,
+      areHeartbeatsRare: shortestUs >= SHORTEST_US,
+    } as const;
+    return { rule, witness, fault, isUnplaced: shortestUs >= SHORTEST_US / 2 };
   }
   if (attempts.length < SPLITS_MIN || rangeOf(timeouts)[1] >= roundTripUs) return undefined;
-  const what = `The timeout is shorter than a round trip of ${ms(roundTripUs)}, so candidates give up before their votes arrive`;
-  return { rule, witness: attempts.at(-1)!, what };
+  return { rule, witness: attempts.at(-1)!, fault: { kind: "before-votes", roundTripUs } };
 }
 
 /** Finds timeouts so short that the terms race. The first one shows that the servers don't just skip a longer wait. */
-function findRacingTerms({ candidacies, timeouts, name }: Scene): Verdict | undefined {
+function findRacingTerms({ candidacies, timeouts }: Scene): Verdict | undefined {
   const [witness] = candidacies;
   if (witness?.timeout?.after !== "boot" || rangeOf(timeouts)[1] >= RACING_US) return undefined;
-  const what = `The timeout is far too short: timers count in milliseconds. ${name(witness.server)} ran for leader ${ms(witness.timeout.lengthUs)} after it started`;
-  return { rule: "timeouts-outlast-heartbeats", witness, what };
+  return {
+    rule: "timeouts-outlast-heartbeats",
+    witness,
+    fault: { kind: "racing", timeoutUs: witness.timeout.lengthUs },
+  };
 }
 
 /** Finds votes that split in most rounds, between candidates whose timeouts hardly differ. */
-function findSplitVotes({ attempts, recentSplits, timeouts: all, name }: Scene): Verdict | undefined {
+function findSplitVotes({ attempts, recentSplits, timeouts: all }: Scene): Verdict | undefined {
   const timeouts = retriesAmong(attempts);
   const rounds = new Set(attempts.map(({ term }) => term)).size;
   if (recentSplits.length < Math.max(SPLITS_MIN, rounds / 2) || timeouts.length < SPLITS_MIN) return undefined;
   if (spreadOf(timeouts) >= SPREAD_US) return undefined;
-  const [first, second] = recentSplits.at(-1)!;
+  const [rival, own] = recentSplits.at(-1)!;
   const isSteady = [...Map.groupBy(all, ({ server }) => server).values()].every(
-    (own) => spreadOf(own) <= JITTER_US / 3,
+    (ofServer) => spreadOf(ofServer) <= JITTER_US / 3,
   );
-  const gapUs = Math.abs(second.fire.atUs - first.fire.atUs);
-  const what =
-    `The votes split ${recentSplits.length} times. In term ${second.term}, ${name(first.server)} and ` +
-    `${name(second.server)} timed out within ${ms(Math.max(1_000, gapUs))}, and each voted for itself` +
-    (isSteady ? ". Each server's timeout is the same every time" : "") +
-    (spreadOf(all) < SPREAD_US || isSteady
-      ? ""
-      : `. Candidates ran again after ${formatTimeouts(timeoutRangeOf(timeouts))}`);
-  return { rule: "timeouts-differ", witness: second, what };
+  const retries = spreadOf(all) < SPREAD_US || isSteady ? undefined : timeoutRangeOf(timeouts);
+  return {
+    rule: "timeouts-differ",
+    witness: own,
+    fault: { kind: "split-votes", splits: recentSplits.length, rival, own, isSteady, retries },
+  };
 }
 
 /** Finds timeouts that leave no time for a second round, or only for those that ended in split votes. */
@@ -152,13 +143,8 @@ function findTooLong({ candidacies, attempts, recentSplits, timeouts, waitedUs }
   // A few long waits among short ones show that something else has held the server up.
   const usualUs = medianOf(timeouts.map(({ lengthUs }) => lengthUs))!;
   if (waitedUs === 0 || usualUs <= LONGEST_US || rounds * longestUs < waitedUs) return undefined;
-  const happened =
-    splits > 0
-      ? `After ${splits === 1 ? "one split vote" : `${splits} split votes`}, the next round came too late`
-      : attempts.length > 0
-        ? "After a round without a winner, the next came too late"
-        : `Nobody ran for leader in ${formatSeconds(waitedUs)}`;
-  return { rule: "timeouts-fit-the-limit", witness: candidacies.at(-1)!, what: `The timeout is too long. ${happened}` };
+  const fault = { kind: "too-long", splits, hasCandidates: attempts.length > 0, waitedUs } as const;
+  return { rule: "timeouts-fit-the-limit", witness: candidacies.at(-1)!, fault };
 }
 
 /** A program that polls may show no timeout except its first: a long silence of all servers, which a candidacy ends. */
@@ -180,7 +166,6 @@ function sceneOf(events: readonly TraceEvent[], violation: Violation): Scene {
     ...timing,
     timeouts: timing.timeouts.length > 0 ? timing.timeouts : findLongFirstTimeout(events, timing.candidacies),
     violation,
-    name: (server) => nameIn(events[0] as EventOf<"run">, server),
     waitedUs: violation.atUs - sinceUs,
     attempts: timing.candidacies.filter(isInWait),
     recentSplits: splits.map((split) => split.filter(isInWait)).filter(({ length }) => length > 1),
@@ -188,7 +173,10 @@ function sceneOf(events: readonly TraceEvent[], violation: Violation): Scene {
 }
 
 /** Returns the rule of timing that a failed run breaks, if its timers explain the failure. */
-export function findTimingMistake(events: readonly TraceEvent[], violation: Violation): Broken | undefined {
+export function findTimingMistake(
+  events: readonly TraceEvent[],
+  violation: Violation,
+): Finding<keyof typeof TIMING_RULES, TimingMistake> | undefined {
   const last = events.at(violation.n);
   const isRacing = last?.kind === "overrun" && last.budget === "terms";
   if (!isRacing && !ELECTION_DEMANDS.includes(violation.law)) return undefined;
@@ -201,21 +189,22 @@ export function findTimingMistake(events: readonly TraceEvent[], violation: Viol
   const { server, fire, timeout } = verdict.witness;
   return {
     rule: verdict.rule,
-    ...TIMING_RULES[verdict.rule],
     servers: [server],
     n: fire.n,
     atUs: fire.atUs,
-    what: `${verdict.what}. ${describeTimers(scene)}`,
+    mistake: { ...verdict.fault, timers: summarizeTimers(scene)! },
     // A server that polls has no line that sets this timer.
     ...((verdict.isUnplaced === true || timeout?.arm === undefined) && { subcase: "unplaced-timer" }),
   };
 }
 
-/** If a leader lost its term to a follower that ran too early for an unknown reason, names the two possible ones. */
-export function describeEarlyCandidate(events: readonly TraceEvent[], { law }: Violation): Fact[] {
-  if (law !== "calm" && law !== "same-term") return [];
+export type EarlyCandidate = Cited & { kind: "early-candidate"; heartbeatUs: number };
+
+/** Finds that a leader lost its term to a follower that ran too early, for an unknown reason. */
+export function findEarlyCandidate(events: readonly TraceEvent[], { law }: Violation): EarlyCandidate | undefined {
+  if (law !== "calm" && law !== "same-term") return undefined;
   const { candidacies, heartbeatUs } = readElectionTiming(events);
-  if (heartbeatUs === undefined || !candidacies.at(-1)?.isUnexplained) return [];
-  const text = `Heartbeats come every ${Math.floor(heartbeatUs / 1_000)} ms, so either they don't restart the election timeout, or it can be shorter than that.`;
-  return [{ kind: "early-candidate", text }];
+  return heartbeatUs !== undefined && candidacies.at(-1)?.isUnexplained
+    ? { kind: "early-candidate", heartbeatUs }
+    : undefined;
 }

@@ -3,8 +3,8 @@
  * handling of one event), and the request and reply of each RPC.
  */
 import { countBefore } from "../engine/trace/count-before";
-import { isTurn, splitIntoTurns, type Turn } from "../engine/trace/turns";
 import { nameIn, serverOf, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/event";
+import { isTurn, splitIntoTurns, type Turn } from "../engine/trace/turns";
 
 export type NodeEvent = TraceEvent & { server: NodeId };
 
@@ -73,7 +73,7 @@ export class TraceIndex {
   }
 }
 
-/** Facts and hints look only at this final part of a stuck run. Their texts hard-code the value as "the last 2 s". */
+/** Facts and hints look only at this final part of a stuck run. */
 export const RECENT_US = 2_000_000;
 /** On slow links, a healthy cluster can take this long to reply to a request, or to deliver the next heartbeat. */
 export const UNDER_WAY_US = 500_000;

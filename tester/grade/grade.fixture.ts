@@ -1,5 +1,5 @@
 /** For tests: sample grades. */
-import { runReportOf } from "../explain/run-report";
+import { runReportOf } from "../explain/wording/failure";
 import { FAILED, VIOLATION } from "../run/result.fixture";
 import { renderFailure } from "../report/failure";
 import { createPaint } from "../report/terminal/paint";

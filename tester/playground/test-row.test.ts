@@ -1,4 +1,4 @@
-import { runReportOf } from "../explain/run-report";
+import { runReportOf } from "../explain/wording/failure";
 import { FAILED, resultWith } from "../run/result.fixture";
 import { buildTestRow } from "./test-row";
 

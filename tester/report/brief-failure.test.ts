@@ -1,6 +1,6 @@
 import { shown } from "../base/text/shown";
 import { RULES } from "../explain/raft/rule";
-import { runReportOf } from "../explain/run-report";
+import { runReportOf } from "../explain/wording/failure";
 import type { Violation } from "../laws/violation";
 import { FAILED, VIOLATION } from "../run/result.fixture";
 import { renderBriefFailure, type BriefOptions } from "./brief-failure";

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import type { Diagnosis } from "../explain/diagnosis";
-import { runReportOf } from "../explain/run-report";
+import { runReportOf } from "../explain/wording/failure";
 import { describeAudit } from "./audit-note";
 import { renderBriefFailure } from "./brief-failure";
 import { renderFailure, logSection } from "./failure";

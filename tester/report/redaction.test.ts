@@ -1,7 +1,7 @@
 import type { Diagnosis } from "../explain/diagnosis";
 import { RULES } from "../explain/raft/rule";
 import { FAILED, outcomeWith } from "../run/result.fixture";
-import { runReportOf } from "../explain/run-report";
+import { runReportOf } from "../explain/wording/failure";
 import { renderRedactedFailure } from "./redaction";
 
 const SECRET = "said-by-the-submission";

@@ -1,5 +1,6 @@
 /** Reports a failure on a hidden (secret) seed without giving the seed away, as text and as JSON. */
-import { withSource, type RunReport } from "../explain/run-report";
+import type { RunReport } from "../explain/run-report";
+import { withSource } from "../explain/wording/failure";
 import { wordsOfLaw } from "../explain/law-words";
 import type { Violation } from "../run/result";
 import { line, paragraph, shown, type Shown } from "../base/text/shown";

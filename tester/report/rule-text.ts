@@ -2,7 +2,7 @@
  * Phrases a protocol rule or a law as a requirement, such as "The code must ensure that a server saves its vote." On
  * its own, "a server saves its vote" reads like a report of what happened.
  */
-import { withOwnNames } from "../explain/own-names";
+import { withOwnNames } from "../explain/wording/own-names";
 import type { RunReport } from "../explain/run-report";
 import { escape } from "./html-text";
 

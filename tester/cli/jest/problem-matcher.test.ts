@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { labNames } from "../../course/registry";
 import { FAILED, VIOLATION } from "../../run/result.fixture";
-import { runReportOf } from "../../explain/run-report";
+import { runReportOf } from "../../explain/wording/failure";
 import type { Site } from "../../explain/locate/site";
 import { renderFailure } from "../../report/failure";
 import { createPaint } from "../../report/terminal/paint";

@@ -6,11 +6,12 @@
  */
 import { methodName, type TraceEvent } from "../../engine/trace/event";
 import { isTrigger } from "../../engine/trace/turns";
+import type { AnnotatedStep, StepNote } from "../annotated-step";
 import { callerOf, findDecidingStep, fieldsBehind } from "../replay/flow";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { builtField, changedField } from "../replay/names";
 import type { RecordedStep } from "../replay/probed";
-import type { AnnotatedStep, Recording } from "../replay/recording";
+import type { Recording } from "../replay/recording";
 import { ANYTHING, APPLIES, calls, type Action } from "./actions";
 import type { RunCursor } from "./run-cursor";
 
@@ -70,29 +71,26 @@ function findStateChange(cursor: RunCursor): RecordedStep | undefined {
 }
 
 /** Returns the step that produced an effect, if it was found, and the note to print beside that step's line. */
-function findProducer(cursor: RunCursor, effect: TraceEvent): [AnnotatedStep | undefined, note: string] | undefined {
+function findProducer(cursor: RunCursor, effect: TraceEvent): [AnnotatedStep | undefined, StepNote] | undefined {
   const { run } = cursor;
   switch (effect.kind) {
     case "send":
-      return [
-        findDecidingStep(run, findCallBehind(cursor, "send")),
-        `this sent ${methodName(effect.method)} to ${run.nameOf(effect.to)}`,
-      ];
+      return [findDecidingStep(run, findCallBehind(cursor, "send")), { kind: "sent", send: effect }];
     case "save":
-      return [findDecidingStep(run, findCallBehind(cursor, "save")), "this saved the state"];
+      return [findDecidingStep(run, findCallBehind(cursor, "save")), { kind: "saved" }];
     case "answer":
       return [
         lastStepOf(cursor, methodName(run.requestOf(effect.call)?.method ?? "")),
-        `then it replied to ${run.nameOf(effect.to)}`,
+        { kind: "replied", to: effect.to },
       ];
     case "started":
-      return [lastStepOf(cursor, "start"), `then it returned index ${effect.index}`];
+      return [lastStepOf(cursor, "start"), { kind: "returned", index: effect.index }];
     case "apply":
-      return [cursor.lastInTurn(APPLIES), `this built the message for index ${effect.index}`];
+      return [cursor.lastInTurn(APPLIES), { kind: "built-entry", index: effect.index }];
     case "applySnapshot":
-      return [cursor.lastInTurn(INSTALLS), "this built the message for the snapshot"];
+      return [cursor.lastInTurn(INSTALLS), { kind: "built-snapshot" }];
     case "state":
-      return [findDecidingStep(run, findStateChange(cursor)), "this changed what getState returns"];
+      return [findDecidingStep(run, findStateChange(cursor)), { kind: "changed-state" }];
     default:
       return undefined;
   }

@@ -2,13 +2,15 @@
  * Finds the place in a submission that may hold the mistake behind a failure, so that the report can show those lines.
  * It works on an inspected replay: a second run of the failure that records which code ran, and with which values.
  */
-import { shownLine, type Shown } from "../../base/text/shown";
 import { shouldThrowHiddenErrors } from "../../base/fault";
+import { shownLine, type Shown } from "../../base/text/shown";
 import type { Inspected } from "../../engine/trace/inspected";
 import type { ExplainedResult } from "../explain";
 import { traceOf } from "../parsed-trace";
 import { recordingOf, type Recording } from "../replay/recording";
 import type { RunReport } from "../run-report";
+import { describeRemark } from "../wording/remarks";
+import { describeStuck } from "../wording/stuck";
 import { locate } from "./locate";
 import { buildSite, type Site } from "./site";
 
@@ -31,16 +33,17 @@ export type InspectedResult = Pick<ExplainedResult, "runReport" | "trace" | "sta
 const cache = new WeakMap<readonly Inspected[], { inputs: unknown[]; found: FoundCode }>();
 
 function search(runReport: RunReport, run: Recording): FoundCode {
-  const { step, stuck, isLocked } = locate(runReport, run);
+  const { step, stuck } = locate(runReport, run);
+  const violation = runReport.run.violation!;
   // Code that ran after the violation can't be its cause.
-  const isInTime = step !== undefined && step.turn.n <= runReport.run.violation!.n;
+  const isInTime = step !== undefined && step.turn.n <= violation.n;
   const site = isInTime ? buildSite(run, step) : undefined;
-  const observation = stuck === undefined && site?.listing ? step!.says : undefined;
+  const observation = stuck === undefined && site?.listing ? step!.remark : undefined;
   return {
     site,
-    stuck: stuck?.map(shownLine),
-    observed: observation === undefined ? observation : shownLine(observation),
-    isLocked,
+    stuck: stuck && describeStuck(stuck, run.events, violation).map(shownLine),
+    observed: observation && shownLine(describeRemark(observation, run.events)),
+    isLocked: stuck?.kind === "locked" || undefined,
   };
 }
 

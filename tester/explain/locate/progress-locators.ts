@@ -5,7 +5,7 @@
  *
  * The cursor starts at the fact's node and event, and `cursor.is` tests the fact's subcase. `changes("next")` matches
  * writes to nextIndex, whatever the program calls it. `whyNot` and its relatives find the step that kept an action from
- * happening. A suspect's `says` is a sentence for the report.
+ * happening. A suspect's `remark` is a sentence for the report.
  */
 import type { Probe } from "../../engine/runtime/program";
 import { findChoosingStep, inputsOf, readsOf } from "../replay/flow";
@@ -23,23 +23,15 @@ import {
   TESTS,
   TIMERS,
 } from "./actions";
-import type { Suspect, RunCursor, Locator } from "./run-cursor";
-import {
-  describeMessage,
-  activityFrom,
-  timerResets,
-  findWaitOfRequest,
-  whyNot,
-  whyNotHere,
-  whyUnchanged,
-} from "./why-not";
 import { locateRestore, locateUnsaved, locateVoteCount } from "./raft-locators";
+import type { Suspect, RunCursor, Locator } from "./run-cursor";
+import { findMessage, activityFrom, timerResets, findWaitOfRequest, whyNot, whyNotHere, whyUnchanged } from "./why-not";
 
 /** Suspects the handler that keeps clearing the timer, or else whatever stands in the way of an election. */
 function locateSilentServer(cursor: RunCursor): Suspect {
   const reset = cursor.is("timer-cleared") ? cursor.deciderOf(cursor.back("disarm").lastInTurn(TIMERS)) : undefined;
-  const message = reset && describeMessage(cursor, reset.turn);
-  if (reset) return { ...reset, says: message && `It last cleared one while handling ${message}.` };
+  const message = reset && findMessage(cursor, reset.turn);
+  if (reset) return { ...reset, remark: message && { kind: "timer-cleared", message } };
   return whyNot(cursor, ASKS_FOR_VOTES);
 }
 
@@ -67,7 +59,7 @@ function locateOldTimer(cursor: RunCursor): Suspect {
   const timer = findTimerSource(cursor.run, cursor.turn);
   const hasSetTimer = cursor.back("deliver").turn?.effects.some(({ kind }) => kind === "arm");
   const handler = hasSetTimer ? undefined : locateLeaderMessageHandler(cursor);
-  return handler === undefined ? timer : { ...handler, says: timer?.says };
+  return handler === undefined ? timer : { ...handler, remark: timer?.remark };
 }
 
 /** Suspects the line that set the timer whose firing the cursor is at. */
@@ -155,7 +147,7 @@ function locateStoppedApplier(cursor: RunCursor, commit: RecordedStep | undefine
   const blocking = whyNot(cursor, APPLIES, activityFrom(cursor, commit?.turn.n ?? cursor.n));
   if (commit === undefined) return blocking;
   // The applier waits for a signal, which the code that committed should have sent.
-  if (blocking?.kind === "signal") return { ...commit, says: blocking.says };
+  if (blocking?.kind === "signal") return { ...commit, remark: blocking.remark };
   if (blocking !== undefined && blocking.kind !== "condition") return blocking;
   // If the turn that committed went on toward applying and stopped at a condition, prefer that condition to those of
   // later turns.

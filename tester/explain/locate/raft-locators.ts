@@ -13,8 +13,8 @@ import type { RecordedStep } from "../replay/probed";
 import { APPENDS, builds, calls, changes, CHANGES, PRINTS, reads, TESTS } from "./actions";
 import { findStatementBehind } from "./effect";
 import type { Suspect, RunCursor, Locator } from "./run-cursor";
-import { timerResets, findWaitAfterMajority, whyNotHere, whyUnchanged } from "./why-not";
 import type { StatePart } from "./vocabulary";
+import { timerResets, findWaitAfterMajority, whyNotHere, whyUnchanged } from "./why-not";
 
 /**
  * Returns a step in the middle of the code that restores decoded state. That code is taken to be the writes that follow
@@ -84,7 +84,7 @@ export function locateUnsaved(cursor: RunCursor, part: StatePart): Suspect {
   const change = cursor.last(changes(part));
   if (change === undefined) return undefined;
   const isSaved = change.turn.effects.some(({ kind }) => kind === "save" || kind === "crash");
-  if (!isSaved) return { ...change, note: "this ran, but this event saved nothing" };
+  if (!isSaved) return { ...change, note: { kind: "saved-nothing" } };
   const encoder = cursor.last(calls("encode"));
   return encoder?.turn === change.turn && encoder.position > change.position ? encoder : change;
 }
@@ -94,7 +94,7 @@ export function locateLastPrint(cursor: RunCursor): Suspect {
   const { event } = cursor;
   if (event?.kind !== "overrun" || !["logs", "logBytes"].includes(event.budget)) return undefined;
   const print = cursor.deciderOf(cursor.last(PRINTS));
-  return print && { ...print, note: "this printed", isUnmarked: false };
+  return print && { ...print, note: { kind: "printed" }, isUnmarked: false };
 }
 
 function locateNotSaved(cursor: RunCursor): Suspect {

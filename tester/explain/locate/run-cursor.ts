@@ -4,15 +4,16 @@
  * recorded) in that event's turn, which is the node's handling of one event, or in earlier turns. For example,
  * `cursor.back("boot")` moves to the node's last boot.
  */
-import { PROBE_REPORTS_MAX } from "../../engine/runtime/wire";
 import type { Probe } from "../../engine/runtime/program";
+import { PROBE_REPORTS_MAX } from "../../engine/runtime/wire";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
+import type { AnnotatedStep } from "../annotated-step";
 import type { Subcase } from "../diagnosis";
 import { findChoosingStep, conditionsOf, findDecidingStep, inputsOf, useOf } from "../replay/flow";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { isDecisive } from "../replay/names";
 import type { RecordedStep } from "../replay/probed";
-import { endOf, type AnnotatedStep, type Recording } from "../replay/recording";
+import { endOf, type Recording } from "../replay/recording";
 import { builds, changes, reads, type Action } from "./actions";
 import { Vocabulary, type Part, type StatePart } from "./vocabulary";
 

@@ -10,16 +10,17 @@
  *
  * This approach isn't used for Raft itself, where mistakes take effect long before anything looks wrong.
  */
-import { parseFields } from "../../engine/trace/json-text";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
+import { parseFields } from "../../engine/trace/json-text";
 import { formatResult, isWrite } from "../../engine/trace/operations";
 import type { Violation } from "../../laws/violation";
+import type { ListingSubject } from "../annotated-step";
 import type { StepLine } from "../replay/ran-line";
 import type { Recording } from "../replay/recording";
 import type { Delivery, Stretch } from "../replay/service-tasks";
 import { listBranchLines, listStepLines } from "../replay/step-lines";
 import { findFailingRequest } from "../service/failing-request";
-import { describeDivergence, describeReply, findStore } from "../service/reply-facts";
+import { findStore, findUnusualReply, findDivergence } from "../service/reply-facts";
 import { RequestSteps } from "../service/request-steps";
 import type { ServiceOperation, Try } from "../service/service-run";
 import type { Suspect } from "./run-cursor";
@@ -27,10 +28,8 @@ import type { Suspect } from "./run-cursor";
 /**
  * Builds a suspect that lists `lines` for event `n`. Its place is where they begin. It has no caret, and has position
  * -1 because it is no recorded step.
- *
- * @param about what the lines ran for, such as `for C0's get`
  */
-function buildListing(run: Recording, n: number, lines: StepLine[], about: string): Suspect {
+function buildListing(run: Recording, n: number, lines: StepLine[], about: ListingSubject): Suspect {
   const turn = run.lines.turnAt(n);
   if (turn === undefined || lines.length === 0) return undefined;
   return { ...run.stepAtLine(turn, lines[0]), position: -1, isUnmarked: true, listing: { lines, about, n } };
@@ -53,7 +52,7 @@ function showTurn(run: Recording, events: readonly TraceEvent[]): Suspect {
     return lines.length === 0 ? [] : { n, lines };
   });
   const shortest = lists.sort((a, b) => a.lines.length - b.lines.length).at(0);
-  return shortest && buildListing(run, shortest.n, shortest.lines, "at that moment");
+  return shortest && buildListing(run, shortest.n, shortest.lines, { kind: "turn" });
 }
 
 /** Shows what ran for a request, from its arrival to its reply. */
@@ -63,24 +62,22 @@ export function showTry(run: Recording, attempt: Try | undefined): Suspect {
   const ran = steps.ofTry(attempt);
   const last = attempt.answer ?? ran.delivery ?? attempt.arrival;
   // `isOwn` means that the reply came from the request's own log entry. If another entry caused it, name that one too.
-  const entry = ran.isOwn || ran.delivery === undefined ? "" : ` and index ${ran.delivery.index}`;
-  const about = `for ${steps.service.nameRequest(attempt)}${entry}`;
+  const about = { kind: "request", attempt, otherIndex: ran.isOwn ? undefined : ran.delivery?.index } as const;
   const step = showTurn(run, [last]) ?? buildListing(run, last.n, steps.listTry(ran), about);
-  return step && { ...step, says: describeReply(steps, attempt, ran) };
+  return step && { ...step, remark: findUnusualReply(steps, attempt, ran) };
 }
 
-function showDelivery(run: Recording, delivery: Delivery | undefined, about?: string): Suspect {
+function showDelivery(run: Recording, delivery: Delivery | undefined, write?: ServiceOperation): Suspect {
   const steps = RequestSteps.of(run);
   const pass = delivery && steps.tasks.passOver(delivery);
-  return pass && showPass(run, pass, about);
+  return pass && showPass(run, pass, write);
 }
 
-export function showPass(run: Recording, pass: Stretch, about?: string): Suspect {
+export function showPass(run: Recording, pass: Stretch, write?: ServiceOperation): Suspect {
   const { delivery } = pass.pass!;
-  const place = delivery?.kind === "apply" ? `index ${delivery.index}` : delivery ? "a snapshot" : "its last message";
   const lines = listStepLines(run, RequestSteps.of(run).ofPass(pass));
   const n = delivery !== undefined && pass.turn.effects.includes(delivery) ? delivery.n : pass.turn.n;
-  return buildListing(run, n, lines, `for ${about === undefined ? "" : `${about} at `}${place}`);
+  return buildListing(run, n, lines, { kind: "pass", delivery, write });
 }
 
 /** Shows the last pass of a server's apply loop. */
@@ -105,14 +102,15 @@ function showWrite(run: Recording, write: ServiceOperation, index: number, { arr
   const storesWrite = ({ own: passSteps }: typeof replier): boolean => findStore(steps, passSteps, write) !== undefined;
   const withSameEffect = [replier, ...passes].filter((each) => storesWrite(each) === storesWrite(replier));
   const [{ entry }] = withSameEffect.sort((a, b) => a.own.length - b.own.length);
-  const step = showDelivery(run, entry, `${steps.service.name(write.invoke.server)}'s ${write.invoke.op}`);
-  return step && { ...step, says: describeDivergence(steps, entry, write) };
+  const step = showDelivery(run, entry, write);
+  const divergence = findDivergence(steps, entry, write);
+  return step && { ...step, remark: divergence && { kind: "divergence", ...divergence } };
 }
 
 /** Whether a reply came from anything but the first entry of its request, so that the reply itself may be at fault. */
 function isUnusualReply(steps: RequestSteps, attempt: Try): boolean {
   const ran = steps.ofTry(attempt);
-  return !ran.isOwn || describeReply(steps, attempt, ran) !== undefined;
+  return !ran.isOwn || findUnusualReply(steps, attempt, ran) !== undefined;
 }
 
 /** Shows a write that a get missed or saw twice, if the run shows that the write itself went wrong. */
@@ -173,7 +171,7 @@ function isDecidedByClerk({ invoke, ok, tries }: ServiceOperation, { send, answe
 function showClerk(run: Recording, operation: ServiceOperation): Suspect {
   const turn = run.lines.turnAt(operation.ok!.n);
   const lines = turn === undefined ? [] : listStepLines(run, run.lines.stepsOf(turn));
-  return buildListing(run, operation.ok!.n, lines, `as its ${operation.invoke.op} ended`);
+  return buildListing(run, operation.ok!.n, lines, { kind: "result", operation });
 }
 
 /**

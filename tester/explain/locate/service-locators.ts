@@ -9,10 +9,10 @@ import { RequestSteps } from "../service/request-steps";
 import { findTimerSource } from "../stuck/timers";
 import { blockingStepAt } from "../stuck/waits";
 import { calls, changes, CHANGES, TESTS, type Action } from "./actions";
-import type { Suspect, RunCursor, Locator } from "./run-cursor";
-import { activityOf, findWaitOfRequest, whyNot } from "./why-not";
 import { findRestoringWrite } from "./raft-locators";
+import type { Suspect, RunCursor, Locator } from "./run-cursor";
 import { showLastPass, showTry } from "./service-code";
+import { activityOf, findWaitOfRequest, whyNot } from "./why-not";
 
 /** Restricts an action (a filter over places in the code) to the service's code, as opposed to Raft's. */
 function inService({ run }: RunCursor, action: Action): Action {
@@ -106,7 +106,7 @@ function locateTimerSend({ run, turn, earlier }: RunCursor): Suspect {
   const timer = findTimerSource(run, turn);
   if (timer?.turn === earlier.turn) return timer;
   const appended = earlier.first(changes("log"));
-  return appended && { ...appended, says: timer?.says };
+  return appended && { ...appended, remark: timer?.remark };
 }
 
 /** The locators for a stuck or slow operation, by kind of fact. The first kind that a run has is followed. */

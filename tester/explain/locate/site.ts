@@ -3,10 +3,13 @@
  * code frame (an excerpt of the submission with one marked line).
  */
 import type { Branch } from "../../engine/runtime/program";
+import type { AnnotatedStep, StepNote } from "../annotated-step";
 import { withConstantName } from "../replay/constant-names";
 import type { ProbedValue } from "../replay/probed";
 import { conditionNote, type StepLine } from "../replay/ran-line";
-import type { AnnotatedStep, Recording } from "../replay/recording";
+import type { Recording } from "../replay/recording";
+import { STEP_NOTES, describeWhen } from "../wording/steps";
+import { namesIn, word } from "../wording/wording";
 
 export interface Site {
   /** Relative to the submission's folder. */
@@ -87,12 +90,12 @@ function findEnclosingPlace(
 export function buildSite(run: Recording, step: AnnotatedStep): Site | undefined {
   const { turn, probe, column, isUnmarked, endsWindow } = step;
   const place = findEnclosingPlace(run, probe.file, probe.line);
-  const when = `on ${run.nameOf(turn.server)} at ${run.timeOf(turn)}`;
+  const when = describeWhen(step, namesIn(run.events));
   if (place !== undefined && step.listing !== undefined) {
-    const { lines, about, n } = step.listing;
+    const { lines, n } = step.listing;
     const within = { ...place.within, name: undefined };
     const { values } = lines.find(({ file, line }) => file === place.file && line === place.line)!;
-    return { ...place, within, n, when: `${when}: what ran ${about}`, isUnmarked, values, listing: lines };
+    return { ...place, within, n, when, isUnmarked, values, listing: lines };
   }
   const read = run.lines.valuesOf(turn, probe, run.lines.executionOf(step));
   const values = read.map((each) => withConstantName(run, step, each));
@@ -107,7 +110,8 @@ export function buildSite(run: Recording, step: AnnotatedStep): Site | undefined
  * "this was true".
  */
 function buildNote(run: Recording, annotated: AnnotatedStep): Pick<Site, "note" | "isOfCondition" | "isTrue"> {
-  if (annotated.note !== undefined) return { note: annotated.note };
+  const wordNote = (note: StepNote): string => word(STEP_NOTES, note, namesIn(run.events));
+  if (annotated.note !== undefined) return { note: wordNote(annotated.note) };
   const tests = run.lines
     .executionOf(annotated)
     .filter(({ probe }) => probe.kind === "test" && probe.line === annotated.probe.line);
@@ -123,5 +127,5 @@ function buildNote(run: Recording, annotated: AnnotatedStep): Pick<Site, "note" 
   const note = isDecided ? conditionNote({ text: run.structure.textAt(annotated.probe), outcome }) : undefined;
   if (note === undefined) return {};
   const hasEnded = isLoop && outcome === "false" && earlier?.result === "true";
-  return { note: hasEnded ? "the loop ran, and ended here" : note, isOfCondition: true, isTrue: outcome === "true" };
+  return { note: hasEnded ? wordNote({ kind: "loop-ended" }) : note, isOfCondition: true, isTrue: outcome === "true" };
 }

@@ -5,16 +5,15 @@
  *
  * A probe is an instrumented place in the source, and a step is one recorded evaluation of it. An `Action` is a filter
  * over probes, and the targets are the probes that would take the action. A `NodeActivity` is what one node did between
- * two events. A step's `says` is a sentence for the report.
+ * two events.
  */
-import { listed } from "../../base/text/shown";
 import type { Probe } from "../../engine/runtime/program";
-import { methodName, type NodeId } from "../../engine/trace/event";
+import type { NodeId } from "../../engine/trace/event";
+import type { AnnotatedStep, HandledMessage } from "../annotated-step";
 import { callerOf, callersOf, fieldsBehind, readsOf, writerOf } from "../replay/flow";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { changedField } from "../replay/names";
 import type { RecordedStep } from "../replay/probed";
-import { formatPlace, type AnnotatedStep } from "../replay/recording";
 import { findBlockingStep, callChain, distinctTurns } from "../stuck/blocking-step";
 import { findBlockingCondition } from "../stuck/conditions";
 import { NodeActivity, type Wait } from "../stuck/node-activity";
@@ -64,7 +63,7 @@ export function whyUnchanged(cursor: RunCursor, part: StatePart): AnnotatedStep 
   const { run, turn, names } = cursor;
   const blocking = whyNotHere(cursor, changes(part));
   const [field] = names.namesOf(part);
-  const message = turn && describeMessage(cursor, turn);
+  const message = turn && findMessage(cursor, turn);
   const lastCheck = lastCheckOfMessage(cursor);
   if (lastCheck === undefined || field === undefined || message === undefined) return blocking;
   // Accept the condition only if it ran inside a function that reads the message. A loop that spins has a condition in
@@ -73,7 +72,7 @@ export function whyUnchanged(cursor: RunCursor, part: StatePart): AnnotatedStep 
   const handlers = cursor.steps(READS_MESSAGE).map(functionOf);
   if (blocking && [blocking, ...callersOf(run, blocking)].some((step) => handlers.includes(functionOf(step))))
     return blocking;
-  return { ...lastCheck, says: `${run.nameOf(lastCheck.turn.server)} handled ${message} without changing ${field}.` };
+  return { ...lastCheck, remark: { kind: "unchanged", server: lastCheck.turn.server, message, field } };
 }
 
 /** Returns the turn's last condition on a message, unless its function went on to hand the message to a channel. */
@@ -124,8 +123,7 @@ function findSkippedPass({ run }: RunCursor, wait: BlockingStep, targets: readon
     wakeUpPosition < 0 ? [] : steps.slice(wakeUpPosition).filter(({ probe }) => probe.line > wait.probe.line);
   const test = pass.findLast(({ probe }) => probe.kind === "test");
   if (test === undefined || pass.some(({ probe }) => targets.includes(probe))) return undefined;
-  const says = `${wait.says} Just before, the condition at ${formatPlace(test.probe)} was ${test.result}.`;
-  return { ...test, kind: "condition", says };
+  return { ...test, kind: "condition", remark: { kind: "skipped-pass", wait: wait.remark, test } };
 }
 
 function findLastElectionWin(cursor: RunCursor): RecordedStep | undefined {
@@ -153,8 +151,7 @@ function findStuckFlag(
   );
   const cause =
     others.find(({ probe }) => probe !== blocking.probe) ?? findBlockingWait(activity, resets, activity.openWaits());
-  const flagSentence = `${flag!.probe.text} was ${flag!.result} at ${formatPlace(blocking.probe)}.`;
-  return cause && { ...cause, says: `${flagSentence} ${cause.says}` };
+  return cause && { ...cause, remark: { kind: "stuck-flag", flag: flag!, test: blocking.probe, cause: cause.remark } };
 }
 
 /** Returns the fields behind some steps that aren't part of Figure 2's state, such as a deadline. */
@@ -169,29 +166,28 @@ function ownFieldsBehind({ run, names }: RunCursor, steps: readonly RecordedStep
 function findRenewal(cursor: RunCursor, activity: NodeActivity, blocking: BlockingStep): BlockingStep | undefined {
   const { run } = activity;
   const isRenewal = ({ turn, probe }: RecordedStep): boolean =>
-    !run.isRoutine(probe) && describeMessage(cursor, turn) !== undefined;
+    !run.isRoutine(probe) && findMessage(cursor, turn) !== undefined;
   const writes = ownFieldsBehind(cursor, [blocking]).map((field) =>
     run.lastBefore(blocking, run.structure.writersOf(field), isRenewal),
   );
   const write = writes.find((each) => each !== undefined && each.turn.n > activity.from && each.turn !== blocking.turn);
   if (write === undefined) return undefined;
-  const ago = Math.round((blocking.turn.atUs - write.turn.atUs) / 1_000);
-  const says = `It set ${changedField(write.probe)} while handling ${describeMessage(cursor, write.turn)}, ${ago} ms before ${formatPlace(blocking.probe)} last checked it.`;
-  return { ...cursor.deciderOf(write)!, kind: "condition", says };
+  const renewal = { field: changedField(write.probe)!, message: findMessage(cursor, write.turn)! };
+  const check = { agoUs: blocking.turn.atUs - write.turn.atUs, test: blocking.probe };
+  return { ...cursor.deciderOf(write)!, kind: "condition", remark: { kind: "renewed", ...renewal, ...check } };
 }
 
-/** Describes the message that began a turn, if one did. */
-export function describeMessage({ run, names }: RunCursor, { trigger, effects }: LoggedTurn): string | undefined {
+/** Returns the message that began a turn, if one did. */
+export function findMessage({ run, names }: RunCursor, { trigger, effects }: LoggedTurn): HandledMessage | undefined {
   if (trigger?.kind !== "deliver" && trigger?.kind !== "return") return undefined;
-  const sender = run.nameOf(trigger.from);
-  const method = methodName(run.requestOf(trigger.call)?.method ?? "");
-  if (trigger.kind === "return") return `${sender}'s reply to ${method}`;
+  const message = { from: trigger.from, method: run.requestOf(trigger.call)?.method ?? "" };
+  if (trigger.kind === "return") return { ...message, kind: "reply" };
   const refusals = [...names.namesOf("verdict")].map((name) => `"${name}":false`);
   const isRefused = effects.some(
     (each) =>
       each.kind === "answer" && each.call === trigger.call && refusals.some((refusal) => each.reply.includes(refusal)),
   );
-  return `${sender}'s ${method} request${isRefused ? ", which it refused" : ""}`;
+  return { ...message, kind: isRefused ? "refused-request" : "request" };
 }
 
 /**
@@ -245,7 +241,10 @@ export function findWaitAfterMajority(cursor: RunCursor): BlockingStep | undefin
     targets.some((target) => precedes(activity, probe, target, false));
   const wait = missing.length > 0 ? activity.openWaits().find(isInTheWay) : undefined;
   if (wait === undefined) return undefined;
-  const peers = listed([...new Set(missing.map(({ to }) => run.nameOf(to)))]);
-  const says = `It still waits at ${formatPlace(wait.probe)}, with no reply from ${peers}.`;
-  return { ...blockingStepAt(activity, wait), kind: "wait", says };
+  const silent = [...new Set(missing.map(({ to }) => to))];
+  return {
+    ...blockingStepAt(activity, wait),
+    kind: "wait",
+    remark: { kind: "waits-after-majority", wait: wait.probe, silent },
+  };
 }

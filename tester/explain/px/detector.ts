@@ -2,12 +2,8 @@
  * Reads the trace of a Multi-Paxos run event by event, and records each rule that a server certainly breaks, for the
  * diagnosis. It ignores messages whose format differs from that of the starter code.
  */
-import { counted } from "../../base/text/counted";
 import { canonical } from "../../engine/trace/canonical";
 import type { EventOf, Naming, NodeId, TraceEvent } from "../../engine/trace/event";
-import { Findings } from "../finding";
-import { Acceptor } from "./acceptor";
-import { Candidacy } from "./candidacy";
 import {
   parseReply,
   parseRequest,
@@ -16,6 +12,10 @@ import {
   type Promised,
   type SlotCommand,
 } from "../../protocols/px/message";
+import { Findings } from "../finding";
+import { Acceptor } from "./acceptor";
+import { Candidacy } from "./candidacy";
+import type { PaxosMistake } from "./mistakes";
 import type { PaxosRuleName } from "./rule";
 
 interface PaxosCall {
@@ -56,7 +56,7 @@ interface ObservedPaxosServer {
  * server that contradicts an earlier incarnation has failed to save its state.
  */
 export class PaxosWatch {
-  readonly findings: Findings<PaxosRuleName>;
+  readonly findings = new Findings<PaxosRuleName, PaxosMistake>();
   readonly calls = new Map<number, PaxosCall>();
 
   /** The first apply event for each slot. */
@@ -76,7 +76,6 @@ export class PaxosWatch {
     private readonly run: Naming,
     private readonly needed: number,
   ) {
-    this.findings = new Findings(run);
     this.observed = Array.from({ length: run.servers }, () => ({
       incarnation: 0,
       bootedAt: 0,
@@ -138,10 +137,15 @@ export class PaxosWatch {
       const key = `${ballot} ${slot}`;
       const firstProposal = this.proposals.get(key);
       if (firstProposal !== undefined && firstProposal.command !== command) {
-        const first = firstProposal.proposer;
-        const what = `proposes ${command} for slot ${slot} with ballot ${ballot}, but ${first === server ? "it" : this.findings.name(first)} had already proposed ${firstProposal.command}`;
-        const rule = first === server ? "one-command-for-ballot-and-slot" : "ballots-are-unique";
-        this.findings.blame(rule, event, what, { index: slot });
+        const proposer = firstProposal.proposer === server ? undefined : firstProposal.proposer;
+        const rule = proposer === undefined ? "one-command-for-ballot-and-slot" : "ballots-are-unique";
+        const proposed = { slot, command, ballot };
+        this.findings.blame(
+          rule,
+          event,
+          { kind: "second-proposal", proposed, first: firstProposal.command, proposer },
+          { index: slot },
+        );
       }
       if (firstProposal !== undefined) continue;
       this.proposals.set(key, { slot, command, proposer: server, acceptors: new Set() });
@@ -156,14 +160,13 @@ export class PaxosWatch {
    */
   private checkFirstProposal(event: EventOf<"send">, candidacy: Candidacy, slot: number, command: string): void {
     const { server } = event;
-
-    const proposal = `proposes ${command} for slot ${slot} with ballot ${candidacy.ballot}`;
+    const proposed = { slot, command, ballot: candidacy.ballot };
     const allowed = candidacy.allowedCommandsAt(slot);
     if (allowed.length > 0 && !allowed.includes(command)) {
       this.findings.blame(
         "highest-ballot-wins",
         event,
-        `${proposal}, but the newest command that the promises reported for that slot is ${allowed[0]}`,
+        { kind: "promises-ignored", proposed, newest: allowed[0] },
         { index: slot },
       );
     }
@@ -173,7 +176,7 @@ export class PaxosWatch {
     this.findings.blame(
       isForgotten ? "saved-before-answered" : "highest-ballot-wins",
       event,
-      `${proposal}, but it had ${own.verb} ${own.command} for that slot with ballot ${own.ballot}${isForgotten ? " before it crashed" : ""}`,
+      { kind: "own-acceptance-ignored", proposed, own, isForgotten },
       {
         index: slot,
         ...(isForgotten && { ranAt: [event.n, this.observed[server].bootedAt] }),
@@ -212,21 +215,20 @@ export class PaxosWatch {
   ): void {
     const { server } = event;
     const { acceptor, incarnation } = this.observed[server];
-    const candidateName = this.findings.name(candidate);
     if (acceptor.promised.ballot > ballot && acceptor.promised.n < arrival) {
       const rule =
         acceptor.promised.incarnation === incarnation ? "promise-only-higher-ballots" : "saved-before-answered";
       this.findings.blame(
         rule,
         event,
-        `, which has promised ballot ${acceptor.promised.ballot}, promises ballot ${ballot} to ${candidateName}`,
+        { kind: "lower-ballot-promised", ballot, promised: acceptor.promised.ballot, candidate },
         { term: ballot, ranAt: this.lostStateEvents(server, acceptor.promised) },
       );
     }
     const other = acceptor.promisedTo.get(ballot);
     if (other !== undefined && other !== candidate) {
-      const what = `${candidateName} and ${this.findings.name(other)} both run for leader with ballot ${ballot}, and ${this.findings.name(server)} promises it to both`;
-      this.findings.add("ballots-are-unique", event, [candidate, other], what, { term: ballot });
+      const mistake = { kind: "shared-ballot", ballot, rival: other, acceptor: server } as const;
+      this.findings.add("ballots-are-unique", event, [candidate, other], mistake, { term: ballot });
     }
     acceptor.promisedTo.set(ballot, candidate);
     const omitted = acceptor.findOmitted(promise, from, arrival);
@@ -235,7 +237,7 @@ export class PaxosWatch {
     this.findings.blame(
       rule,
       event,
-      `promises ballot ${ballot} to ${candidateName}, but doesn't report that it has ${omitted.verb} ${omitted.command} for slot ${omitted.slot} with ballot ${omitted.ballot}`,
+      { kind: "acceptance-omitted", ballot, candidate, omitted },
       { index: omitted.slot, ranAt: this.lostStateEvents(server, omitted) },
     );
   }
@@ -250,7 +252,7 @@ export class PaxosWatch {
     this.findings.blame(
       rule,
       event,
-      `, which has promised ballot ${acceptor.promised.ballot}, replies to a proposal with ballot ${ballot}, and its reply says promised: ${reply.promised}`,
+      { kind: "lower-ballot-accepted", ballot, promised: acceptor.promised.ballot, replied: reply.promised },
       { term: ballot, ranAt: this.lostStateEvents(server, acceptor.promised) },
     );
   }
@@ -301,12 +303,7 @@ export class PaxosWatch {
     const { leads, decided } = this.observed[server];
     const knowsDecision = slot <= decided || leads !== undefined || this.run.servers === 1 || this.hasMajority(event);
     if (!knowsDecision && this.unreadableCount === 0) {
-      this.findings.blame(
-        "only-decided-is-applied",
-        event,
-        `applies slot ${slot}, but no server has told it that the slot is decided`,
-        { index: slot },
-      );
+      this.findings.blame("only-decided-is-applied", event, { kind: "decision-unheard", slot }, { index: slot });
     }
     if (leads !== undefined && slot > decided && this.proposals.get(`${leads} ${slot}`)?.command === command)
       this.checkLeaderDecision(event, leads);
@@ -332,7 +329,7 @@ export class PaxosWatch {
     this.findings.blame(
       "majority-decides",
       event,
-      `applies slot ${slot} after ${counted(others, "other server")} accepted it with ballot ${ballot}, but a majority needs ${counted(needed, "other server")}`,
+      { kind: "too-few-acceptances", slot, ballot, others, needed },
       { index: slot },
     );
   }
@@ -347,17 +344,20 @@ export class PaxosWatch {
     const { index, command } = event;
     const proposedSlot = Math.min(...this.proposalsOf(command).map(({ slot }) => slot));
     if (proposedSlot > index && proposedSlot < Infinity) {
-      const isForgotten = this.snapshots.has(proposedSlot - 1);
-      const rule = isForgotten ? "decisions-reach-everybody" : "applied-once-in-order";
-      const what = `applies the command from slot ${proposedSlot} at slot ${index}`;
-      const why = isForgotten ? `, and a snapshot ends at slot ${proposedSlot - 1}` : "";
-      return this.findings.blame(rule, event, `${what}${why}`, { index, isHint: true });
+      const followsSnapshot = this.snapshots.has(proposedSlot - 1);
+      const rule = followsSnapshot ? "decisions-reach-everybody" : "applied-once-in-order";
+      return this.findings.blame(
+        rule,
+        event,
+        { kind: "applied-too-early", slot: index, proposedSlot, followsSnapshot },
+        { index, isHint: true },
+      );
     }
     if (this.unreadableCount > 0) return;
     this.findings.blame(
       "only-decided-is-applied",
       event,
-      `applies ${command} at slot ${index}, but no leader has seen a majority accept that command`,
+      { kind: "applied-without-majority", slot: index, command },
       { index, isHint: true },
     );
   }
@@ -380,16 +380,11 @@ export class PaxosWatch {
     const { ballot = term, promiseCount = 0 } = observed.candidacy ?? {};
     const { needed } = this;
     if (promiseCount >= needed && ballot === term) return;
-    const contradiction =
+    const mistake: PaxosMistake =
       ballot === term
-        ? `${counted(promiseCount, "other server has", "other servers have")} promised that ballot`
-        : `its last Prepare had ballot ${ballot}`;
-    this.findings.blame(
-      "majority-promises",
-      event,
-      `reports in getState that it leads with ballot ${term}, but ${contradiction}`,
-      { term },
-    );
+        ? { kind: "too-few-promises", ballot, promises: promiseCount }
+        : { kind: "leads-with-other-ballot", ballot: term, prepared: ballot };
+    this.findings.blame("majority-promises", event, mistake, { term });
   }
 }
 

@@ -2,14 +2,15 @@
  * Guesses which rule a failed or stuck Multi-Paxos run broke, for cases in which the trace proves none. The report
  * marks such a guess as a hint.
  */
-import { listed } from "../../base/text/shown";
-import type { Violation } from "../../laws/violation";
-import { COMMAND_DEMANDS, isAboutProgress } from "../ranking";
 import type { EventOf, NodeId } from "../../engine/trace/event";
+import type { Violation } from "../../laws/violation";
+import type { Hint } from "../finding";
+import { activityOfLastBoot } from "../last-boot";
+import { COMMAND_DEMANDS, isAboutProgress } from "../ranking";
 import { leadersAtEnd, RECENT_US, type TraceIndex } from "../trace-index";
-import { activityOfLastBoot, type Hint } from "../watch-explainer";
-import type { PaxosRuleName } from "./rule";
 import type { PaxosWatch } from "./detector";
+import type { PaxosSymptom } from "./mistakes";
+import type { PaxosRuleName } from "./rule";
 
 /** The rule that each law or demand suggests, without further evidence. */
 const RULE_BY_LAW: { readonly [law: string]: PaxosRuleName } = {
@@ -28,14 +29,14 @@ const RULE_BY_LAW: { readonly [law: string]: PaxosRuleName } = {
 /** We suspect dueling proposers if a run ends without a leader, and this many ballots began in its last `RECENT_US`. */
 const DUEL_BALLOTS_MIN = 5;
 
-type PaxosHint = Hint<PaxosRuleName> | undefined;
+type PaxosHint = Hint<PaxosRuleName, PaxosSymptom> | undefined;
 
 export function ruleOf({ law, point }: Violation): PaxosRuleName | undefined {
   return RULE_BY_LAW[point === "compaction" ? "state-size" : law];
 }
 
-function hint(rule: PaxosRuleName, servers: NodeId[], what: string): PaxosHint {
-  return { rule, servers, what };
+function hint(rule: PaxosRuleName, servers: NodeId[], mistake: PaxosSymptom): PaxosHint {
+  return { rule, servers, mistake };
 }
 
 export function progressHint(run: TraceIndex, violation: Violation, watch: PaxosWatch): PaxosHint {
@@ -47,25 +48,13 @@ export function progressHint(run: TraceIndex, violation: Violation, watch: Paxos
     request.kind === "prepare" && send.atUs > atUs - RECENT_US ? send : [],
   );
   if (prepares.length === 0) {
-    return (
-      findFollowerOfOldBallots(run, watch, atUs) ??
-      hint(
-        "leadership-is-sought",
-        [],
-        "no request from a current leader has arrived in the last 2 s, and no server has run for leader",
-      )
-    );
+    return findFollowerOfOldBallots(run, watch, atUs) ?? hint("leadership-is-sought", [], { kind: "nobody-runs" });
   }
   const candidates = [...new Set(prepares.map(({ server }) => server))];
   const ballots = new Set(prepares.map(({ args }) => args));
   const hasWinner = leadersAtEnd(run.events).some(({ server }) => candidates.includes(server));
   if (candidates.length < 2 || ballots.size < DUEL_BALLOTS_MIN || hasWinner) return undefined;
-  const names = listed(candidates.map(run.name));
-  return hint(
-    "duels-end",
-    candidates,
-    `${names} have run for leader ${ballots.size} times in the last 2 s, and none of them is the leader now`,
-  );
+  return hint("duels-end", candidates, { kind: "duel", candidates, ballots: ballots.size });
 }
 
 /**
@@ -83,12 +72,11 @@ function findFollowerOfOldBallots(run: TraceIndex, watch: PaxosWatch, untilUs: n
   const [misled] = [...highestBallotReceived].filter(([server, ballot]) => ballot < (promised.get(server) ?? 0));
   if (misled === undefined) return undefined;
   const [server, ballot] = misled;
-  const symptom = `now receives only requests with ballot ${ballot} or lower, but doesn't run for leader`;
-  return hint(
-    "accept-at-the-promise-or-above",
-    [server],
-    `${run.name(server)}, which has promised ballot ${promised.get(server)}, ${symptom}`,
-  );
+  return hint("accept-at-the-promise-or-above", [server], {
+    kind: "follows-old-ballot",
+    ballot,
+    promised: promised.get(server)!,
+  });
 }
 
 /**
@@ -113,29 +101,23 @@ function explainStuckLeader(
   { law, servers }: Violation,
 ): PaxosHint {
   const { server, term } = leader;
-  const leads = `${run.name(server)} leads with ballot ${term}`;
   const refused = watch.refused.get(server);
   if (refused?.ballot === term) {
-    const text = `${leads}, but was told that an acceptor has promised ballot ${refused.higher}`;
-    return hint("pre-empted-leader-steps-down", [server], text);
+    return hint("pre-empted-leader-steps-down", [server], { kind: "preempted", leader, promised: refused.higher });
   }
   if (!COMMAND_DEMANDS.includes(law)) return undefined;
   const next = activityOfLastBoot(server, run).applied + 1;
   const slots = proposedSlots(leader, watch);
   if (slots.includes(next)) {
-    return hint("proposals-are-driven-on", [server], `${leads}, but hasn't applied its proposal for slot ${next}`);
+    return hint("proposals-are-driven-on", [server], { kind: "proposal-abandoned", leader, slot: next });
   }
   if (slots.some((slot) => slot > next))
-    return hint("holes-are-filled", [server], `${leads}, but has proposed nothing for slot ${next}`);
+    return hint("holes-are-filled", [server], { kind: "slot-skipped", leader, slot: next });
   const isSomebodyBehind = servers.some(
     (other) => other < run.servers && activityOfLastBoot(other, run).applied < next - 1,
   );
   if (!isSomebodyBehind) return undefined;
-  return hint(
-    "decisions-reach-everybody",
-    [],
-    `${leads} and has applied everything it proposed, but other servers have not`,
-  );
+  return hint("decisions-reach-everybody", [], { kind: "others-behind", leader });
 }
 
 /** Returns the slots for which a leader has made a proposal with its current ballot. */

@@ -15,18 +15,15 @@ export interface LogEnd {
   asSent?: string | undefined;
 }
 
-/** Describes a log position: `3 (term 2)`. If a message has other numbers for it, these are quoted. */
-export function describePosition({ index, term, asSent }: LogEnd): string {
-  return `${index} (${asSent === undefined ? `term ${term}` : `sent as ${asSent}`})`;
+/** An index from a request, and the number that stood there. They differ if the program counts in its own way. */
+export interface SentNumber {
+  value: number;
+  sent: number;
 }
 
 /** Returns the position after which an AppendEntries starts. */
 export function previousOf({ prevLogIndex: index, prevLogTerm: term, asSent }: AppendRequest): LogEnd {
   return { index, term, asSent };
-}
-
-export function describePrevious(request: AppendRequest): string {
-  return describePosition(previousOf(request));
 }
 
 /** Whether one log is less up to date than another (Raft §5.4.1). */

@@ -8,8 +8,8 @@
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import type { Trigger, Turn } from "../../engine/trace/turns";
 import type { LogEnd, RaftReply, RaftRequest } from "./message";
-import { logEnd, EMPTY_STATE, type SavedState } from "./saved-state";
 import { ReportedLog } from "./reported-log";
+import { logEnd, EMPTY_STATE, type SavedState } from "./saved-state";
 
 export interface ServerSummary {
   /** The term that getState reported. */
@@ -110,7 +110,6 @@ export class ObservedNode extends VolatileNode implements ServerSummary {
   /** @param savesNothing true if no server saves in this run, as is common before Lab 2C; `disk` is then meaningless */
   constructor(
     readonly id: NodeId,
-    readonly name: string,
     readonly savesNothing: boolean,
   ) {
     super(EMPTY_STATE);
@@ -147,11 +146,16 @@ export function isSettledAround(server: ObservedNode, { delivery, send }: Observ
   return delivery?.isSettled === true && isSettled(server, send.call);
 }
 
+export interface KnownLogEnd extends LogEnd {
+  /** False if the end is known only from the entries that the server has sent or confirmed. */
+  isSaved: boolean;
+}
+
 /** Returns a lower bound on the end of a server's log, from its saved state or else from its own messages. */
-export function knownLogEnd(server: ObservedNode): (LogEnd & { how: "saved" | "sent or confirmed" }) | undefined {
+export function knownLogEnd(server: ObservedNode): KnownLogEnd | undefined {
   const { savedLog: disk, reportedLog } = server;
-  if (disk === undefined) return reportedLog.end && { ...reportedLog.end, how: "sent or confirmed" };
-  return isSettled(server) ? { ...logEnd(disk), how: "saved" } : undefined;
+  if (disk === undefined) return reportedLog.end && { ...reportedLog.end, isSaved: false };
+  return isSettled(server) ? { ...logEnd(disk), isSaved: true } : undefined;
 }
 
 /** Returns the highest index that the service has received, including what its snapshot covered at boot. */

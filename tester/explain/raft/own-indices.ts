@@ -8,12 +8,9 @@
 import { getOrInsert } from "../../base/get-or-insert";
 import { canonical } from "../../engine/trace/canonical";
 import type { EventOf, NodeId } from "../../engine/trace/event";
-import type { RaftFinding, RuleName } from "./rule";
 import type { ObservedEntry } from "./message";
+import type { RaftFinding, RuleName } from "./rule";
 import type { World } from "./world";
-
-export const OWN_INDICES_NOTE =
-  "The log and the service use different indices for the same command, so the tester can't look for mistakes in the log.";
 
 /** The rules that can be checked without comparing an index seen by the service with an index in the log. */
 const WITHOUT_INDICES: readonly RuleName[] = [

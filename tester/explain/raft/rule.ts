@@ -4,6 +4,8 @@
  */
 import { rule, type Rule } from "../diagnosis";
 import type { Finding, Findings } from "../finding";
+import type { SharedMistake } from "../shared-mistake";
+import type { RaftMistake } from "./detectors/mistakes";
 
 export const RULES = {
   // Elections
@@ -181,5 +183,5 @@ export const RULES = {
 
 export type RuleName = keyof typeof RULES;
 
-export type RaftFinding = Finding<RuleName>;
-export type RaftFindings = Findings<RuleName>;
+export type RaftFinding = Finding<RuleName, RaftMistake | SharedMistake>;
+export type RaftFindings = Findings<RuleName, RaftMistake>;

@@ -14,12 +14,18 @@
  * - `define NAME` starts a block with `$key` parameters, and `use NAME key=value` inserts it. `repeat N` repeats a
  *   statement.
  * - `subcases a | b` runs the case once for each subcase, and `(x|y)` gives each subcase its own text.
- * - `rules` prints the broken rules, and `diagnose LAW show=broken,story,facts` prints parts of the diagnosis.
+ * - `rules` prints the broken rules, and `diagnose LAW show=broken,story,facts` prints parts of the diagnosis. Below
+ *   the sentence of each broken rule stands its finding: the kind of mistake, its fields, and the events that it
+ *   cites.
  */
 import type { EventData, NodeId } from "../../engine/trace/event";
 import { parseJson } from "../../engine/trace/json-text";
-import { formatWait, type Broken } from "../diagnosis";
-import { brokenRules, diagnose } from "./diagnose";
+import { formatWait } from "../diagnosis";
+import { RAFT_MISTAKES } from "../wording/raft/mistakes";
+import { toBrokenRule, type Names } from "../wording/wording";
+import { diagnose } from "./diagnose";
+import { findCauses, findBrokenRules } from "./findings";
+import { RULES, type RaftFinding } from "./rule";
 import { TraceBuilder, type LogTerms } from "./trace-builder.fixture";
 
 /** The named blocks of lines that a script file has defined so far. */
@@ -81,6 +87,12 @@ class Statement {
 
 function valueOf(text: string): unknown {
   return text === "null" ? null : (parseJson(text) ?? text);
+}
+
+/** Formats a finding as data: `goes-back term=2 otherTerm=1 at=7`. A field without a value is left out. */
+function formatFinding({ mistake: { kind, ...fields }, n, ranAt = [n] }: RaftFinding): string {
+  const known = Object.entries<unknown>(fields).filter(([name, value]) => value !== undefined && name !== "violation");
+  return [kind, ...known.map(([name, value]) => `${name}=${JSON.stringify(value)}`), `at=${ranAt.join()}`].join(" ");
 }
 
 /** Builds a trace from statements, and collects the output of `rules` and `diagnose`. */
@@ -149,11 +161,14 @@ class ScriptPlayer {
     deliver: (s) => this.trace.deliver(this.callOf(s)),
     answer: (s) => this.trace.answer(this.callOf(s), s.words.includes("null") ? null : s.fields()),
     return: (s) => this.trace.return(this.callOf(s)),
-    rules: (s, id) =>
+    rules: (s, id) => {
+      const { world, broken } = findBrokenRules(this.trace.events);
       this.list(
         s,
-        brokenRules(this.trace.events).filter(({ servers }) => id === undefined || servers[0] === id),
-      ),
+        broken.filter(({ servers }) => id === undefined || servers[0] === id),
+        world,
+      );
+    },
     diagnose: (s) => this.diagnose(s),
   };
 
@@ -169,10 +184,13 @@ class ScriptPlayer {
     return call;
   }
 
-  private list(s: Statement, broken: readonly Broken[]): void {
+  private list(s: Statement, broken: readonly RaftFinding[], names: Names): void {
     const except = s.text("except", "");
     const shown = broken.filter(({ rule }) => !except.split(",").includes(rule));
-    this.output.push(...shown.map(({ rule, what, isHint }) => `${isHint ? "perhaps " : ""}${rule}: ${what}`));
+    for (const finding of shown) {
+      const { rule, what, isHint } = toBrokenRule(finding, RULES, RAFT_MISTAKES, names);
+      this.output.push(`${isHint ? "perhaps " : ""}${rule}: ${what}`, `  ${formatFinding(finding)}`);
+    }
   }
 
   /** Diagnoses a violation at a new event or, with `here`, at the last event. */
@@ -183,9 +201,10 @@ class ScriptPlayer {
     const atUs = violation.atUs + 1_000 * s.number("laterMs", "0");
     const link = s.text("from", "") === "" ? undefined : { from: s.number("from"), to: s.number("to") };
     const ending = { ...violation, atUs, traffic: link && ({ bound: "upper", link } as const) };
-    const { broken, facts = [], story, waiting, hidden } = diagnose(this.trace.events, ending);
+    const { facts = [], story, waiting, hidden } = diagnose(this.trace.events, ending);
     const parts = s.text("show", "broken").split(",");
-    if (parts.includes("broken")) this.list(s, broken);
+    const { world, broken } = findCauses(this.trace.events, ending);
+    if (parts.includes("broken")) this.list(s, broken, world);
     if (parts.includes("broken") || parts.includes("facts"))
       this.output.push(...facts.map(({ kind, text }) => `fact ${kind}: ${text}`));
     if (parts.includes("story")) this.output.push(...story.map((each) => `${each.atUs / 1_000} ms: ${each.text}`));

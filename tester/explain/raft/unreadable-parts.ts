@@ -1,48 +1,42 @@
 /**
- * Tells a student which parts of her messages or saved state the Raft diagnosis couldn't parse, so that she knows which
- * mistakes the report can't show.
+ * Finds the parts of a program's messages or saved state that the Raft diagnosis couldn't parse, so that the report can
+ * say which mistakes it can't show.
  */
+import type { EncodedField } from "./confirming/confirmed-parse";
 import type { World } from "./world";
 
-/** Returns a sentence for each part of the submission's messages or saved state that the tester can't read. */
-export function describeUnreadableParts(world: World): string[] {
-  if (world.unconfirmed.size === 0) return describeUnparsed(world);
-  const fields = new Intl.ListFormat("en").format(world.unconfirmed);
-  return [`The tester can't confirm how this program encodes ${fields}, so it doesn't look for mistakes there.`];
+export type UnreadablePart =
+  | { kind: "unconfirmed"; fields: EncodedField[] }
+  | {
+      kind:
+        | "messages"
+        | "leader-messages"
+        | "some-entries"
+        | "vote-replies"
+        | "append-replies"
+        | "saved-indices"
+        | "own-indices";
+    }
+  | { kind: "saved-state"; isJson: boolean };
+
+export function findUnreadableParts(world: World): UnreadablePart[] {
+  if (world.unconfirmed.size > 0) return [{ kind: "unconfirmed", fields: [...world.unconfirmed] }];
+  const parts = findUnreadableMessages(world);
+  if (world.saves.unread <= world.saves.read) return parts;
+  const isJson = !world.run.facts.hasOwnHandout;
+  return [...parts, world.savedStates.isUnplaced ? { kind: "saved-indices" } : { kind: "saved-state", isJson }];
 }
 
-function describeUnparsed(world: World): string[] {
-  const sentences: string[] = [];
+function findUnreadableMessages(world: World): UnreadablePart[] {
   const calls = [...world.calls.values()].filter(({ send }) => send.server < world.servers);
-  if (calls.length > 0 && calls.every(({ request }) => request === undefined)) {
-    sentences.push(
-      "The tester can't read the servers' messages, so it can't see votes and entries. It looks for the names in Figure 2 (term, candidateId, prevLogIndex …).",
-    );
-  } else {
-    const hasRequest = (kind: string): boolean => calls.some(({ request }) => request?.kind === kind);
-    const ofLeaders = calls.filter(({ isByLeader }) => isByLeader);
-    if (2 * ofLeaders.filter(({ request }) => request === undefined).length > ofLeaders.length) {
-      sentences.push("The tester can't read what leaders send, so it can't see entries.");
-    }
-    if (hasRequest("vote") && !world.canReadVoteReplies)
-      sentences.push(
-        "The tester can't read the replies to vote requests, so it can't see who got which vote. It looks for voteGranted.",
-      );
-    if (world.hasGaps) {
-      sentences.push("The tester can't read everything that leaders send, so it can't see what followers accept.");
-    } else if (hasRequest("append") && !world.canReadAppendReplies) {
-      sentences.push(
-        "The tester can't read the replies to AppendEntries, so it can't see what followers accept. It looks for success.",
-      );
-    }
-  }
-  if (world.saves.unread > world.saves.read) {
-    const format = world.run.facts.hasOwnHandout ? "the encoded values of" : "JSON with";
-    sentences.push(
-      world.savedStates.isUnplaced
-        ? "The tester can't work out the indices of the saved log entries, so it can't see what is on disk."
-        : `The tester can't read the saved state, so it can't see what is on disk. It looks for ${format} currentTerm, votedFor and log.`,
-    );
-  }
-  return sentences;
+  if (calls.length > 0 && calls.every(({ request }) => request === undefined)) return [{ kind: "messages" }];
+  const parts: UnreadablePart[] = [];
+  const hasRequest = (kind: string): boolean => calls.some(({ request }) => request?.kind === kind);
+  const ofLeaders = calls.filter(({ isByLeader }) => isByLeader);
+  const unread = ofLeaders.filter(({ request }) => request === undefined);
+  if (2 * unread.length > ofLeaders.length) parts.push({ kind: "leader-messages" });
+  if (hasRequest("vote") && !world.canReadVoteReplies) parts.push({ kind: "vote-replies" });
+  if (world.hasGaps) parts.push({ kind: "some-entries" });
+  else if (hasRequest("append") && !world.canReadAppendReplies) parts.push({ kind: "append-replies" });
+  return parts;
 }

@@ -1,96 +1,96 @@
 /**
- * For the report on a Raft run that made no progress, describes what each server and each clerk (client) was waiting
- * for at the end, such as `waits for the next message from its leader S1`.
+ * For the report on a Raft run that made no progress, finds what each server and each clerk (client) was waiting
+ * for at the end.
  */
-import { counted } from "../../base/text/counted";
-import type { Violation } from "../../laws/violation";
-import { brief } from "../../engine/trace/brief";
 import type { EventOf, NodeId } from "../../engine/trace/event";
-import { absencesAt } from "../absent-servers";
-import type { ServerWait } from "../diagnosis";
+import type { Violation } from "../../laws/violation";
+import { absencesAt, type Absence } from "../absent-servers";
 import { isAboutProgress } from "../ranking";
+import { UNDER_WAY_US, type NodeEvent } from "../trace-index";
+import { isVoteCall } from "./detectors/elections/vote-calls";
 import { appliedBy, type ObservedNode } from "./observed-node";
 import type { World } from "./world";
-import { isVoteCall } from "./detectors/elections/vote-calls";
-import { UNDER_WAY_US, type NodeEvent } from "../trace-index";
 
-/** Describes what each server was waiting for at the end of a stuck run. */
-export function describeWaits(world: World, violation: Violation): ServerWait[] {
-  if (!isAboutProgress(violation) || ["traffic", "state-size", "snapshot-size"].includes(violation.law)) {
-    return [];
-  }
-  const servers = [...world.observedNodes.values()].filter(({ id }) => id < world.servers).sort((a, b) => a.id - b.id);
-  return [...servers.map((server) => describeServerWait(server, world)), ...describeWaitingClerks(world)];
+/** Another server, and why it can't talk to the waiting one at the end, if so. */
+export interface Peer {
+  id: NodeId;
+  absence: Absence | undefined;
 }
 
-/** Describes the clerks with an unfinished operation, and the last reply that each received. */
-function describeWaitingClerks(world: World): ServerWait[] {
+/** A node's state at the end, which began at `sinceUs`. `term` and `applied` are its current ones. */
+export type RaftWait = { server: NodeId; sinceUs: number } & (
+  | { kind: "down" | "paused" }
+  | { kind: "leader"; term: number; applied: number; silentPeers: Peer[] }
+  | { kind: "former-leader"; term: number; applied: number; ledTerm: number }
+  | { kind: "candidate"; term: number }
+  | { kind: "former-candidate"; term: number; electionTerm: number }
+  | { kind: "leaderless"; term: number; applied: number }
+  /** A "follower" is in the usual gap between two heartbeats. The leader of an "abandoned" server has gone silent. */
+  | { kind: "follower" | "abandoned"; term: number; applied: number; leader: Peer }
+  | { kind: "clerk"; invoke: EventOf<"invoke">; requests: number; lastReply: EventOf<"answer"> }
+);
+
+/** The demands that limit an amount. Nobody waits for anything when they fail. */
+const LIMITS = ["traffic", "state-size", "snapshot-size"];
+
+/** Finds what each server was waiting for at the end of a stuck run. */
+export function findWaits(world: World, violation: Violation): RaftWait[] {
+  if (!isAboutProgress(violation) || LIMITS.includes(violation.law)) return [];
+  const servers = [...world.observedNodes.values()].filter(({ id }) => id < world.servers).sort((a, b) => a.id - b.id);
+  return [...servers.map((server) => findServerWait(server, world)), ...findWaitingClerks(world)];
+}
+
+/** Finds the clerks with an unfinished operation, and the last reply that each received. */
+function findWaitingClerks(world: World): RaftWait[] {
   const open = new Map<number, EventOf<"invoke">>();
   for (const event of world.events) {
     if (event.kind === "invoke") open.set(event.operation, event);
     if (event.kind === "ok") open.delete(event.operation);
   }
-  return [...open.values()].flatMap(({ n, server, atUs, op, key, args }) => {
+  return [...open.values()].flatMap((invoke): RaftWait[] => {
+    const { n, server, atUs } = invoke;
     const calls = [...world.calls.values()].filter(({ send }) => send.server === server && send.n > n);
     const last = calls.findLast(({ isReturned }) => isReturned);
     if (last === undefined) return [];
-    const to = world.name(last.send.to);
-    const text = `waits for its ${op} of ${args ?? JSON.stringify(key)}`;
-    const background = `sent ${counted(calls.length, "request")}, and ${to} last replied ${brief(last.answer!.reply)}`;
-    return [{ server, sinceUs: atUs, text, background }];
+    return [{ kind: "clerk", server, sinceUs: atUs, invoke, requests: calls.length, lastReply: last.answer! }];
   });
 }
 
-function describeServerWait(server: ObservedNode, world: World): ServerWait {
+function findServerWait(server: ObservedNode, world: World): RaftWait {
   const { id, term, isLeader, isUp } = server;
   const sinceLast = (kind: NodeEvent["kind"]): number => world.last(id, kind)?.atUs ?? 0;
-  if (!isUp) return { server: id, sinceUs: sinceLast("crash"), text: "is down" };
-  if (world.isPausedAtEnd(id)) return { server: id, sinceUs: sinceLast("pause"), text: "is paused" };
-  if (isLeader) {
-    const background = `applied up to index ${appliedBy(server)}${listSilentPeers(server, world)}`;
-    return { server: id, sinceUs: sinceLast("state"), text: `leads term ${term}`, background };
-  }
-  return describeNonLeaderWait(server, world);
+  if (!isUp) return { kind: "down", server: id, sinceUs: sinceLast("crash") };
+  if (world.isPausedAtEnd(id)) return { kind: "paused", server: id, sinceUs: sinceLast("pause") };
+  if (!isLeader) return findNonLeaderWait(server, world);
+  const silentPeers = findSilentPeers(server, world);
+  return { kind: "leader", server: id, sinceUs: sinceLast("state"), term, applied: appliedBy(server), silentPeers };
 }
 
-function describeNonLeaderWait(server: ObservedNode, world: World): ServerWait {
+/** Goes by what happened last: the server led, ran for election, or heard from a leader. */
+function findNonLeaderWait(server: ObservedNode, world: World): RaftWait {
   const { id, term } = server;
-  const currentState = `now in term ${term}, applied up to index ${appliedBy(server)}`;
-  const bootUs = world.last(id, "boot")?.atUs ?? 0;
-  const leaderMessage = findLastLeaderMessage(world, id);
+  const now = { server: id, term, applied: appliedBy(server) };
+  const heard = findLastLeaderMessage(world, id);
+  const heardUs = heard?.atUs ?? -1;
   const election = lastElection(world, server);
   const led = world.eventsOf("state", id).findLast((state) => state.isLeader);
-  if (led !== undefined && led.atUs > Math.max(election?.atUs ?? -1, leaderMessage?.atUs ?? -1)) {
-    const text = `led term ${led.term}`;
-    return { server: id, sinceUs: led.atUs, text, background: `has no leader; ${currentState}` };
+  if (led !== undefined && led.atUs > Math.max(election?.atUs ?? -1, heardUs))
+    return { kind: "former-leader", ...now, sinceUs: led.atUs, ledTerm: led.term };
+  if (election !== undefined && election.atUs > heardUs) {
+    const candidacy = { server: id, term, sinceUs: election.atUs };
+    return election.term === term
+      ? { kind: "candidate", ...candidacy }
+      : { kind: "former-candidate", ...candidacy, electionTerm: election.term };
   }
-  if (election !== undefined && election.atUs > (leaderMessage?.atUs ?? -1)) {
-    const currentCandidacy = { text: `is a candidate in term ${term}` };
-    const pastCandidacy = {
-      text: `ran for election in term ${election.term}`,
-      background: `has no leader; now in term ${term}`,
-    };
-    return { server: id, sinceUs: election.atUs, ...(election.term === term ? currentCandidacy : pastCandidacy) };
-  }
-  if (leaderMessage === undefined)
-    return { server: id, sinceUs: bootUs, text: "has not heard from a leader", background: currentState };
-  return {
-    server: id,
-    sinceUs: leaderMessage.atUs,
-    text: describeWaitForLeader(server, leaderMessage, world),
-    background: currentState,
-  };
+  if (heard === undefined) return { kind: "leaderless", ...now, sinceUs: world.last(id, "boot")?.atUs ?? 0 };
+  const kind = isLedBy(server, heard, world) ? "follower" : "abandoned";
+  return { kind, ...now, sinceUs: heardUs, leader: peerOf(world, id, heard.from) };
 }
 
-/**
- * Distinguishes the usual gap between two heartbeats from a leader's silence. `leaderMessage` is the last message from
- * a leader.
- */
-function describeWaitForLeader({ id, term }: ObservedNode, leaderMessage: EventOf<"deliver">, world: World): string {
-  const leader = nameWithAbsence(world, leaderMessage.from, id);
-  const sender = world.server(leaderMessage.from);
-  const isLed = sender.isLeader && sender.term === term && isInTouch(world, id, leaderMessage.from, leaderMessage);
-  return isLed ? `waits for the next message from its leader ${leader}` : `last heard from leader ${leader}`;
+/** Whether the sender of a server's last message from a leader still leads its term, and is in touch with it. */
+function isLedBy({ id, term }: ObservedNode, heard: EventOf<"deliver">, world: World): boolean {
+  const sender = world.server(heard.from);
+  return sender.isLeader && sender.term === term && isInTouch(world, id, heard.from, heard);
 }
 
 /** Whether `peer` can talk to server `id` at the end of the run, and its last message has only just arrived. */
@@ -99,10 +99,9 @@ function isInTouch({ events }: World, id: NodeId, peer: NodeId, last: NodeEvent 
   return !absencesAt(events, events.length, id).has(peer);
 }
 
-/** Returns `S1`, or `S1 (paused)` if it can't talk to `from` at the end of the run. */
-function nameWithAbsence(world: World, id: NodeId, from: NodeId): string {
-  const absence = absencesAt(world.events, world.events.length, from).get(id);
-  return absence === undefined ? world.name(id) : `${world.name(id)} (${absence})`;
+/** Returns `peer` as server `id` sees it at the end of the run. */
+function peerOf({ events }: World, id: NodeId, peer: NodeId): Peer {
+  return { id: peer, absence: absencesAt(events, events.length, id).get(peer) };
 }
 
 /** Returns the arrival of the last message from a leader. A message from an older term is no sign of a leader. */
@@ -126,14 +125,13 @@ function lastElection(world: World, { id, incarnation }: ObservedNode): { atUs: 
 }
 
 /** Lists the peers that haven't replied to the leader's last request, unless they replied to another just before. */
-function listSilentPeers({ id, incarnation }: ObservedNode, world: World): string {
+function findSilentPeers({ id, incarnation }: ObservedNode, world: World): Peer[] {
   const open = new Map<NodeId, boolean>();
   for (const { send, isSettled, incarnation: callIncarnation } of world.calls.values()) {
     if (send.server === id && callIncarnation === incarnation && send.to !== id) open.set(send.to, isSettled !== true);
   }
-  const names = [...open].flatMap(([peer, isOpen]) => {
+  return [...open].flatMap(([peer, isOpen]) => {
     const lastReply = world.eventsOf("return", id).findLast(({ from }) => from === peer);
-    return isOpen && !isInTouch(world, id, peer, lastReply) ? nameWithAbsence(world, peer, id) : [];
+    return isOpen && !isInTouch(world, id, peer, lastReply) ? peerOf(world, id, peer) : [];
   });
-  return names.length === 0 ? "" : `; no reply from ${names.sort().join(", ")} to its last request`;
 }

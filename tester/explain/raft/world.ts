@@ -7,15 +7,15 @@
  * "send" and "deliver" of the request, then "answer" when the reply is sent, and "return" when it arrives, or else
  * "noreply".
  */
-import { isTurn, type Trigger, type Turn } from "../../engine/trace/turns";
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
+import { isTurn, type Trigger, type Turn } from "../../engine/trace/turns";
+import { votersAtStart } from "../../protocols/protocols";
 import { ConfirmedParse } from "./confirming/confirmed-parse";
 import { mayBeInMemory, Memory } from "./memory";
-import { endOf, mayCarryMore, type RaftRequest } from "./message";
-import { lastIndex, EMPTY_STATE, termOfEntry } from "./saved-state";
+import { endOf, mayCarryMore, type RaftRequest, type SentNumber } from "./message";
 import { isOfTurn, isSettled, ObservedNode, type ObservedCall, type ServerSummary } from "./observed-node";
-import { votersAtStart } from "../../protocols/protocols";
+import { lastIndex, EMPTY_STATE, termOfEntry } from "./saved-state";
 
 /** One turn of one server, as a detector sees it. */
 export interface Scene {
@@ -74,9 +74,9 @@ export class World extends ConfirmedParse {
     this.determineReadability();
   }
 
-  /** Describes a leaderCommit, or another index from a request, so that a student finds it in her messages. */
-  describeNumber(value: number, field: "index" | "commit"): string {
-    return this.parsed.messages.describeNumber(value, field);
+  /** Adds to a leaderCommit, or another index from a request, the number that a student finds in her messages. */
+  asSent(value: number, field: "index" | "commit"): SentNumber {
+    return this.parsed.messages.asSent(value, field);
   }
 
   timesStarted(command: JsonText): number {
@@ -102,7 +102,7 @@ export class World extends ConfirmedParse {
   }
 
   server(id: NodeId): ObservedNode {
-    const observed = this.observedNodes.get(id) ?? new ObservedNode(id, this.name(id), this.parsed.savesNothing);
+    const observed = this.observedNodes.get(id) ?? new ObservedNode(id, this.parsed.savesNothing);
     this.observedNodes.set(id, observed);
     return observed;
   }

@@ -9,24 +9,9 @@ import type { Inspected } from "../../engine/trace/inspected";
 import { RunLines, type SourceLine } from "./lines-that-ran";
 import type { LoggedTurn } from "./logged-turns";
 import { pathOf } from "./names";
-import type { ProgramStructure } from "./program-structure";
 import type { RecordedStep } from "./probed";
-import type { StepLine } from "./ran-line";
+import type { ProgramStructure } from "./program-structure";
 import { Spectrum } from "./spectrum";
-
-/** A step that a report's code frame may mark. */
-export interface AnnotatedStep extends RecordedStep {
-  column?: number | undefined;
-  note?: string | undefined;
-  /** A sentence about what happens at this step. */
-  says?: string | undefined;
-  /** Set if the run has no evidence against the step, which then only says which lines to show. */
-  isUnmarked?: boolean;
-  /** Set if the code that matters ends at this step. */
-  endsWindow?: boolean;
-  /** The lines to show in place of those around the step, what they ran for (`for C0's get`), and that event. */
-  listing?: { lines: readonly StepLine[]; about: string; n: number };
-}
 
 /** A moment in a turn: just before the step at `position`. */
 type Moment = Pick<RecordedStep, "turn" | "position">;
@@ -134,10 +119,10 @@ export class Recording {
   }
 
   /** Makes up a step at a line that may have none, such as a `return`. */
-  stepAtLine(turn: LoggedTurn, { file, line }: SourceLine, note?: string): AnnotatedStep {
+  stepAtLine(turn: LoggedTurn, { file, line }: SourceLine): RecordedStep {
     const step = this.lines.lastExecution(turn, { file, line })?.findLast(({ probe }) => probe.line === line);
     const { within } = this.structure.probes.find((probe) => probe.file === file && probe.line === line) ?? {};
-    return { probe: { kind: "call", file, line, within, text: "" }, result: "", turn, position: -1, ...step, note };
+    return { probe: { kind: "call", file, line, within, text: "" }, result: "", turn, position: -1, ...step };
   }
 }
 

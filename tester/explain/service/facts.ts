@@ -2,121 +2,103 @@
  * Collects facts about a client's failed operation, for the report on a service's run. They name no cause, so they are
  * true whatever the bug is.
  */
-import { counted } from "../../base/text/counted";
-import { brief } from "../../engine/trace/brief";
+import type { NodeId, EventOf } from "../../engine/trace/event";
 import { parseFields } from "../../engine/trace/json-text";
-import { formatSeconds } from "../../engine/trace/event";
 import type { Violation } from "../../laws/violation";
-import { findStuckClerk } from "../../run/order/stuck-clerk";
-import type { Fact, Observation } from "../diagnosis";
+import type { Cited } from "../finding";
 import { REFUSAL } from "./hints";
-import type { RpcAttempt, ServiceOperation, ServiceRun } from "./service-run";
-import { describeSlowOperations } from "./slow-operation";
-import { describeStuckOperation } from "./stuck-operation";
+import type { LabelFact } from "./request-facts";
+import type { ServiceOperation, ServiceRun } from "./service-run";
+import { type SlowOperationFact, findSlowOperations } from "./slow-operation";
+import { type StuckOperationFact, findStuckOperation } from "./stuck-operation";
 
-/** Returns the facts, most useful first. */
-export function collectServiceFacts(run: ServiceRun, violation: Violation): Fact[] {
-  return factsFrom(collectObservations(run, violation));
-}
+export type ServiceFact = ResultFact | SnapshotFact | StuckOperationFact | SlowOperationFact | LabelFact;
 
-export function factsFrom(byKind: Record<string, Observation | undefined>): Fact[] {
-  return Object.entries(byKind).flatMap(([kind, observation]) =>
-    observation === undefined ? [] : { kind, ...observation },
+/** About an operation that returned a wrong result. */
+export type ResultFact = Cited &
+  (
+    | { kind: "write-applied"; write: ServiceOperation; apply: EventOf<"apply"> }
+    | { kind: "no-entry"; operation: ServiceOperation; answer: EventOf<"answer"> }
+    /** Of the copies of a request, `lost` never arrived, and `unanswered` arrived but got no reply. */
+    | { kind: "retries"; client: NodeId; times: number; lost: number; unanswered: number }
   );
+
+/** About a saved state or a snapshot that is too large. Sizes are in characters. */
+export type SnapshotFact = Cited &
+  (
+    | { kind: "largest-field"; server: NodeId; field: string; size: number; snapshotSize: number }
+    | { kind: "last-snapshot"; server: NodeId; newest: EventOf<"save"> | undefined; appliedSince: number }
+  );
+
+/** Returns the facts that suit the violated law, most useful first. */
+export function collectServiceFacts(run: ServiceRun, violation: Violation): ServiceFact[] {
+  const { law } = violation;
+  if (law === "operation-speed") return findSlowOperations(run);
+  if (law === "state-size") return findLastSnapshot(run);
+  if (law === "snapshot-size") return findLargestField(run);
+  const operation = run.failedOperation(violation);
+  if (operation === undefined) return [];
+  const hasWrongResult = operation.ok !== undefined && law !== "longest-wait";
+  if (!hasWrongResult) return findStuckOperation(run, operation, violation);
+  return [...findAppliedWrite(run, operation), ...findReplyWithoutEntry(run, operation), ...countRetries(operation)];
 }
 
-function collectObservations(run: ServiceRun, violation: Violation): Record<string, Observation | undefined> {
-  if (violation.law === "operation-speed") return describeSlowOperations(run);
-  if (violation.law === "state-size") return { "last-snapshot": describeLastSnapshot(run) };
-  if (violation.law === "snapshot-size") return { "largest-field": describeLargestField(run) };
-  if (violation.law === "budget") return { "stuck-meanwhile": findStuckClerk(run.events) };
-  const subject = run.failedOperation(violation);
-  if (subject === undefined) return {};
-  // The operation returned (`ok`), so its result was wrong, unless the violation is that it took too long.
-  if (subject.ok !== undefined && violation.law !== "longest-wait")
-    return {
-      "write-applied": describeMissedWrite(run, subject),
-      "no-entry": describeReplyWithoutEntry(run, subject),
-      retries: describeRetries(run, subject),
-    };
-  return describeStuckOperation(run, subject, violation);
-}
-
-function describeMissedWrite(run: ServiceRun, get: ServiceOperation): Observation | undefined {
+/** Finds a write that a server had applied, but left out of its reply to a get. */
+function findAppliedWrite(run: ServiceRun, get: ServiceOperation): ResultFact[] {
   const write = run.findMissedWrite(get);
   const answer = get.endedBy?.answer;
-  if (write === undefined || answer === undefined) return undefined;
+  if (write === undefined || answer === undefined) return [];
   // If the reply has the value, it was the clerk that lost it.
-  if (answer.reply.includes(JSON.stringify(write.invoke.value).slice(1, -1))) return undefined;
-  const { index } = write.entries[0];
-  const applied = run.eventsOf("apply", answer.server, 0, answer.n).findLast((apply) => apply.index === index);
-  if (applied === undefined) return undefined;
-  return {
-    text: `${run.name(answer.server)} applied ${run.describeOperation(write)} at index ${index}, but its later reply to the get left that write out.`,
-    nodes: [answer.server],
-    at: [applied.n],
-  };
+  if (answer.reply.includes(JSON.stringify(write.invoke.value).slice(1, -1))) return [];
+  const apply = run
+    .eventsOf("apply", answer.server, 0, answer.n)
+    .findLast(({ index }) => index === write.entries[0].index);
+  return apply === undefined ? [] : [{ kind: "write-applied", write, apply, nodes: [answer.server], at: [apply.n] }];
 }
 
-function describeReplyWithoutEntry(run: ServiceRun, operation: ServiceOperation): Observation | undefined {
-  if (operation.endedBy === undefined || REFUSAL.test(operation.endedBy.answer.reply)) return undefined;
+/** Finds a server that served an operation without applying any entry. */
+function findReplyWithoutEntry(run: ServiceRun, operation: ServiceOperation): ResultFact[] {
+  if (operation.endedBy === undefined) return [];
   const { arrival, answer } = operation.endedBy;
-  if (!run.hasLog(answer.server) || run.eventsOf("apply", answer.server, arrival.n, answer.n).length > 0)
-    return undefined;
-  return {
-    text: `${run.name(answer.server)} applied no entry between receiving ${run.describeOperation(operation)} and replying to it.`,
-  };
+  if (REFUSAL.test(answer.reply) || !run.hasLog(answer.server)) return [];
+  const hasApplied = run.eventsOf("apply", answer.server, arrival.n, answer.n).length > 0;
+  return hasApplied ? [] : [{ kind: "no-entry", operation, answer }];
 }
 
-/**
- * Reports how often the last unanswered request was sent. A get that reached no leader had no effect, so it is ignored.
- */
-function describeRetries(run: ServiceRun, { invoke, attempts }: ServiceOperation): Observation | undefined {
-  const unanswered = attempts.filter(({ isReturned }) => isReturned === undefined);
-  const last = unanswered.findLast(({ send, isAtLeader }) => isAtLeader || !/get$/i.test(send.method))?.send;
-  const isSame = ({ send }: RpcAttempt): boolean => send.method === last?.method && send.args === last.args;
-  const times = attempts.filter(isSame).length;
-  if (times < 2) return undefined;
-  const arrived = unanswered.filter((each) => isSame(each) && each.arrival !== undefined).length;
-  const lost = unanswered.filter(isSame).length - arrived;
-  const fates = [lost > 0 && `${lost} never arrived`, arrived > 0 && `${arrived} arrived but got no reply`];
-  return {
-    text: `${run.name(invoke.server)} sent the same request ${times} times: ${fates.filter(Boolean).join(", and ")}.`,
-  };
+/** Counts the copies of the last unanswered request. A get that reached no leader had no effect, so it is ignored. */
+function countRetries({ invoke, attempts }: ServiceOperation): ResultFact[] {
+  const last = attempts.findLast(
+    ({ send, isAtLeader, isReturned }) => !isReturned && (isAtLeader || !/get$/i.test(send.method)),
+  )?.send;
+  const copies = attempts.filter(({ send }) => send.method === last?.method && send.args === last.args);
+  if (copies.length < 2) return [];
+  const failed = copies.filter(({ isReturned }) => !isReturned);
+  const lost = failed.filter(({ arrival }) => arrival === undefined).length;
+  return [{ kind: "retries", client: invoke.server, times: copies.length, lost, unanswered: failed.length - lost }];
 }
 
-/** Names the largest field of the largest current snapshot, if that snapshot has several fields. */
-function describeLargestField(run: ServiceRun): Observation | undefined {
+/** Finds the largest field of the largest current snapshot, if that snapshot has several fields. */
+function findLargestField(run: ServiceRun): SnapshotFact[] {
   const newest = run.ids.flatMap((id) => run.eventsOf("save", id).findLast((save) => save.snapshot) ?? []);
   const longest = newest.sort((a, b) => b.snapshot!.length - a.snapshot!.length).at(0);
-  if (longest?.snapshot === undefined) return undefined;
+  if (longest?.snapshot === undefined) return [];
   const { server, snapshot } = longest;
-  const sizes = Object.entries(parseFields(snapshot)).map(([name, value]) => ({
-    name,
+  const fields = Object.entries(parseFields(snapshot)).map(([field, value]) => ({
+    field,
     size: JSON.stringify(value).length,
   }));
-  const [largest] = sizes.sort((a, b) => b.size - a.size);
-  if (sizes.length < 2 || !snapshot.startsWith("{")) return undefined;
-  return {
-    text: `In ${run.name(server)}'s snapshot, ${brief(JSON.stringify(largest.name), 24)} takes up ${largest.size} of ${snapshot.length} characters.`,
-    nodes: [server],
-  };
+  if (fields.length < 2 || !snapshot.startsWith("{")) return [];
+  const [largest] = fields.sort((a, b) => b.size - a.size);
+  return [{ kind: "largest-field", server, ...largest, snapshotSize: snapshot.length, nodes: [server] }];
 }
 
-/** Reports when the server with the largest saved state last took a snapshot. */
-function describeLastSnapshot(run: ServiceRun): Observation | undefined {
-  const [largest] = run.ids
-    .flatMap((id) => run.eventsOf("save", id).slice(-1))
-    .sort((a, b) => b.sizeBytes - a.sizeBytes);
-  if (largest === undefined) return undefined;
-  const { server } = largest;
+/** Finds when the server with the largest saved state last took a snapshot. */
+function findLastSnapshot(run: ServiceRun): SnapshotFact[] {
+  const lastSaves = run.ids.flatMap((id) => run.eventsOf("save", id).slice(-1));
+  const server = lastSaves.sort((a, b) => b.sizeBytes - a.sizeBytes).at(0)?.server;
+  if (server === undefined) return [];
   const snapshots = run.eventsOf("save", server).filter((save) => save.snapshot);
   const newest = snapshots.find(({ snapshot }) => snapshot === snapshots.at(-1)!.snapshot);
-  const entries = counted(run.eventsOf("apply", server, newest?.n ?? 0).length, "entry", "entries");
-  if (newest === undefined)
-    return { text: `${run.name(server)} applied ${entries}, and never saved a snapshot.`, nodes: [server] };
-  return {
-    text: `${run.name(server)} saved its newest snapshot at ${formatSeconds(newest.atUs)}, and applied ${entries} after that.`,
-    nodes: [server],
-  };
+  const appliedSince = run.eventsOf("apply", server, newest?.n ?? 0).length;
+  return [{ kind: "last-snapshot", server, newest, appliedSince, nodes: [server] }];
 }

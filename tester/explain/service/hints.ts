@@ -2,9 +2,7 @@
  * Finds the event that best shows why a clerk (a client of the key/value service) got a wrong result. The report quotes
  * only the event. The rule (Raft §8) is a guess, which decides only which code the report shows.
  */
-import { listed } from "../../base/text/shown";
-import { brief } from "../../engine/trace/brief";
-import type { TraceEvent } from "../../engine/trace/event";
+import type { TraceEvent, EventOf } from "../../engine/trace/event";
 import type { Violation } from "../../laws/violation";
 import type { Finding } from "../finding";
 import type { TraceIndex, NodeEvent } from "../trace-index";
@@ -20,7 +18,27 @@ export const SERVICE_RULES = [
 ] as const;
 
 type ServiceRule = (typeof SERVICE_RULES)[number];
-type ServiceHint = Finding<ServiceRule>;
+type ServiceHint = Finding<ServiceRule, ServiceMistake>;
+
+/** wording/service/mistakes.ts has an example of each kind. */
+export type ServiceMistake =
+  | { kind: "refusal-taken-as-success"; answer: EventOf<"answer"> }
+  | { kind: "returns-unapplied"; write: ServiceOperation }
+  | { kind: "bypasses-log"; write: ServiceOperation; answer: EventOf<"answer"> }
+  | { kind: "replies-unapplied"; write: ServiceOperation; answer: EventOf<"answer">; isLeader: boolean }
+  | { kind: "replies-at-other-entry"; write: ServiceOperation; answer: EventOf<"answer">; indices: number[] }
+  /** `between` is another write that lies between this one's entries. */
+  | {
+      kind: "write-repeated";
+      write: ServiceOperation;
+      indices: number[];
+      between: ServiceOperation | undefined;
+      read: string;
+    }
+  | { kind: "put-appends"; write: ServiceOperation; read: string }
+  | { kind: "reads-while-cut-off"; get: ServiceOperation }
+  | { kind: "reads-while-behind"; applied: number; missed: ServiceOperation }
+  | { kind: "reads-after-restore"; restore: TraceEvent; answer: EventOf<"answer"> };
 
 /** The laws about the results that clerks received. */
 const HISTORY_LAWS: readonly string[] = ["linearizable", "no-answer-without-majority", "answered-by-the-service"];
@@ -31,27 +49,24 @@ export const REFUSAL =
 
 const SUCCESS = /"(?:ok|success)"(?::true|(?!:))/i;
 
-/** The most log indices to list for one operation. */
-const INDICES_MAX = 4;
-
 /** Returns a guess only if the guessed rule is among the protocol's `rules`. */
 export function guessServiceMistake<Rule extends string>(
   view: TraceIndex,
   violation: Violation,
   rules: Readonly<Record<Rule, unknown>>,
-): Finding<Rule> | undefined {
+): Finding<Rule, ServiceMistake> | undefined {
   if (view.run.role !== "kv") return undefined;
   const hint = new Guesses(new ServiceRun(view.events, view.items), violation).first();
-  return hint !== undefined && hint.rule in rules ? (hint as Finding<Rule>) : undefined;
+  return hint !== undefined && hint.rule in rules ? (hint as Finding<Rule, ServiceMistake>) : undefined;
 }
 
-function hint(rule: ServiceRule, at: NodeEvent, what: string, subcase?: ServiceHint["subcase"]): ServiceHint {
-  return { rule, n: at.n, atUs: at.atUs, servers: [at.server], what, isHint: true, subcase };
-}
-
-/** The trace shows that a service had a snapshot to load, but not whether it loaded it. */
-export function describeRestore({ kind }: TraceEvent): string {
-  return kind === "boot" ? "restarts with a saved snapshot" : "delivers a snapshot to its service";
+function hint(
+  rule: ServiceRule,
+  at: NodeEvent,
+  mistake: ServiceMistake,
+  subcase?: ServiceHint["subcase"],
+): ServiceHint {
+  return { rule, n: at.n, atUs: at.atUs, servers: [at.server], mistake, isHint: true, subcase };
 }
 
 function firstOf<Item>(
@@ -119,9 +134,7 @@ class Guesses {
     const isSuspect =
       differsFromUsualReplies && !SUCCESS.test(replyWithoutValue(operation)) && !run.leadsAfter(endedBy.answer);
     if (!REFUSAL.test(replyWithoutValue(operation)) && !isSuspect) return undefined;
-    const { server, reply } = endedBy.answer;
-    const what = `${run.name(invoke.server)} stops retrying after ${run.name(server)} replies with ${brief(reply)}`;
-    return hint("clerk-tries-on", ok!, what);
+    return hint("clerk-tries-on", ok!, { kind: "refusal-taken-as-success", answer: endedBy.answer });
   }
 
   /** Detects a write that returns before any server has applied an entry with its value. */
@@ -131,24 +144,21 @@ class Guesses {
     if (ok === undefined || !isTraceable || entries[0]?.n < ok.n) return undefined;
     // If the program encodes its commands, no entry shows a value, so a missing value proves nothing.
     if (this.violation.n !== ok.n && run.operations.every((each) => each.entries.length === 0)) return undefined;
-    if (endedBy === undefined)
-      return hint("clerk-tries-on", ok, `${run.describeOperation(write)} returns before any server has applied it`);
+    if (endedBy === undefined) return hint("clerk-tries-on", ok, { kind: "returns-unapplied", write });
     const { answer } = endedBy;
-    const replied = `${run.name(answer.server)} replies to ${run.describeOperation(write)} with ${brief(answer.reply)}`;
-    const applied = appliedBefore(run, answer);
-    if (applied.length === 0 && this.bypassesLog(write, endedBy))
-      return (
-        this.findMisreadRefusal(write) ??
-        hint(
-          "operation-executed-once",
-          answer,
-          `${replied} immediately, and never saves or replicates it`,
-          "bypasses-log",
-        )
-      );
-    const otherwise = run.leadsAfter(answer) ? "before any server has applied it" : "while it isn't the leader";
-    const when = applied.length === 0 ? otherwise : describeApplyTime(applied);
-    return this.findMisreadRefusal(write) ?? hint("answered-when-applied", answer, `${replied} ${when}`);
+    const misread = this.findMisreadRefusal(write);
+    if (misread !== undefined) return misread;
+    const indices = appliedBefore(run, answer);
+    if (indices.length > 0)
+      return hint("answered-when-applied", answer, { kind: "replies-at-other-entry", write, answer, indices });
+    if (this.bypassesLog(write, endedBy))
+      return hint("operation-executed-once", answer, { kind: "bypasses-log", write, answer }, "bypasses-log");
+    return hint("answered-when-applied", answer, {
+      kind: "replies-unapplied",
+      write,
+      answer,
+      isLeader: run.leadsAfter(answer),
+    });
   }
 
   /**
@@ -205,30 +215,14 @@ class Guesses {
     const isRestored = restore !== undefined && restore.n > (entries[0]?.n ?? begun);
     const rule = isRestored ? "snapshot-holds-the-service" : "operation-executed-once";
     // The trace doesn't show which server executed which of the entries, so the event is the get's result.
-    const what = `${run.describeOperation(write)} ${this.describeRepetition(entries, other, readValue)}`;
-    return hint(rule, ok!, what, "repeated");
-  }
-
-  private describeRepetition(
-    entries: ServiceOperation["entries"],
-    other: ServiceOperation | undefined,
-    readValue: string,
-  ): string {
-    if (entries.length < 2) return "takes effect more than once";
-    const indices = entries.map(({ index }) => String(index));
-    const places =
-      indices.length > INDICES_MAX
-        ? `${indices.length} indices from ${indices[0]} to ${indices.at(-1)}`
-        : `indices ${listed(indices)}`;
-    if (other === undefined) return `is in the log at ${places} and takes effect more than once`;
-    return `is in the log at ${places}, before and after ${this.run.describeOperation(other)}, and a get reads ${JSON.stringify(brief(readValue))}`;
+    const indices = entries.map(({ index }) => index);
+    return hint(rule, ok!, { kind: "write-repeated", write, indices, between: other, read: readValue }, "repeated");
   }
 
   private findPutThatAppended(put: ServiceOperation, { ok }: ServiceOperation): ServiceHint | undefined {
     if (put.invoke.op !== "put" || (ok?.value ?? "").indexOf(put.invoke.value!) <= 0 || !this.isDistinct(put))
       return undefined;
-    const what = `a get reads ${JSON.stringify(brief(ok!.value!))}, which has other text before ${this.run.describeOperation(put)}`;
-    return hint("operations-mean-what-they-say", ok!, what);
+    return hint("operations-mean-what-they-say", ok!, { kind: "put-appends", write: put, read: ok!.value! });
   }
 
   /** Detects a get served by a server that is behind, or that restored its state from a snapshot. */
@@ -236,31 +230,21 @@ class Guesses {
     const { run } = this;
     const answer = get.endedBy?.answer;
     if (answer === undefined) return undefined;
-    const server = run.name(answer.server);
     if (this.violation.law === "no-answer-without-majority")
-      return hint(
-        "reads-see-all-writes",
-        answer,
-        `${server} replies to ${run.describeOperation(get)} while it is cut off`,
-      );
+      return hint("reads-see-all-writes", answer, { kind: "reads-while-cut-off", get });
     const missed = run.findMissedWrite(get);
     const applied = run.appliedBy(answer.server, answer.n);
     if (missed !== undefined && applied !== undefined && applied < missed.entries[0].index) {
-      const behind = `has applied only up to index ${applied}, although ${run.describeOperation(missed)} is at index ${missed.entries[0].index}`;
-      return hint("reads-see-all-writes", answer, `${server} replies to the get when it ${behind}`);
+      return hint("reads-see-all-writes", answer, { kind: "reads-while-behind", applied, missed });
     }
     const restore = run.restoreBefore(answer.server, answer.n);
     if (restore === undefined || restore.n < (missed?.entries[0].n ?? 0)) return undefined;
-    const what = `${server} ${describeRestore(restore)}, and later replies to the get with ${brief(answer.reply)}`;
-    return hint("snapshot-holds-the-service", { ...restore, server: answer.server }, what);
+    return hint(
+      "snapshot-holds-the-service",
+      { ...restore, server: answer.server },
+      { kind: "reads-after-restore", restore, answer },
+    );
   }
-}
-
-/** If one turn applies several entries, the trace doesn't show which of them caused a reply. */
-function describeApplyTime(indexes: readonly number[]): string {
-  return indexes.length === 1
-    ? `when it applies index ${indexes[0]}, which doesn't contain that value`
-    : `when it applies indices ${indexes[0]} to ${indexes.at(-1)}, none of which contains that value`;
 }
 
 /** Returns the indexes that a server applied earlier in the turn of its reply. */

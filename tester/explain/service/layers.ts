@@ -1,21 +1,31 @@
-/** Explains a service's run by layer: it says whether the replicas or the service on top of them are at fault. */
+/** Explains a service's run by layer: it finds whether the replicas or the service on top of them are at fault. */
+import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { groupsIn } from "../../engine/trace/groups";
-import { type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
+import { parseFrame } from "../../engine/trace/stack-frame";
 import type { Violation } from "../../laws/violation";
 import { isLawOfReplicas } from "../../protocols/judge-run";
 import { protocolIn } from "../../protocols/protocols";
 import type { Broken, Explanation } from "../diagnosis";
 import { brokenRules, diagnose } from "../explainers";
+import { brokenInWholeRun, factInWholeRun, splitIntoGroups, type GroupTrace } from "../groups";
 import { isAboutProgress } from "../ranking";
 import { leadersAtEnd } from "../trace-index";
-import { brokenInWholeRun, factInWholeRun, splitIntoGroups, type GroupTrace } from "../groups";
-import { parseFrame } from "../../engine/trace/stack-frame";
 
 /** The demands that the replicas must meet without the service's help. */
 const REPLICA_DEMANDS: readonly string[] = ["leader", "same-term", "calm", "agreement"];
 
-const ABOUT_SERVICE = "Layer: this law is about the service";
+/** Which layer the violated law is about, and what is known of the replicas' part in it. */
+export interface Layer {
+  kind: "replica-law" | "replica-error" | "service-law" | "replica-mistake-first" | "no-leader" | "either" | "unknown";
+  /** Set if the replicas also made a mistake, which may be unrelated. */
+  hasOtherMistake?: boolean;
+}
+
+export interface LayeredExplanation {
+  layer: Layer;
+  explanation: Explanation;
+}
 
 const EMPTY_EXPLANATION: Explanation = { broken: [], story: [], waiting: [], hidden: [] };
 
@@ -48,33 +58,27 @@ export function hasLayers([run]: readonly TraceEvent[]): boolean {
 }
 
 /**
- * Diagnoses a failed run of a service, and sets `layer` to the sentence that says who is at fault, or to "" if that is
- * unknown. The cases are, in order: the violated law is about the replicas, the run has no replicas, an error was
- * thrown, and the law is about the service. A group is one cluster of replicas, and its `places` map its event numbers
- * to those of the whole run.
+ * Diagnoses a failed run of a service, and finds the layer at fault. The cases are, in order: the violated law is about
+ * the replicas, the run has no replicas, an error was thrown, and the law is about the service. A group is one cluster
+ * of replicas, and its `places` map its event numbers to those of the whole run.
  */
 export function diagnoseLayers(
   events: readonly TraceEvent[],
   violation: Violation,
   states?: readonly Inspected[],
-): Explanation {
-  const protocol = protocolIn(events);
-  const replicaName = protocol.title ?? "the replica";
+): LayeredExplanation {
   const groups = splitIntoGroups(events, states);
   const own = groups.find((group) => includesAny(group, violation.servers));
-  if (own !== undefined && isAboutReplicas(events, violation)) {
-    const layer = `Layer: this law is about ${replicaName}.`;
-    return { ...diagnoseGroup(own, violation), layer };
-  }
-  if (groups.length === 0) return { ...EMPTY_EXPLANATION, layer: "" };
-  const place = parseFrame(violation.frames.at(0));
-  if (place?.file === protocol.replica.file)
-    return {
-      ...EMPTY_EXPLANATION,
-      layer: `Layer: the error is in ${replicaName}. Also check what the service passes to it.`,
-    };
-  if (place !== undefined) return { ...EMPTY_EXPLANATION, layer: "" };
-  return explainServiceLaw(events, violation, groups, replicaName);
+  if (own !== undefined && isAboutReplicas(events, violation))
+    return inLayer("replica-law", diagnoseGroup(own, violation));
+  if (groups.length === 0) return inLayer("unknown");
+  const thrownAt = parseFrame(violation.frames.at(0));
+  if (thrownAt === undefined) return explainServiceLaw(events, violation, groups);
+  return inLayer(thrownAt.file === protocolIn(events).replica.file ? "replica-error" : "unknown");
+}
+
+function inLayer(kind: Layer["kind"], explanation = EMPTY_EXPLANATION): LayeredExplanation {
+  return { layer: { kind }, explanation };
 }
 
 /**
@@ -85,8 +89,7 @@ function explainServiceLaw(
   events: readonly TraceEvent[],
   violation: Violation,
   groups: readonly GroupTrace[],
-  replicaName: string,
-): Explanation {
+): LayeredExplanation {
   const hasMistake = groups.some(({ events: own, states, places }) =>
     brokenRules(own, states).some(({ n }) => places[n] <= violation.n),
   );
@@ -94,17 +97,13 @@ function explainServiceLaw(
   // Since such a bug can't be ruled out, don't blame the replicas.
   const mayBlame = hasMistake && !(events[0] as EventOf<"run">).facts.hasOwnMessages;
   const broken = mayBlame ? firstCauseIn(groups, violation) : [];
-  if (broken.length > 0)
-    return { ...EMPTY_EXPLANATION, broken, layer: `${ABOUT_SERVICE}, but ${replicaName} made a mistake first.` };
+  if (broken.length > 0) return inLayer("replica-mistake-first", { ...EMPTY_EXPLANATION, broken });
   const last = events[violation.n];
   // A lab may report a stuck run under a law of its own, so the demand in the last event decides.
   const isStuck = last?.kind === "unmet" && isAboutProgress({ law: last.demand });
-  const found = isStuck
-    ? explainStuckService(last, violation, groups, replicaName)
-    : { ...EMPTY_EXPLANATION, layer: `${ABOUT_SERVICE}.` };
+  const found = isStuck ? explainStuckService(last, violation, groups) : inLayer("service-law");
   if (!hasMistake) return found;
-  const mistake = `The tester also saw a mistake in ${replicaName}, which may be unrelated: run the tests for ${replicaName}.`;
-  return { ...found, broken: [], layer: `${found.layer} ${mistake}` };
+  return { layer: { ...found.layer, hasOtherMistake: true }, explanation: { ...found.explanation, broken: [] } };
 }
 
 /**
@@ -115,21 +114,15 @@ function explainStuckService(
   { demand, servers }: EventOf<"unmet">,
   violation: Violation,
   groups: readonly GroupTrace[],
-  replicaName: string,
-): Explanation {
+): LayeredExplanation {
   const requiredGroups = groups.filter((group) => includesAny(group, servers));
   const leaderless =
     demand === "operation" ? requiredGroups.find(({ events }) => leadersAtEnd(events).length === 0) : undefined;
-  if (leaderless !== undefined) {
-    const layer = `${ABOUT_SERVICE}, but ${replicaName} has no leader at the end.`;
-    return { ...diagnoseGroup(leaderless, { ...violation, law: "leader", servers }), layer };
-  }
+  if (leaderless !== undefined)
+    return inLayer("no-leader", diagnoseGroup(leaderless, { ...violation, law: "leader", servers }));
   const examined = requiredGroups.map((group) => diagnoseGroup(group, { ...violation, law: demand, servers }));
   const informative = examined.find(({ broken, facts = [] }) => broken.length > 0 || facts.length > 0);
-  return {
-    ...(informative ?? EMPTY_EXPLANATION),
-    layer: `Layer: the cause may be in the service or in ${replicaName}.`,
-  };
+  return inLayer("either", informative);
 }
 
 /** Returns the earliest certain mistake of any group that can have led to the violation. */

@@ -3,10 +3,8 @@
  * sent, and the matching log entries.
  */
 import { getOrInsert } from "../../base/get-or-insert";
-import { groupsIn } from "../../engine/trace/groups";
-import { brief } from "../../engine/trace/brief";
 import { methodName, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
-import { parseFields } from "../../engine/trace/json-text";
+import { groupsIn } from "../../engine/trace/groups";
 import { argumentsOf } from "../../engine/trace/operations";
 import type { Violation } from "../../laws/violation";
 import { TraceIndex, type NodeEvent } from "../trace-index";
@@ -77,23 +75,6 @@ export class ServiceRun extends TraceIndex {
       if (event.server < this.servers) this.seeServer(event);
       else this.seeClient(event);
     }
-  }
-
-  /** Describes an operation: `C1's append of "x"`, `C0's get of "key"` or `C2's acquire`. */
-  describeOperation({ invoke: { server, op, key, value = key, args } }: ServiceOperation): string {
-    return `${this.name(server)}'s ${op}${args === undefined ? ` of ${JSON.stringify(value)}` : ""}`;
-  }
-
-  /** Names a request: `C0's get`. An operation of a later lab may send several kinds, so there it is the method. */
-  nameRequest({ operation: { invoke }, send }: Try): string {
-    return `${this.name(send.server)}'s ${invoke.args === undefined ? invoke.op : methodName(send.method)}`;
-  }
-
-  /** Names a request with its arguments: `C0's get("x")`. */
-  describeRequest(attempt: Try): string {
-    const { invoke } = attempt.operation;
-    const values = invoke.args === undefined ? argumentsOf(invoke) : Object.values(parseFields(attempt.send.args));
-    return `${this.nameRequest(attempt)}(${brief(values.map((each) => brief(JSON.stringify(each), 20)).join(", "), 44)})`;
   }
 
   /** Returns the operation that sent a request. */
@@ -238,6 +219,17 @@ export class ServiceRun extends TraceIndex {
     if (event.kind === "return")
       operation.endedBy = operation.attempts.find((each) => each === attempt) as AnsweredAttempt | undefined;
   }
+}
+
+/**
+ * Returns those of an operation's strings that a request carries, as JSON. Its name counts unless it is the method's.
+ */
+export function stringsCarriedBy(send: EventOf<"send">, invoke: EventOf<"invoke">): string[] {
+  const isMethodName = methodName(send.method).toLowerCase() === invoke.op.toLowerCase();
+  const strings = [isMethodName ? null : invoke.op, ...argumentsOf(invoke)].filter(
+    (value) => typeof value === "string",
+  );
+  return strings.map((value) => JSON.stringify(value)).filter((json) => send.args.includes(json));
 }
 
 /** Whether a put can have taken effect after a write, and before event `n`. Its value may show in no entry. */

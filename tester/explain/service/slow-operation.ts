@@ -1,8 +1,8 @@
 /** Finds where slow operations spend their time, by following each one backward from its return, message by message. */
 import { sumBy } from "../../base/sum";
-import type { TraceEvent } from "../../engine/trace/event";
+import type { TraceEvent, NodeId } from "../../engine/trace/event";
 import type { Turn } from "../../engine/trace/turns";
-import type { Observation } from "../diagnosis";
+import type { Cited } from "../finding";
 import type { ServiceOperation, ServiceRun } from "./service-run";
 
 /** A speed test measures at least this many operations. */
@@ -13,17 +13,23 @@ const MEASURED = 20;
  * received.
  */
 interface Delay {
-  step: keyof typeof STAGE_TEXTS;
+  step: Stage;
   from: TraceEvent;
   fire: Turn["trigger"];
   operation: ServiceOperation;
 }
 
-/**
- * What happened once the timer fired, for each stage at which an operation can be delayed. The text completes "waiting
- * for a timer before it …".
- */
-const STAGE_TEXTS = { clerk: "goes on", send: "sends the entry to the other servers", answer: "replies" };
+/** What happens once the timer has fired: the clerk goes on, a leader sends the entry, or a server replies. */
+export type Stage = "clerk" | "send" | "answer";
+
+/** All figures are means for one operation. The kind says whose code to look at. */
+export type SlowOperationFact = Cited & {
+  kind: "many-requests" | "time-spent" | "sent-by-timer" | "timer-waited";
+  durationMs: number;
+  requests: number;
+  /** The wait for a timer at the stage that loses most time. */
+  wait: { node: NodeId; stage: Stage; lengthMs: number } | undefined;
+};
 
 /**
  * Follows an operation backward from its result, through the messages that caused each turn (a node's handling of one
@@ -56,33 +62,30 @@ function isArrival({ kind }: TraceEvent): boolean {
 const lengthOf = ({ from, fire }: Delay): number => fire.atUs - from.atUs;
 
 /**
- * Says where the last operations spent their time, by kind of fact. A fact about a timer lists in `at` the timer's
+ * Finds where the last operations spent their time. A fact about a timer lists in `at` the timer's
  * event and the arrival of the clerk's request.
  */
-export function describeSlowOperations(run: ServiceRun): Record<string, Observation> {
+export function findSlowOperations(run: ServiceRun): SlowOperationFact[] {
   const operations = run.operations.filter(({ ok }) => ok !== undefined).slice(-MEASURED);
-  if (operations.length === 0) return {};
+  if (operations.length === 0) return [];
 
   const byStage = Map.groupBy(
     operations.flatMap((each) => findDelays(run, each)),
     ({ step }) => step,
   );
   const [delays = []] = [...byStage.values()].sort((a, b) => sumBy(b, lengthOf) - sumBy(a, lengthOf));
-  const mean = (total: number): string => `${Math.round((10 * total) / operations.length) / 10}`;
+  const mean = (total: number): number => Math.round((10 * total) / operations.length) / 10;
   const totalUs = sumBy(operations, ({ invoke, ok }) => ok!.atUs - invoke.atUs);
   const requests = sumBy(operations, ({ attempts }) => attempts.length);
-  const takes = `On average, an operation takes ${mean(totalUs / 1_000)} ms`;
-  const sends = requests > 1.5 * operations.length ? ` and ${mean(requests)} requests` : "";
   const { invoke, endedBy } = operations.at(-1)!;
   const last = delays.at(-1);
   const own = delays.filter(({ fire }) => fire.server === last?.fire.server);
-  const waits =
-    last &&
-    `${run.name(last.fire.server)} spends at least ${mean(sumBy(own, lengthOf) / 1_000)} ms of that waiting for a timer before it ${STAGE_TEXTS[last.step]}.`;
-  const text = [`${takes}${sends}.`, waits ?? []].flat().join(" ");
-  // `sends` is non-empty if operations need many requests. Those retries then explain more than any timer.
-  if (sends !== "") return { "many-requests": { text, nodes: [invoke.server], at: [(endedBy?.send ?? invoke).n] } };
-  if (last === undefined) return { "time-spent": { text } };
+  const wait = last && { node: last.fire.server, stage: last.step, lengthMs: mean(sumBy(own, lengthOf) / 1_000) };
+  const means = { durationMs: mean(totalUs / 1_000), requests: mean(requests), wait };
+  // Many retries explain more than any timer.
+  if (requests > 1.5 * operations.length)
+    return [{ kind: "many-requests", ...means, nodes: [invoke.server], at: [(endedBy?.send ?? invoke).n] }];
+  if (last === undefined) return [{ kind: "time-spent", ...means }];
   const at = [last.fire.n, (last.operation.endedBy?.arrival ?? last.from).n];
-  return { [last.step === "send" ? "sent-by-timer" : "timer-waited"]: { text, nodes: [last.fire.server], at } };
+  return [{ kind: last.step === "send" ? "sent-by-timer" : "timer-waited", ...means, nodes: [last.fire.server], at }];
 }

@@ -1,8 +1,4 @@
-/**
- * Improves the report of a deadlock in a threaded program. If one of the blocked threads is the tester's own call, such
- * as `Raft.Start`, the report names that call and lists it first.
- */
-import { nameOf } from "../../engine/trace/event";
+/** Finds the tester's own call, such as `Raft.Start`, among the blocked threads in the report of a deadlock. */
 import { parseFrame, parseWait, type WaitKind } from "../../engine/trace/stack-frame";
 import type { Violation } from "../../laws/violation";
 
@@ -35,20 +31,13 @@ function parseThreads(lines: readonly string[]): Thread[] {
 }
 
 /**
- * Names the tester's call and lists it first, unless such a call waits for a lock. The lock's holder is then the cause,
- * and the report has already put the likeliest one first.
- *
- * @param servers the number of servers in the run
+ * Returns the tester's call, and the report's frames with that thread first. It finds nothing if such a call waits for
+ * a lock. The lock's holder is then the cause, and the report has already put the likeliest one first.
  */
-export function withBlockedCall(violation: Violation, servers: number): Violation {
-  if (!isDeadlock(violation)) return violation;
+export function findBlockedCall(violation: Violation): { call: string; frames: string[] } | undefined {
+  if (!isDeadlock(violation)) return undefined;
   const threads = parseThreads(violation.frames);
   const calls = threads.filter(({ call }) => call !== undefined);
-  if (calls.length === 0 || calls.some(({ wait }) => wait === "lock")) return violation;
-  const name = nameOf(violation.servers[0], servers);
-  return {
-    ...violation,
-    what: `${name} is stuck in the tester's call of ${calls[0].call}, which must return at once.`,
-    frames: [...new Set([calls[0], ...threads])].flatMap(({ frames }) => frames),
-  };
+  if (calls.length === 0 || calls.some(({ wait }) => wait === "lock")) return undefined;
+  return { call: calls[0].call!, frames: [...new Set([calls[0], ...threads])].flatMap(({ frames }) => frames) };
 }

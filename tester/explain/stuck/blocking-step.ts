@@ -13,7 +13,7 @@ import type { NodeId } from "../../engine/trace/event";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { findBlockingCondition } from "./conditions";
 import type { NodeActivity, Wait } from "./node-activity";
-import { describeLastTimer, timerSetters } from "./timers";
+import { findLastTimer, timerSetters } from "./timers";
 import { isOtherPeersPause, requestOf, findBlockingWait, type BlockingStep } from "./waits";
 
 const CALLS_MAX = 5;
@@ -47,7 +47,7 @@ export function callChain(activity: NodeActivity, targets: readonly Probe[], sto
   return levels;
 }
 
-/** Returns what kept a timer's callback from setting the next timer. Otherwise describes the last timer. */
+/** Returns what kept a timer's callback from setting the next timer. Otherwise returns the last timer. */
 function findStoppedTimer(
   activity: NodeActivity,
   chain: readonly Probe[],
@@ -55,7 +55,7 @@ function findStoppedTimer(
 ): BlockingStep | undefined {
   const { structure, run } = activity;
   const setters = timerSetters(structure, chain);
-  const timer = describeLastTimer(activity, setters);
+  const timer = findLastTimer(activity, setters);
   if (timer?.kind !== "lapse") return timer;
   const isInTimerCallback = (setter: Probe): boolean =>
     activity.turns.some(

@@ -1,6 +1,5 @@
 /**
- * Finds the condition that kept a stuck node from reaching some code (the target), in the replay of a failed run. For
- * example: "S0 didn't reach raft.ts:90, because the condition at raft.ts:85 was false."
+ * Finds the condition that kept a stuck node from reaching some code (the target), in the replay of a failed run.
  *
  * A branch is a function or a block of the source, a probe is an instrumented expression, and a turn is a node's
  * handling of one event.
@@ -9,9 +8,9 @@ import type { Branch, Probe } from "../../engine/runtime/program";
 import { readsOf } from "../replay/flow";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { pathOf } from "../replay/names";
-import type { ProgramStructure } from "../replay/program-structure";
 import type { RecordedStep } from "../replay/probed";
-import { formatPlace, type Recording } from "../replay/recording";
+import type { ProgramStructure } from "../replay/program-structure";
+import type { Recording } from "../replay/recording";
 import type { BlockingStep } from "./waits";
 
 /** A condition on the way to a target, and the result that leads away from it. */
@@ -64,7 +63,6 @@ function blockingStepIn(
   { branch, result }: Fork,
   target: Probe,
 ): BlockingStep | undefined {
-  const when = `At ${run.timeOf(turn)}, ${run.nameOf(turn.server)}`;
   const hasRun = run.lines.branchesOf(turn).includes(branch);
   const steps = run.lines.stepsOf(turn);
   const tests = run.structure.testsOf(branch);
@@ -72,17 +70,14 @@ function blockingStepIn(
   // The exit has no condition of its own, as in a `case` or a `catch`, so point to its last line.
   if (branch.test === undefined) {
     const exit = { file: branch.file, line: branch.lines.at(-1) ?? branch.line };
-    const says = `${when} didn't reach ${formatPlace(target)}, because it exited at ${formatPlace(exit)}.`;
-    return hasRun && !isReached ? { ...run.stepAtLine(turn, exit), kind: "condition", says } : undefined;
+    const remark = { kind: "exited", turn, target, exit } as const;
+    return hasRun && !isReached ? { ...run.stepAtLine(turn, exit), kind: "condition", remark } : undefined;
   }
   const test = steps.findLast(({ probe, result: actual }) => tests.includes(probe) && actual === `${result}`);
   // A loop that has made a pass ends in the ordinary way.
   if (test === undefined || skipsItself(run, test) || (hasRun && run.structure.isLoop(branch))) return undefined;
-  const says =
-    target.line === test.probe.line || isReached
-      ? `${when} found the condition at ${formatPlace(test.probe)} ${result}.`
-      : `${when} didn't reach ${formatPlace(target)}, because the condition at ${formatPlace(test.probe)} was ${result}.`;
-  return { ...test, kind: "condition", says };
+  const isMissed = target.line !== test.probe.line && !isReached;
+  return { ...test, kind: "condition", remark: { kind: "condition", test, target: isMissed ? target : undefined } };
 }
 
 /**

@@ -4,17 +4,17 @@
  */
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import { parseFrame, type SourcePlace } from "../../engine/trace/stack-frame";
-import { THREAD } from "../../engine/trace/stalls";
 import type { Violation } from "../../laws/violation";
+import type { AnnotatedStep, StepNote } from "../annotated-step";
 import { callersOf } from "../replay/flow";
 import { parseReports, type RecordedStep } from "../replay/probed";
-import type { AnnotatedStep, Recording } from "../replay/recording";
+import type { Recording } from "../replay/recording";
 
 type Stall = EventOf<"stall">;
 
 /** Marks the first thread in the report of a deadlock, which lists the likeliest cause first. */
 export function locateDeadlock(run: Recording, { servers, n, frames }: Violation): AnnotatedStep | undefined {
-  return heldAt(run, servers[0], n, parseFrame(frames.at(0)), `a ${THREAD} waits here`);
+  return heldAt(run, servers[0], n, parseFrame(frames.at(0)), { kind: "deadlocked" });
 }
 
 /**
@@ -22,16 +22,10 @@ export function locateDeadlock(run: Recording, { servers, n, frames }: Violation
  * start of a helper, the window is in its caller, so the call is marked.
  */
 export function locateStall(run: Recording, stall: Stall): AnnotatedStep | undefined {
-  const held = heldAt(
-    run,
-    stall.server,
-    stall.n,
-    parseFrame(stall.place),
-    `the tester delayed a ${THREAD} before this`,
-  );
+  const held = heldAt(run, stall.server, stall.n, parseFrame(stall.place), { kind: "stalled-before" });
   if (held === undefined) return undefined;
   const call = callAround(run, stall, held);
-  const step = call === undefined ? held : { ...call, note: `the tester delayed a ${THREAD} in this call` };
+  const step = call === undefined ? held : { ...call, note: { kind: "stalled-in-call" } as const };
   return { ...step, endsWindow: true };
 }
 
@@ -46,7 +40,7 @@ function callAround(run: Recording, stall: Stall, held: RecordedStep): RecordedS
   const earlier = structure.functionAt({ file, line: Number(line) });
   // The turn's recording has a line `stall 2` where stall 2 happened. The reports before that line give its position
   // among the steps.
-  const mark = held.turn.probed.search(new RegExp(`^stall ${stall.stall}$`, "m"));
+  const mark = held.turn.probed.search(new RegExp(`^stall\\s${stall.stall}$`, "m"));
   if (earlier === undefined || mark < 0) return undefined;
   if (earlier === structure.functionAt(held.probe) && Number(line) < held.probe.line) return undefined;
   const position = parseReports(held.turn.probed.slice(0, mark), structure.probes).length;
@@ -60,9 +54,9 @@ function heldAt(
   node: NodeId,
   n: number,
   place: SourcePlace | undefined,
-  note: string,
+  note: StepNote,
 ): AnnotatedStep | undefined {
   const turn = run.lastTurn(node, n);
   if (place === undefined || turn === undefined) return undefined;
-  return { ...run.stepAtLine(turn, { file: place.file, line: place.line }, note), position: -1 };
+  return { ...run.stepAtLine(turn, { file: place.file, line: place.line }), note, position: -1 };
 }

@@ -6,12 +6,12 @@
  * probe is an instrumented place in the source. The readers of an `RWMutex` aren't known.
  */
 import type { Probe } from "../../engine/runtime/program";
-import { formatSeconds, serverOf, type NodeId } from "../../engine/trace/event";
-import { THREAD } from "../../engine/trace/stalls";
+import { serverOf, type NodeId } from "../../engine/trace/event";
 import { languageOfFile } from "../../submission/languages";
+import type { AnnotatedStep } from "../annotated-step";
 import type { SourceLine } from "../replay/lines-that-ran";
 import type { LoggedTurn } from "../replay/logged-turns";
-import { endOf, formatPlace, type AnnotatedStep, type Recording } from "../replay/recording";
+import { endOf, type Recording } from "../replay/recording";
 import { NodeActivity, type Wait } from "./node-activity";
 import { blockingCallers } from "./waits";
 
@@ -43,7 +43,7 @@ interface LockHolder {
 }
 
 /**
- * Returns the line that is to blame for a lock still being held at event `n`, with sentences about it. One of the
+ * Returns the line that is to blame for a lock still being held at event `n`, with a remark about it. One of the
  * `others` counts only if its holder's wait can't end by itself.
  */
 export function findHeldLock(
@@ -82,7 +82,7 @@ function findHeldLockOn(run: Recording, node: NodeId, n: number, isSuspect: bool
       ? isSuspect && heldUs >= HELD_WAITING_US
       : heldUs >= HELD_US;
   });
-  return oldest && describeHolder(activity, lastInChain(oldest, holds));
+  return oldest && annotateHolder(activity, lastInChain(oldest, holds));
 }
 
 function endsByItself(activity: NodeActivity, hold: LockHolder): boolean {
@@ -110,28 +110,27 @@ function lastInChain(first: LockHolder, all: readonly LockHolder[]): LockHolder 
   return [...chain].at(-1)!;
 }
 
-function describeHolder(activity: NodeActivity, hold: LockHolder): AnnotatedStep | undefined {
+function annotateHolder(activity: NodeActivity, hold: LockHolder): AnnotatedStep | undefined {
   const { waiter, holder, taken, atUs, exit } = hold;
   const lock = waiter.probe.text.replace(/\.R?Lock\(\)$/, "");
-  const waiting = `Since ${activity.run.timeOf(waiter.turn)}, ${activity.name} has waited at ${formatPlace(waiter.probe)} for ${lock}.`;
-  const who = holder === waiter ? `The same ${THREAD}` : `A ${THREAD}`;
-  const locked = `${waiting} ${who} locked it at ${formatPlace(taken)} at ${formatSeconds(atUs)}`;
+  const held = { lock, waiter, isSameThread: holder === waiter, taken, atUs };
   if (exit !== undefined && hasLeft(activity, hold, exit)) {
-    const says = `${locked}, and passed ${formatPlace(exit)} without unlocking it.`;
+    const step = activity.run.stepAtLine(turnOfExit(activity, hold), exit);
     return {
-      ...activity.run.stepAtLine(turnOfExit(activity, hold), exit, `${lock} is still locked`),
+      ...step,
       position: -1,
-      says,
+      note: { kind: "still-locked", lock },
+      remark: { kind: "lock-left", ...held, exit },
     };
   }
   // The holder may be waiting for a thread that the tester has stalled.
   if (holder === undefined || holder.object === "lock") return undefined;
-  const says = `${locked}, and still holds it${holder === waiter ? "" : ` while it waits ${describeWait(holder)}`}.`;
+  const remark = { kind: "lock-held", ...held, holderWait: held.isSameThread ? undefined : holder } as const;
   const call = holder.object === "channel" ? undefined : findCallToWait(activity, holder.probe, taken);
-  const note = `it ${call === undefined ? "waits" : "calls this"} with ${lock} locked`;
+  const note = { kind: call === undefined ? "waits-locked" : "calls-locked", lock } as const;
   // The call may be older than the wait that it led to.
   const { turn } = (call && activity.run.lastBefore(endOf(holder.turn), [call])) ?? holder;
-  return { ...activity.run.stepAtLine(turn, call ?? holder.probe, note), says };
+  return { ...activity.run.stepAtLine(turn, call ?? holder.probe), note, remark };
 }
 
 /**
@@ -150,15 +149,6 @@ function turnOfExit(activity: NodeActivity, { waiter, atUs, exit }: LockHolder):
     activity.run.lines.linesOf(turn).some(({ file, line }) => file === exit!.file && line === exit!.line);
   const turns = activity.turns.filter((turn) => turn.atUs >= atUs);
   return turns.findLast(ranExit) ?? turns.at(-1) ?? waiter.turn;
-}
-
-function describeWait({ probe, object }: Wait): string {
-  const place = `at ${formatPlace(probe)}`;
-  const [, sentOn] = /^([^<]+?) ?<-/.exec(probe.text) ?? [];
-  if (object === "channel") return sentOn === undefined ? `${place} for a channel` : `${place} to send on ${sentOn}`;
-  if (object.startsWith("lock")) return `${place} for another lock`;
-  if (object.startsWith("reply")) return `${place} for a reply`;
-  return object === "timer" ? `${place} for a timer` : place;
 }
 
 /**

@@ -5,8 +5,8 @@
 import type { Branch, Probe } from "../../engine/runtime/program";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import type { LoggedTurn } from "../replay/logged-turns";
-import type { ProgramStructure } from "../replay/program-structure";
 import type { RecordedStep } from "../replay/probed";
+import type { ProgramStructure } from "../replay/program-structure";
 import { endOf, type Recording } from "../replay/recording";
 
 /** An `await` or a blocking call that has begun. */
@@ -22,7 +22,6 @@ export interface Wait {
 
 export class NodeActivity {
   readonly structure: ProgramStructure;
-  readonly name: string;
   /** The node's turns from its last boot to the end of the period, latest first. */
   readonly turnsSinceBoot: LoggedTurn[] = [];
   /** The period's turns, latest first. */
@@ -38,7 +37,6 @@ export class NodeActivity {
     readonly to: number,
   ) {
     this.structure = run.structure;
-    this.name = run.nameOf(node);
     const own = run.events.slice(0, to + 1).filter((event) => "server" in event && event.server === node);
     // If the recording ends early, the last line or wait that is known would mislead.
     const isKnown = !run.lines.turnAt(own.findLast(({ n }) => run.lines.turnAt(n))?.n ?? -1)?.isLost;

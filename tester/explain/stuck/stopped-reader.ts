@@ -1,11 +1,11 @@
 /**
  * Finds a service that has stopped reading the messages (committed entries and snapshots) that its replica delivers,
  * and where its reader waits. It works on the recording of a failed run's replay. A pass is the reader's handling of
- * one message, and `says` is a sentence for the report.
+ * one message.
  */
 import type { NodeId } from "../../engine/trace/event";
-import { protocolIn } from "../../protocols/protocols";
-import { formatPlace, type AnnotatedStep, type Recording } from "../replay/recording";
+import type { AnnotatedStep, Remark } from "../annotated-step";
+import type { Recording } from "../replay/recording";
 import type { Delivery, Stretch } from "../replay/service-tasks";
 import { RequestSteps } from "../service/request-steps";
 import { NodeActivity } from "./node-activity";
@@ -15,23 +15,10 @@ import { blockingStepAt } from "./waits";
 const UNREAD_MIN_US = 2_000_000;
 
 export interface StoppedReader {
-  says: string;
+  remark: Remark;
   /** Where the reader waits. It is undefined if the reader has ended, or never began. */
   wait?: AnnotatedStep | undefined;
   lastPass?: Stretch | undefined;
-}
-
-function describeUnread(
-  run: Recording,
-  name: string,
-  unread: readonly Delivery[],
-  lastRead: Delivery | undefined,
-): string {
-  const title = protocolIn(run.events).title ?? "The replica";
-  const isOne = unread.length === 1;
-  const entries = isOne ? `index ${unread[0].index}` : `indices ${unread[0].index} to ${unread.at(-1)!.index}`;
-  const stopped = lastRead === undefined ? "" : ` It stopped reading applyCh after index ${lastRead.index}.`;
-  return `${title} delivered ${entries} on ${name}, but the service never executed ${isOne ? "it" : "them"}.${stopped}`;
 }
 
 /** Returns the messages that a running server's service has left unread for long. */
@@ -51,15 +38,14 @@ function findStoppedReaderOn(run: Recording, server: NodeId, n: number): Stopped
   if (unread.length === 0) return undefined;
   const turn = activity.turnsSinceBoot.find((each) => tasks.hasPass(each));
   const lastPass = turn && tasks.passesIn(turn).at(-1);
-  const says = describeUnread(run, activity.name, unread, lastPass?.pass!.delivery);
-  if (lastPass === undefined) return { says };
+  const remark = { kind: "stopped-reader", server, unread, lastRead: lastPass?.pass!.delivery } as const;
+  if (lastPass === undefined) return { remark };
   const own = tasks.follow(lastPass, n).waits.filter(({ probe }) => tasks.isInService(probe));
   // If the reader waits for its next message, it hasn't stopped. It only took several messages in one pass.
   if (own.some(({ probe }) => tasks.isReceive(probe))) return undefined;
   const wait = activity.openWaits().find(({ id }) => own.some(({ result }) => parseInt(result) === id));
-  if (wait === undefined) return lastPass.turn.effects.includes(unread.at(-1)!) ? undefined : { says, lastPass };
-  const since = `Since ${run.timeOf(wait.turn)}, its reader has waited at ${formatPlace(wait.probe)}.`;
-  return { says: `${says} ${since}`, wait: blockingStepAt(activity, wait), lastPass };
+  if (wait === undefined) return lastPass.turn.effects.includes(unread.at(-1)!) ? undefined : { remark, lastPass };
+  return { remark: { ...remark, wait }, wait: blockingStepAt(activity, wait), lastPass };
 }
 
 /**

@@ -6,10 +6,11 @@
  * source, a step is one evaluation of it, and a turn is a node's handling of one event.
  */
 import type { Probe } from "../../engine/runtime/program";
+import type { EventOf } from "../../engine/trace/event";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { pathOf } from "../replay/names";
 import type { ProgramStructure } from "../replay/program-structure";
-import { formatPlace, type Recording } from "../replay/recording";
+import type { Recording } from "../replay/recording";
 import { pendingTimers } from "../trace-index";
 import { NodeActivity } from "./node-activity";
 import { blockingStepAt, endsTimer, type BlockingStep } from "./waits";
@@ -27,32 +28,29 @@ export function timerSetters(structure: ProgramStructure, places: readonly Probe
 }
 
 /**
- * Describes the last timer that one of the calls set. The kind is "timer" if it is still pending, and "lapse" if
+ * Finds the last timer that one of the calls set. The kind is "timer" if it is still pending, and "lapse" if
  * nothing has set it again during the activity's period. Returns undefined if it keeps firing.
  */
-export function describeLastTimer(activity: NodeActivity, setters: readonly Probe[]): BlockingStep | undefined {
+export function findLastTimer(activity: NodeActivity, setters: readonly Probe[]): BlockingStep | undefined {
   const settingStep = activity.lastStepAt(setters);
   if (settingStep === undefined) return undefined;
-  const place = formatPlace(settingStep.probe);
-  const time = activity.run.timeOf(settingStep.turn);
+  const pendingStep = ({ delayUs }: EventOf<"arm">, isInterval: boolean): BlockingStep => ({
+    ...settingStep,
+    kind: "timer",
+    remark: { kind: "timer-pending", set: settingStep, delayUs, isInterval },
+  });
   const timers = settingStep.turn.effects.filter((event) => event.kind === "arm");
   const isPending = timers.length === 1 && !activity.eventsSinceBoot.some((each) => endsTimer(each, timers[0].timer));
   const hasNoTimerFired = activity.turns.every(({ trigger, n }) => trigger?.kind !== "fire" || n <= activity.from);
   const wasSetBeforePeriod = settingStep.turn.n <= activity.from;
-  if (isPending && (hasNoTimerFired || wasSetBeforePeriod)) {
-    const says = `${activity.name} waits for the ${Math.round(timers[0].delayUs / 1_000)} ms timer that ${place} set at ${time}.`;
-    return { ...settingStep, kind: "timer", says };
-  }
+  if (isPending && (hasNoTimerFired || wasSetBeforePeriod)) return pendingStep(timers[0], false);
   const isInterval = settingStep.probe.text === "setInterval";
   if (!(isInterval ? hasNoTimerFired : wasSetBeforePeriod)) return undefined;
   // In the trace, an interval sets a new timer of the same length each time that it fires.
   const pending = isInterval ? pendingTimers(activity.eventsSinceBoot) : [];
   const next = pending.find(({ n, delayUs }) => timers.some((first) => first.n < n && first.delayUs === delayUs));
-  if (next !== undefined) {
-    const says = `${activity.name} waits for the ${Math.round(next.delayUs / 1_000)} ms interval that ${place} set at ${time}.`;
-    return { ...settingStep, kind: "timer", says };
-  }
-  return { ...settingStep, kind: "lapse", says: `${activity.name} has set no timer at ${place} since ${time}.` };
+  if (next !== undefined) return pendingStep(next, true);
+  return { ...settingStep, kind: "lapse", remark: { kind: "timer-lapsed", set: settingStep } };
 }
 
 /** Returns the wait that a timer's turn ended, or else the call that set the timer. */
@@ -66,7 +64,8 @@ export function findTimerSource(run: Recording, turn: LoggedTurn | undefined): B
   const firstOther = steps.findIndex(({ probe, result }) => probe.kind !== "wait" || result.startsWith("+"));
   const ended = steps.slice(0, firstOther === -1 ? undefined : firstOther).at(-1);
   const wait = ended && before.openWaits().find(({ id }) => id === -Number(ended.result));
-  if (wait !== undefined) return { ...blockingStepAt(before, wait), says: `It waits at ${formatPlace(wait.probe)}.` };
+  if (wait !== undefined)
+    return { ...blockingStepAt(before, wait), remark: { kind: "timer-awaited", place: wait.probe } };
   const { timer } = turn.trigger;
   const armed = before.turnsSinceBoot.find(({ effects }) =>
     effects.some((each) => each.kind === "arm" && each.timer === timer),
@@ -80,7 +79,5 @@ export function findTimerSource(run: Recording, turn: LoggedTurn | undefined): B
     calls.length > 0 && calls.length === arms.length
       ? calls[arms.findIndex((each) => each.timer === timer)]
       : before.lastStepAt(setters);
-  return (
-    settingStep && { ...settingStep, kind: "timer", says: `That timer was set at ${formatPlace(settingStep.probe)}.` }
-  );
+  return settingStep && { ...settingStep, kind: "timer", remark: { kind: "timer-set", place: settingStep.probe } };
 }

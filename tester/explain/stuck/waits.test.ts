@@ -31,20 +31,18 @@ test("a wait shows no values if it may be that of another peer's loop", () => {
   expect(withPeersValues(activity, step, 0).position).toBe(3);
 });
 
-test("if tasks pile up at a lock, the sentence gives the time of the first", () => {
+test("if tasks pile up at a lock, the remark is about the first", () => {
   const probe = { kind: "wait", file: "raft.go", line: 1 } as Probe;
   const waits = [2, 7, 12, 17].map((s) => ({ probe, object: "lock", turn: { n: s, atUs: s * 1e6 } }) as Wait);
   const activity = {
     from: 2,
     to: 22,
-    name: "S2",
     run: {
       events: Array.from({ length: 23 }, (_, s) => ({ atUs: s * 1e6 })),
-      timeOf: ({ n }: Wait["turn"]) => `${n} s`,
     },
     structure: { around: () => [0] },
     stepOf: () => ({}),
   } as unknown as NodeActivity;
-  const { says } = findBlockingWait(activity, [{ ...probe, line: 2 }], waits)!;
-  expect(says).toBe("Since 2 s, S2 has waited at raft.go:1 for a lock.");
+  const { remark } = findBlockingWait(activity, [{ ...probe, line: 2 }], waits)!;
+  expect(remark).toEqual({ kind: "wait", wait: waits[0], awaited: { kind: "lock" } });
 });

@@ -1,5 +1,5 @@
 /**
- * Finds the wait (an `await` or a blocking call) that keeps a stuck node from reaching some code, and says what it
+ * Finds the wait (an `await` or a blocking call) that keeps a stuck node from reaching some code, and what it
  * waits for. It works on the recording of a failed run's replay.
  *
  * The targets are the probes (instrumented places in the source) that should have run. A `NodeActivity` is what the
@@ -10,20 +10,18 @@ import { addIfNew } from "../../base/add-if-new";
 import type { Probe } from "../../engine/runtime/program";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { languageOfFile } from "../../submission/languages";
-import { formatPlace, type AnnotatedStep } from "../replay/recording";
+import type { AnnotatedStep, Awaited, Remark } from "../annotated-step";
 import type { NodeActivity, Wait } from "./node-activity";
 
-/** What keeps a step from running. `says` is a sentence for the report. */
+/** What keeps a step from running. */
 export interface BlockingStep extends AnnotatedStep {
-  says: string;
+  remark: Remark;
   /** A `signal` is a wait that only the node's own code can end. A `lapse` is a timer that nothing has set again. */
   kind: "condition" | "wait" | "signal" | "timer" | "lapse";
 }
 
 /** A shorter wait is a normal pause between two rounds of a loop. */
 const LONG_US = 100_000;
-
-const WAIT_OBJECT_TEXTS: Record<string, string> = { timer: "a timer", lock: "a lock", channel: "a channel" };
 
 /** Whether a wait comes before a target in its function, or in an earlier pass of a loop around both. */
 export function precedes(activity: NodeActivity, wait: Probe, target: Probe, isForReply: boolean): boolean {
@@ -67,20 +65,20 @@ export function findBlockingWait(
 
 /** Tasks may pile up behind what holds up the first of them. Returns the period's first one that waits like `wait`. */
 function findFirstSimilarWait(activity: NodeActivity, wait: Wait, waits: readonly Wait[]): Wait {
-  const object = describeWaitObject(activity, wait);
+  const keyOf = (each: Wait): string => JSON.stringify(findAwaited(activity, each) ?? null);
+  const key = keyOf(wait);
   const isAlike = (each: Wait): boolean =>
-    each.probe === wait.probe && each.turn.n >= activity.from && describeWaitObject(activity, each) === object;
+    each.probe === wait.probe && each.turn.n >= activity.from && keyOf(each) === key;
   return waits.find((each) => each === wait || isAlike(each))!;
 }
 
 export function blockingStepAt(activity: NodeActivity, wait: Wait): BlockingStep {
-  const object = describeWaitObject(activity, wait);
-  const ending = object === undefined ? ", and nothing has woken it" : ` for ${object}`;
+  const awaited = findAwaited(activity, wait);
   return {
     ...activity.stepOf(wait),
-    kind: object === undefined || wait.object === "channel" ? "signal" : "wait",
-    note: "it waits here",
-    says: `Since ${activity.run.timeOf(wait.turn)}, ${activity.name} has waited at ${formatPlace(wait.probe)}${ending}.`,
+    kind: awaited === undefined || wait.object === "channel" ? "signal" : "wait",
+    note: { kind: "waits" },
+    remark: { kind: "wait", wait, awaited },
   };
 }
 
@@ -131,15 +129,13 @@ function receiversIn(events: readonly TraceEvent[]): NodeId[] {
   return events.flatMap((event) => (event.kind === "send" ? event.to : []));
 }
 
-/**
- * Returns what a wait is for, such as `a reply from S1`. Returns undefined if that is unknown, or if its reply or timer
- * has already ended.
- */
-function describeWaitObject(activity: NodeActivity, wait: Wait): string | undefined {
+/** Returns what a wait is for, unless that is unknown, or its reply or timer has already ended. */
+function findAwaited(activity: NodeActivity, wait: Wait): Awaited | undefined {
   const [kind, number] = wait.object.split(" ");
   if (kind === "timer" && activity.eventsSinceBoot.some((each) => endsTimer(each, Number(number)))) return undefined;
   const request = requestOf(activity, wait);
-  return request === undefined ? WAIT_OBJECT_TEXTS[kind] : `a reply from ${activity.run.nameOf(request.to)}`;
+  if (request !== undefined) return { kind: "reply", from: request.to };
+  return kind === "timer" || kind === "lock" || kind === "channel" ? { kind } : undefined;
 }
 
 export function endsTimer(event: TraceEvent, timer: number): boolean {

@@ -3,12 +3,8 @@
  * breaks, for the diagnosis. It recognizes messages by the names used in the starter code. If a program uses other
  * names, the checks that depend on those messages report nothing.
  */
-import { listed } from "../../base/text/shown";
-import { counted } from "../../base/text/counted";
-import { brief } from "../../engine/trace/brief";
 import { canonical } from "../../engine/trace/canonical";
 import type { EventOf, Naming, NodeId, TraceEvent } from "../../engine/trace/event";
-import { Findings } from "../finding";
 import {
   findHighestCommitNumber,
   parseRequest,
@@ -16,11 +12,13 @@ import {
   type VrMessage,
   type VrReply,
 } from "../../protocols/vr/message";
-import { checkStartedView, checkExecution, type Mistake } from "./new-primary";
+import { Findings } from "../finding";
+import type { NodeEvent } from "../trace-index";
+import type { Participation, ShortenedLog, VrMistake } from "./mistakes";
+import { checkStartedView, checkExecution, type BrokenByPrimary } from "./new-primary";
 import { ObservedReplica } from "./observed-replica";
 import type { VrRuleName } from "./rule";
 import type { DescribedLog } from "./view-change-logs";
-import type { NodeEvent } from "../trace-index";
 
 interface VrCall {
   send: EventOf<"send">;
@@ -36,7 +34,7 @@ interface VrCall {
  * which it got a message that we can't read.
  */
 export class VrWatch {
-  readonly findings: Findings<VrRuleName>;
+  readonly findings = new Findings<VrRuleName, VrMistake>();
   readonly calls = new Map<number, VrCall>();
   private readonly replicas: ObservedReplica[];
   /** Views that have had a primary, or whose StartView was sent. */
@@ -51,7 +49,6 @@ export class VrWatch {
     private readonly run: Naming,
     private readonly backupsNeeded: number,
   ) {
-    this.findings = new Findings(run);
     this.replicas = Array.from({ length: run.servers }, () => new ObservedReplica());
   }
 
@@ -92,8 +89,8 @@ export class VrWatch {
     }
   }
 
-  private reportMistake(event: NodeEvent, mistake: Mistake | undefined): void {
-    if (mistake !== undefined) this.findings.blame(mistake.rule, event, mistake.what);
+  private reportMistake(event: NodeEvent, broken: BrokenByPrimary | undefined): void {
+    if (broken !== undefined) this.findings.blame(broken.rule, event, broken.mistake);
   }
 
   // ---- Messages that a replica sends ----
@@ -122,7 +119,7 @@ export class VrWatch {
     message: VrMessage & { view: number },
   ): void {
     const { name, view } = message;
-    this.checkNotRecovering(event, replica, `asks for view ${view}`);
+    this.checkNotRecovering(event, replica, { message: "view-change", view });
     if (name === "doViewChange") this.checkDoViewChange(event, replica, message);
     if (view > replica.asked.view || replica.asked.incarnation !== replica.incarnation) {
       replica.asked = { view: Math.max(view, replica.asked.view), incarnation: replica.incarnation, n: event.n };
@@ -141,16 +138,16 @@ export class VrWatch {
     const starters = replica.viewChangeSenders.get(view)?.size ?? 0;
     const askedBeforeCrash = replica.asked.view >= view && replica.asked.incarnation < replica.incarnation;
     if (starters < this.backupsNeeded && !askedBeforeCrash && !replica.unread.has(view)) {
-      this.findings.blame(
-        "start-view-change-first",
-        event,
-        `sends DoViewChange for view ${view} after StartViewChange from ${counted(starters, "other replica")}, but needs ${this.backupsNeeded}`,
-      );
+      this.findings.blame("start-view-change-first", event, {
+        kind: "early-do-view-change",
+        view,
+        others: starters,
+        needed: this.backupsNeeded,
+      });
     }
     if (message.lastNormalView !== undefined) this.checkLastNormalView(event, replica, view, message.lastNormalView);
     if (opNumber !== undefined && opNumber < replica.opNumber) {
-      const what = `had reported operations up to ${replica.opNumber}, but sends a log that ends at ${opNumber}`;
-      this.reportShortenedLog(event, replica, what);
+      this.reportShortenedLog(event, replica, { kind: "sends-shorter-log", reported: replica.opNumber, opNumber });
     }
   }
 
@@ -160,20 +157,21 @@ export class VrWatch {
     view: number,
     claimed: number,
   ): void {
-    const blame = (contradiction: string): void =>
-      this.findings.blame("last-normal-view", event, `sends lastNormalView ${claimed}, but ${contradiction}`);
-    if (!this.startedViews.has(claimed)) blame("that view never had a primary");
+    const blame = (mistake: VrMistake): void => this.findings.blame("last-normal-view", event, mistake);
+    if (!this.startedViews.has(claimed)) blame({ kind: "normal-view-never-started", claimed });
     // A message for an earlier view may be a retry. After a restart, `normalIn` starts at 0.
-    else if (claimed < ledIn && ledIn < view && ledIn <= normalIn) blame(`has been primary of view ${ledIn}`);
+    else if (claimed < ledIn && ledIn < view && ledIn <= normalIn)
+      blame({ kind: "normal-view-too-old", claimed, ledIn });
   }
 
   /**
    * Reports a log that became shorter, either at a checkpoint or while moving to another view. In the second case,
    * the rule is a guess: the replica may have reported operations that it never had.
    */
-  private reportShortenedLog(event: NodeEvent, { checkpointed, opNumber }: ObservedReplica, what: string): void {
-    if (checkpointed === opNumber) this.findings.blame("checkpoint-and-log-fit", event, `${what}, after a checkpoint`);
-    else this.findings.blame("log-kept-until-replaced", event, what, { isHint: true });
+  private reportShortenedLog(event: NodeEvent, { checkpointed, opNumber }: ObservedReplica, log: ShortenedLog): void {
+    const mistake = { ...log, followsCheckpoint: checkpointed === opNumber };
+    if (mistake.followsCheckpoint) this.findings.blame("checkpoint-and-log-fit", event, mistake);
+    else this.findings.blame("log-kept-until-replaced", event, mistake, { isHint: true });
   }
 
   /**
@@ -185,16 +183,11 @@ export class VrWatch {
     replica.logSentTo.set(view, [...sent, event.to]);
     if (event.server === primary || event.to === primary || sent.length === 0) return;
     if (sent.some((to) => to !== event.to)) return;
-    const names = [event.to, primary].map((id) => this.findings.name(id));
-    this.findings.blame(
-      "primary-by-turns",
-      event,
-      `sends its log for view ${view} to ${names[0]}, but the primary of that view is ${names[1]}`,
-    );
+    this.findings.blame("primary-by-turns", event, { kind: "log-sent-to-backup", view, to: event.to, primary });
   }
 
   /** Reports an action that a recovering replica must not take until its recovery is complete. */
-  private checkNotRecovering(event: NodeEvent, replica: ObservedReplica, action: string): void {
+  private checkNotRecovering(event: NodeEvent, replica: ObservedReplica, sent: Participation): void {
     const { isRecovering, recoveryReplies } = replica;
     if (!isRecovering) return;
     const lastAnswer = recoveryReplies.slice(-1).map(({ n }) => n);
@@ -203,16 +196,13 @@ export class VrWatch {
       return this.findings.blame(
         "recovering-takes-no-part",
         event,
-        `${action}, but no primary has answered its Recovery`,
+        { kind: "recovers-without-primary", sent },
         { ranAt: [event.n, ...lastAnswer] },
       );
-    const answers = [
-      ...new Set(recoveryReplies.map(({ from, view }) => `${this.findings.name(from)} in view ${view}`)),
-    ];
     this.findings.blame(
       "recovery-hears-the-primary",
       event,
-      `${action}, but only ${listed(answers)} answered its Recovery`,
+      { kind: "recovers-with-too-few", sent, replies: [...recoveryReplies] },
       { ranAt: lastAnswer },
     );
   }
@@ -234,11 +224,11 @@ export class VrWatch {
   /** Checks a reply to a replica that has lost its state or fallen behind. */
   private checkStateReply(event: EventOf<"answer">, replica: ObservedReplica): void {
     if (replica.mayBeNormal || replica.asked.incarnation !== replica.incarnation) return;
-    this.findings.blame(
-      "answered-in-status-normal",
-      event,
-      `asked for view ${replica.asked.view} and hasn't heard that it started, but replies with ${brief(event.reply, 40)}`,
-    );
+    this.findings.blame("answered-in-status-normal", event, {
+      kind: "replies-during-view-change",
+      view: replica.asked.view,
+      reply: event.reply,
+    });
   }
 
   /** Checks that StartView replaces the replica's log, even if the old log was longer. */
@@ -251,36 +241,28 @@ export class VrWatch {
     const isFirst = replica.latestViewReceived < view;
     replica.latestViewReceived = Math.max(view, replica.latestViewReceived);
     if (ownNumber <= opNumber || !isFirst || replica.longestStart > opNumber) return;
-    this.findings.blame(
-      "start-view-adopted",
-      event,
-      `replies to StartView with op-number ${ownNumber}, but the new log ends at ${opNumber}`,
-    );
+    this.findings.blame("start-view-adopted", event, { kind: "old-log-kept", ownNumber, opNumber });
   }
 
   private checkPrepareOk(event: EventOf<"answer">, replica: ObservedReplica, view: number, opNumber: number): void {
     this.hasReadablePrepareOk = true;
-    this.checkNotRecovering(event, replica, `sends PrepareOK in view ${view}`);
+    this.checkNotRecovering(event, replica, { message: "prepare-ok", view });
     const { asked, incarnation } = replica;
     if (asked.view > view && asked.incarnation < incarnation) {
       this.findings.blame(
         "view-outlives-a-crash",
         event,
-        `sends PrepareOK in view ${view}, but had asked for view ${asked.view} before it crashed`,
+        { kind: "asked-view-forgotten", view, laterView: asked.view },
         { ranAt: [asked.n, replica.bootedAt] },
       );
     } else if (asked.view > view && replica.normalIn < asked.view) {
-      this.findings.blame(
-        "old-view-is-over",
-        event,
-        `sends PrepareOK in view ${view}, but has already asked for view ${asked.view}`,
-      );
+      this.findings.blame("old-view-is-over", event, { kind: "asked-view-ignored", view, laterView: asked.view });
     } else if (replica.view > view) {
-      this.findings.blame(
-        "normal-in-the-same-view",
-        event,
-        `sends PrepareOK in view ${view}, but getState says that it is in view ${replica.view}`,
-      );
+      this.findings.blame("normal-in-the-same-view", event, {
+        kind: "current-view-ignored",
+        view,
+        laterView: replica.view,
+      });
     }
     replica.markNormalIn(view);
     replica.opNumber = opNumber;
@@ -365,11 +347,7 @@ export class VrWatch {
     replica.raiseOpNumberBound(starting.prepared ?? Math.max(index, replica.opNumberAtMost + 1));
     if (starting.prepared !== index) return;
     if (index <= opNumber)
-      this.reportShortenedLog(
-        event,
-        replica,
-        `had reported operation ${opNumber}, but prepares a new operation with op-number ${index}`,
-      );
+      this.reportShortenedLog(event, replica, { kind: "op-number-reused", reported: opNumber, opNumber: index });
     replica.opNumber = index;
   }
 
@@ -382,20 +360,18 @@ export class VrWatch {
     // If the replica skipped an index, the index itself may be wrong, so don't compare it with the commit-number.
     if (index <= committed || !this.hasCommitNumbers || index !== (applied ?? index - 1) + 1) return;
     if (!isPrimary) {
-      return this.findings.blame(
-        "executed-in-order",
-        event,
-        `executes operation ${index}, but has received no commit-number above ${committed}`,
-      );
+      return this.findings.blame("executed-in-order", event, { kind: "commit-unheard", index, committed });
     }
     if (!this.hasReadablePrepareOk || !replica.started.has(canonical(event.command))) return;
     const backups = this.replicas.filter((_, id) => (replica.prepared.get(`${view} ${id}`) ?? 0) >= index).length;
     if (backups >= this.backupsNeeded) return;
-    this.findings.blame(
-      "commit-needs-f-backups",
-      event,
-      `executes operation ${index} after PrepareOK from ${counted(backups, "backup")} in view ${view}, but needs ${this.backupsNeeded}`,
-    );
+    this.findings.blame("commit-needs-f-backups", event, {
+      kind: "too-few-backups",
+      index,
+      view,
+      backups,
+      needed: this.backupsNeeded,
+    });
   }
 
   private onState(event: EventOf<"state">, replica: ObservedReplica): void {
@@ -408,20 +384,17 @@ export class VrWatch {
     this.startedViews.add(view);
     replica.markNormalIn(view);
     replica.mayBeNormal = true;
-    const claim = `reports in getState that it is primary of view ${view}`;
-    if (view % this.run.servers !== server)
-      return this.findings.blame(
-        "primary-by-turns",
-        event,
-        `${claim}, but that view's primary is ${this.findings.name(view % this.run.servers)}`,
-      );
+    const primary = view % this.run.servers;
+    if (primary !== server)
+      return this.findings.blame("primary-by-turns", event, { kind: "primary-out-of-turn", view, primary });
     const senders = [...(replica.logs.get(view)?.keys() ?? [])].filter((id) => id !== server).length;
     if (view === 0 || senders >= this.backupsNeeded || replica.unread.has(view)) return;
-    this.findings.blame(
-      "majority-of-logs",
-      event,
-      `${claim} after DoViewChange from ${counted(senders, "other replica")}, but needs ${this.backupsNeeded}`,
-    );
+    this.findings.blame("majority-of-logs", event, {
+      kind: "too-few-logs",
+      view,
+      others: senders,
+      needed: this.backupsNeeded,
+    });
   }
 }
 

@@ -1,28 +1,21 @@
 /** Explains a failed run of Viewstamped Replication. */
-import { messageWords } from "../../protocols/vr/message-words";
 import { createWatchExplainer } from "../watch-explainer";
+import { VR_WORDING } from "../wording/vr";
 import { VrWatch } from "./detector";
 import { guessShiftedLog, ruleOf } from "./hints";
-import { RULES } from "./rule";
+import type { VrMistake, VrSymptom } from "./mistakes";
 import { ProgressHints } from "./progress";
+import { RULES, type VrRuleName } from "./rule";
 
-export const { diagnose, brokenRules } = createWatchExplainer({
+export const { diagnose, brokenRules } = createWatchExplainer<VrRuleName, VrMistake | VrSymptom, VrWatch>({
   rules: RULES,
-  words: messageWords,
+  wording: VR_WORDING,
   Watch: VrWatch,
   ruleOf,
   snapshotRule: "checkpoint-and-log-fit",
   hint: (run, violation) => new ProgressHints(run, violation).hint() ?? guessShiftedLog(run, violation),
-  hidden({ calls }) {
+  hasUnreadableMessages({ calls }) {
     const names = new Set([...calls.values()].map(({ message }) => message.name));
-    const isHidden = names.has("other") && !names.has("prepare") && !names.has("startViewChange");
-    return isHidden
-      ? ["The tester can't read some messages, because their names differ from those in starter/vr."]
-      : [];
-  },
-  standing({ change, applied }) {
-    const { term = 0, isLeader = false } = change?.kind === "state" ? change : {};
-    const text = `${isLeader ? "primary of" : "in"} view ${term}`;
-    return { text, background: `executed operations up to ${applied}` };
+    return names.has("other") && !names.has("prepare") && !names.has("startViewChange");
   },
 });

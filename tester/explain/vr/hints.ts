@@ -2,12 +2,13 @@
  * Guesses which rule a failed Viewstamped Replication run broke, for cases in which the trace proves none. The report
  * marks such a guess as a hint.
  */
-import type { Violation } from "../../laws/violation";
-import type { TraceIndex } from "../trace-index";
 import { canonical } from "../../engine/trace/canonical";
 import type { TraceEvent } from "../../engine/trace/event";
+import type { Violation } from "../../laws/violation";
+import type { Hint } from "../finding";
+import type { TraceIndex } from "../trace-index";
+import type { VrMistake } from "./mistakes";
 import type { VrRuleName } from "./rule";
-import type { Hint } from "../watch-explainer";
 
 /** The rule to suspect when a given law or demand fails and there is no other evidence. */
 const RULE_BY_LAW: { readonly [law: string]: VrRuleName } = {
@@ -30,7 +31,7 @@ export function ruleOf({ law, n }: Violation, { events }: TraceIndex): VrRuleNam
  * Detects a replica that executes an operation at too low an op-number, because its log lacks the operations in
  * between.
  */
-export function guessShiftedLog(run: TraceIndex, { law, n }: Violation): Hint<VrRuleName> | undefined {
+export function guessShiftedLog(run: TraceIndex, { law, n }: Violation): Hint<VrRuleName, VrMistake> | undefined {
   const last = run.events[n];
   if (law !== "same-command-same-index" || last.kind !== "apply") return undefined;
   const { index } = last;
@@ -38,14 +39,13 @@ export function guessShiftedLog(run: TraceIndex, { law, n }: Violation): Hint<Vr
   for (const { server, command, ...at } of [last, first]) {
     const opNumber = opNumberOf(command, run.events);
     if (opNumber === undefined || opNumber <= index) continue;
-    const isCovered = run.eventsOf("snapshot").some((each) => each.index === opNumber - 1);
-    const what = `${run.name(server)} executes a command as operation ${index}, but start gave it op-number ${opNumber}`;
+    const followsCheckpoint = run.eventsOf("snapshot").some((each) => each.index === opNumber - 1);
     return {
-      rule: isCovered ? "checkpoint-and-log-fit" : "prepared-in-order",
+      rule: followsCheckpoint ? "checkpoint-and-log-fit" : "prepared-in-order",
       servers: [server],
       n: at.n,
       atUs: at.atUs,
-      what: isCovered ? `${what}, and a checkpoint ends at ${opNumber - 1}` : what,
+      mistake: { kind: "executed-too-early", index, opNumber, followsCheckpoint },
     };
   }
   return undefined;

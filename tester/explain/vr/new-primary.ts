@@ -2,13 +2,14 @@
  * For the diagnosis of Viewstamped Replication, compares a new primary's actions with the DoViewChange messages that it
  * received.
  */
+import type { VrMistake } from "./mistakes";
 import type { ObservedReplica } from "./observed-replica";
 import type { VrRuleName } from "./rule";
 import { findIgnoredBetterLog, type DescribedLogs } from "./view-change-logs";
 
-export interface Mistake {
+export interface BrokenByPrimary {
   rule: VrRuleName;
-  what: string;
+  mistake: VrMistake;
 }
 
 /**
@@ -21,7 +22,7 @@ export function checkStartedView(
   view: number,
   opNumber: number,
   others: number,
-): Mistake | undefined {
+): BrokenByPrimary | undefined {
   const logs: DescribedLogs = replica.logs.get(view) ?? new Map();
   const areReceivedLogsOlder = [...logs.values()].every(
     (log) => log !== undefined && log.lastNormalView < replica.normalIn,
@@ -29,31 +30,24 @@ export function checkStartedView(
   // The primary's own log is from a later view than all that it received, so it must win. But the new log is longer
   // than its own can be.
   if (areReceivedLogsOlder && opNumber > replica.opNumberAtMost) {
-    const what = `starts view ${view} with a log that ends at ${opNumber}. Its own log is from view ${replica.normalIn}, and only logs from earlier views were that long`;
-    return { rule: "best-log-wins", what };
+    return { rule: "best-log-wins", mistake: { kind: "own-log-ignored", view, opNumber, normalIn: replica.normalIn } };
   }
   const best = findIgnoredBetterLog(logs, others, replica.normalAtMost, opNumber);
-  if (best === undefined) return undefined;
-  const received = `had received a log from view ${best.lastNormalView} that ends at ${best.opNumber}`;
-  const what = `starts view ${view} with a log that ends at ${opNumber}, but ${received}`;
-  return { rule: "best-log-wins", what };
+  return best && { rule: "best-log-wins", mistake: { kind: "better-log-ignored", view, opNumber, best } };
 }
 
 /**
  * Detects a new primary that skips or repeats operations because it resumes execution after a commit-number that it
  * received.
  */
-export function checkExecution(replica: ObservedReplica, index: number): Mistake | undefined {
+export function checkExecution(replica: ObservedReplica, index: number): BrokenByPrimary | undefined {
   const { applied, isPrimary } = replica;
   // `forming` is the view that the replica is about to lead, before getState shows it, or 0 if there is none.
   const view = replica.forming > 0 ? replica.forming : replica.view;
   if (applied === undefined || index === applied + 1 || !(isPrimary || replica.forming > 0)) return undefined;
   const received = [...(replica.logs.get(view)?.values() ?? [])];
   if (!received.some((log) => log?.commitNumber === index - 1)) return undefined;
-  if (index > applied) {
-    const what = `starts view ${view} by executing operation ${index}, but has never executed operation ${applied + 1}, which it was told is committed`;
-    return { rule: "new-primary-executes", what };
-  }
-  const what = `received commit-number ${index - 1} for view ${view}, and executes operation ${index} after operation ${applied}`;
-  return { rule: "highest-commit-number", what };
+  return index > applied
+    ? { rule: "new-primary-executes", mistake: { kind: "operations-skipped", view, index, applied } }
+    : { rule: "highest-commit-number", mistake: { kind: "operations-repeated", view, index, applied } };
 }

@@ -1,13 +1,15 @@
 /** Guesses why a Viewstamped Replication run got stuck. Every guess cites an event. */
-import { formatSeconds, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
+import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Violation } from "../../laws/violation";
 import { parseReply } from "../../protocols/vr/message";
-import { activityOfLastBoot, type Hint } from "../watch-explainer";
-import type { VrRuleName } from "./rule";
+import type { Hint } from "../finding";
+import { activityOfLastBoot } from "../last-boot";
 import { COMMAND_DEMANDS } from "../ranking";
 import { RECENT_US, type TraceIndex } from "../trace-index";
+import type { VrSymptom } from "./mistakes";
+import type { VrRuleName } from "./rule";
 
-type ProgressHint = Hint<VrRuleName>;
+type ProgressHint = Hint<VrRuleName, VrSymptom>;
 
 interface ReplicaSinceBoot {
   id: NodeId;
@@ -48,8 +50,13 @@ export class ProgressHints {
     return behind.isRecovering ? this.guessRecovery(behind) : this.guessBackup(behind, primary);
   }
 
-  private hintAt({ n, atUs }: TraceEvent, { id }: ReplicaSinceBoot, rule: VrRuleName, action: string): ProgressHint {
-    return { rule, n, atUs, servers: [id], what: `${this.run.name(id)} ${action}` };
+  private hintAt(
+    { n, atUs }: TraceEvent,
+    { id }: ReplicaSinceBoot,
+    rule: VrRuleName,
+    mistake: VrSymptom,
+  ): ProgressHint {
+    return { rule, n, atUs, servers: [id], mistake };
   }
 
   private isLongAgo({ atUs }: TraceEvent): boolean {
@@ -64,19 +71,17 @@ export class ProgressHints {
   private guessRecovery(replica: ReplicaSinceBoot): ProgressHint {
     const requests = replica.events.filter((event) => event.kind === "send");
     const last = requests.at(-1);
-    const restartHint = (suffix: string): ProgressHint =>
-      this.hintAt(replica.boot, replica, "recovery-ends", `restarts${suffix}`);
-    if (last === undefined) return restartHint(" but never asks for the log");
-    if (this.isLongAgo(last)) return restartHint(` but sends no request after ${formatSeconds(last.atUs)}`);
+    const restartHint = (symptom: VrSymptom): ProgressHint =>
+      this.hintAt(replica.boot, replica, "recovery-ends", symptom);
+    if (last === undefined) return restartHint({ kind: "never-asks-for-log" });
+    if (this.isLongAgo(last)) return restartHint({ kind: "stops-asking", last });
     const calls = new Set(requests.map(({ call }) => call));
     const answers = this.run.eventsOf("answer").filter(({ call }) => calls.has(call));
     const views = answers.flatMap(({ reply }) => parseReply(reply)?.view ?? []);
     const own = replica.state?.term ?? 0;
     if (views.length === 0 || Math.max(...views) >= own)
-      return restartHint(` and keeps sending requests${replica.applied === 0 ? ", but never executes anything" : ""}`);
-    return restartHint(
-      `, is now in view ${own}, and keeps sending requests, although the others reply from view ${Math.max(...views)}`,
-    );
+      return restartHint({ kind: "keeps-asking", hasExecuted: replica.applied !== 0 });
+    return restartHint({ kind: "asks-from-later-view", view: own, othersView: Math.max(...views) });
   }
 
   /** Finds a replica that should ask for the next view. A recovering replica must not ask, so it is never blamed. */
@@ -85,8 +90,8 @@ export class ProgressHints {
     const [latest] = waiting.sort((a, b) => b.state!.term - a.state!.term);
     if (latest === undefined || !this.isLongAgo(latest.state!) || isStillChangingViews(this.run, this.violation))
       return undefined;
-    const action = `stays in view ${latest.state!.term} from this point on`;
-    return this.hintAt(latest.state!, latest, "silence-changes-the-view", action);
+    const symptom = { kind: "stays-in-view", view: latest.state!.term } as const;
+    return this.hintAt(latest.state!, latest, "silence-changes-the-view", symptom);
   }
 
   /** Explains why the primary hasn't executed an operation that it accepted. */
@@ -99,8 +104,8 @@ export class ProgressHints {
     if (sent === undefined) return undefined;
     if (!this.isLongAgo(sent))
       return reachable.map((backup) => this.guessGap(backup, primary, accepted.index)).find((hint) => hint);
-    const action = `sends operation ${accepted.index} for the last time, and never executes it`;
-    return this.hintAt(sent, primary, "prepare-sent-again", action);
+    const symptom = { kind: "prepare-abandoned", index: accepted.index } as const;
+    return this.hintAt(sent, primary, "prepare-sent-again", symptom);
   }
 
   /**
@@ -110,8 +115,8 @@ export class ProgressHints {
   private guessGap(backup: ReplicaSinceBoot, primary: ReplicaSinceBoot, opNumber: number): ProgressHint | undefined {
     const last = lastAnswer(backup, primary);
     if (last === undefined || this.isLongAgo(last.event) || last.opNumber >= opNumber) return undefined;
-    const action = `reports operations only up to ${last.opNumber}, but ${this.run.name(primary.id)} has them up to ${opNumber}`;
-    return this.hintAt(last.event, backup, "state-transfer-catches-up", action);
+    const symptom = { kind: "log-behind", ownNumber: last.opNumber, primary: primary.id, opNumber } as const;
+    return this.hintAt(last.event, backup, "state-transfer-catches-up", symptom);
   }
 
   /** Explains why a backup hasn't executed an operation that the primary has. */
@@ -121,15 +126,14 @@ export class ProgressHints {
     if (executed === undefined) return undefined;
     const last = lastAnswer(backup, primary);
     if (last !== undefined && !this.isLongAgo(last.event)) {
-      const action = `has operation ${index}, which ${this.run.name(primary.id)} has committed, but doesn't execute it`;
+      const symptom = { kind: "commit-ignored", index, primary: primary.id } as const;
       return last.opNumber >= index
-        ? this.hintAt(last.event, backup, "commit-told-to-backups", action)
+        ? this.hintAt(last.event, backup, "commit-told-to-backups", symptom)
         : this.guessGap(backup, primary, primary.applied);
     }
     if (this.wasSent(backup, executed.command)) return undefined;
-    const since = backup.boot.incarnation > 1 ? " after its restart" : "";
-    const what = `${this.run.name(executed.server)} executes operation ${index}, but no message with its command reaches ${this.run.name(backup.id)}${since}`;
-    return { rule: "state-transfer-catches-up", n: executed.n, atUs: executed.atUs, servers: [backup.id], what };
+    const mistake = { kind: "operation-never-arrives", executed, hasRestarted: backup.boot.incarnation > 1 } as const;
+    return { rule: "state-transfer-catches-up", n: executed.n, atUs: executed.atUs, servers: [backup.id], mistake };
   }
 
   /**
@@ -137,12 +141,16 @@ export class ProgressHints {
    * encoded.
    */
   private wasSent({ events }: ReplicaSinceBoot, command: string): boolean {
-    const carriers = this.run.events.flatMap((event) => {
-      if (event.kind === "send") return event.args.includes(command) ? [`deliver ${event.call}`] : [];
-      return event.kind === "answer" && event.reply.includes(command) ? [`return ${event.call}`] : [];
-    });
-    const known = new Set(carriers);
-    return known.size === 0 || events.some((event) => "call" in event && known.has(`${event.kind} ${event.call}`));
+    const callsOf = (carriers: readonly { call: number }[]): Set<number> => new Set(carriers.map(({ call }) => call));
+    const inRequests = callsOf(
+      this.run.events.filter((event) => event.kind === "send").filter(({ args }) => args.includes(command)),
+    );
+    const inReplies = callsOf(
+      this.run.events.filter((event) => event.kind === "answer").filter(({ reply }) => reply.includes(command)),
+    );
+    const bringsCommand = (event: TraceEvent): boolean =>
+      event.kind === "deliver" ? inRequests.has(event.call) : event.kind === "return" && inReplies.has(event.call);
+    return inRequests.size + inReplies.size === 0 || events.some(bringsCommand);
   }
 }
 

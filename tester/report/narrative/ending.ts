@@ -8,7 +8,7 @@
 import { counted } from "../../base/text/counted";
 import { Links } from "../../engine/net/links";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
-import { describeAbsentServers } from "../../explain/absent-servers";
+import { describeAbsentServers } from "../../explain/wording/absences";
 import { leadersAtEnd } from "../../explain/trace-index";
 import type { Action } from "./actions";
 import { formatBriefCall, Narrator } from "./narrator";

@@ -8,10 +8,10 @@
 import { listed } from "../../base/text/shown";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { RAFT_NUMBERS, type Numbers } from "../../engine/trace/numbers";
-import { describeClientRequest } from "../../explain/message-phrases";
-import type { MessagePhrases, ReplyPhrase, RequestPhrase } from "../../explain/phrases";
 import { pictureOf } from "../../explain/pictures";
 import { TraceIndex } from "../../explain/trace-index";
+import { describeClientRequest } from "../../explain/wording/service/operations";
+import type { MessagePhrases, ReplyPhrase, RequestPhrase } from "../../explain/wording/story/phrases";
 
 export type Arrival = EventOf<"deliver" | "return">;
 

@@ -9,7 +9,7 @@
  */
 import type { TraceEvent } from "../../engine/trace/event";
 import { FINAL_CHECK } from "../../engine/trace/steps";
-import { messagePhrasesIn } from "../../explain/message-phrases";
+import { messagePhrasesIn } from "../../explain/wording/story/message-phrases";
 import { collectActions } from "./actions";
 import { describeHealedCluster, summarizeWait, type NarrativeLine } from "./ending";
 import { Narrator } from "./narrator";

@@ -13,9 +13,10 @@ import { findFailingRequest } from "../../explain/service/failing-request";
 import { RequestEntries } from "../../explain/service/request-entries";
 import { ServiceRun, type ServiceOperation, type Try } from "../../explain/service/service-run";
 import { UNDER_WAY_US } from "../../explain/trace-index";
+import { describeRequest } from "../../explain/wording/service/operations";
 import type { Violation } from "../../laws/violation";
-import { formatBriefValue } from "./narrator";
 import type { NarratedRun } from "./narrated-run";
+import { formatBriefValue } from "./narrator";
 
 /** What happens to a request in one turn of a server. */
 export interface RequestStep {
@@ -114,7 +115,7 @@ export class RequestNarrative {
    * sentence about a missing or lost reply may follow.
    */
   private describeTurn(turn: Turn, deciding: Try, tries: readonly Try[]): string {
-    const request = this.service.describeRequest(deciding);
+    const request = describeRequest(deciding, this.service);
     const arrived = tries.find(({ arrival }) => arrival === turn.trigger || turn.waited.includes(arrival));
     const answered = tries.findLast(({ answer }) => answer !== undefined && turn.effects.includes(answer));
     const applies = turn.effects.filter((effect) => effect.kind === "apply");
@@ -143,7 +144,7 @@ export class RequestNarrative {
    */
   private describeArrival({ trigger, effects }: Turn, attempt: Try, tries: readonly Try[]): string[] {
     const number = tries.indexOf(attempt) + 1;
-    const what = `${attempt.arrival.copy > 0 ? "a duplicate of " : ""}${this.service.describeRequest(attempt)}`;
+    const what = `${attempt.arrival.copy > 0 ? "a duplicate of " : ""}${describeRequest(attempt, this.service)}`;
     const savedBytes = this.run.eventsOf("save", trigger.server, -1, trigger.n).at(-1)?.sizeBytes ?? 0;
     const save = effects.filter((each) => each.kind === "save").findLast(({ sizeBytes }) => sizeBytes > savedBytes);
     const sent = effects.flatMap((each) => (each.kind === "send" ? each.args : []));
@@ -172,7 +173,7 @@ export class RequestNarrative {
     const [first] = applied;
     const last = applied.at(-1)!;
     const other = first === last ? this.entries.tryIn(first) : undefined;
-    if (other !== undefined) return `${this.service.describeRequest(other)} at ${index} ${first.index}`;
+    if (other !== undefined) return `${describeRequest(other, this.service)} at ${index} ${first.index}`;
     const range = first === last ? `${index} ${first.index}` : `${plural} ${first.index} to ${last.index}`;
     return matching.length === 0 ? range : `${range} (${request} is ${places})`;
   }
@@ -189,7 +190,7 @@ export class RequestNarrative {
       return `${replies} at once, without a new entry`;
     if (isNamed) return replies;
     if (isMentioned) return `${replies} to ${this.run.name(arrival.from)}`;
-    return `${replies} to ${this.service.describeRequest(attempt)} after ${Math.round((answer!.atUs - arrival.atUs) / 1_000)} ms`;
+    return `${replies} to ${describeRequest(attempt, this.service)} after ${Math.round((answer!.atUs - arrival.atUs) / 1_000)} ms`;
   }
 
   private describeMissingReply({ arrival, answer }: Try): string | undefined {

@@ -1,4 +1,4 @@
-import { runReportOf } from "../../explain/run-report";
+import { runReportOf } from "../../explain/wording/failure";
 import type { Broken, KeyEvent } from "../../explain/diagnosis";
 import type { Violation } from "../../laws/violation";
 import { FAILED, VIOLATION } from "../../run/result.fixture";

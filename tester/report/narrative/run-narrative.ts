@@ -7,7 +7,7 @@ import { brief } from "../../engine/trace/brief";
 import { serverOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { isTrigger } from "../../engine/trace/turns";
 import type { Site } from "../../explain/locate/site";
-import { messagePhrasesIn } from "../../explain/message-phrases";
+import { messagePhrasesIn } from "../../explain/wording/story/message-phrases";
 import type { RunReport } from "../../explain/run-report";
 import { isAboutReplicas } from "../../explain/service/layers";
 import { findStartOfWait } from "../../run/order/beginning";

@@ -1,7 +1,7 @@
 /** Checks that a lab part's report fits on one screen, however long its texts are. */
 import * as fc from "fast-check";
 import { shown } from "../../base/text/shown";
-import { runReportOf } from "../../explain/run-report";
+import { runReportOf } from "../../explain/wording/failure";
 import type { ExplainedResult } from "../../explain/explain";
 import { FAILED, PASSED_RESULT, resultWith, suiteWith, VIOLATION } from "../../run/result.fixture";
 import { FORGETFUL, inspectLines } from "../../explain/replay/lines.fixture";

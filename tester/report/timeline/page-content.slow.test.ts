@@ -3,7 +3,7 @@ import type { Diagnosis } from "../../explain/diagnosis";
 import { RULES } from "../../explain/raft/rule";
 import { FAILED, VIOLATION } from "../../run/result.fixture";
 import { fileNameOf } from "../../cli/failure-files";
-import { runReportOf } from "../../explain/run-report";
+import { runReportOf } from "../../explain/wording/failure";
 import { HUNT_FILE } from "../../engine/runtime/entries";
 import { FORGETFUL, inspectLines } from "../../explain/replay/lines.fixture";
 import { line } from "../../base/text/shown";

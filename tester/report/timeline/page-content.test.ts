@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { projectRoot } from "../../base/kit-root";
 import { inScratchFolder } from "../../base/platform/scratch-folder";
-import { runReportOf } from "../../explain/run-report";
+import { runReportOf } from "../../explain/wording/failure";
 import { FAILED, VIOLATION } from "../../run/result.fixture";
 import { longRun } from "./long-run.fixture";
 import { buildTimelineReport } from "./page-content";

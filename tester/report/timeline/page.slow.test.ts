@@ -12,7 +12,7 @@ import { builtPath, type OutputName } from "../../base/outputs";
 import { FAILED, VIOLATION } from "../../run/result.fixture";
 import { graveFaults } from "../accessibility.fixture";
 import { hasChromium, launchChromium } from "../chromium";
-import { runReportOf } from "../../explain/run-report";
+import { runReportOf } from "../../explain/wording/failure";
 import { FORGETFUL, inspectLines } from "../../explain/replay/lines.fixture";
 import { RunBuilder } from "../cluster-view/run.fixture";
 import { readPageParts } from "../page-parts";

@@ -9,7 +9,7 @@ import { withRunReport } from "../../../explain/explain";
 import { FORGETFUL, inspectLines } from "../../../explain/replay/lines.fixture";
 import { RULES as PAXOS_RULES } from "../../../explain/px/rule";
 import { RULES } from "../../../explain/raft/rule";
-import { runReportOf } from "../../../explain/run-report";
+import { runReportOf } from "../../../explain/wording/failure";
 import { FAILED } from "../../../run/result.fixture";
 import { extractNumberedHint, findReadmeHint } from "../../../report/readme-hint";
 import { fieldsOf } from "./hinted-fields";

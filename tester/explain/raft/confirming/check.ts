@@ -9,10 +9,10 @@ export interface Check {
   /** A program may encode a field differently in each situation, such as an empty log or the first of two saves. */
   situation: string;
   /**
-   * A value that differs is "acted on" if the program itself then uses it as we read it. It is "recovered" if the
+   * A value that differs is "acted-on" if the program itself then uses it as we read it. It is "recovered" if the
    * program still has the right value, because a restart continues from that value or another field holds it.
    */
-  result: "fits" | "differs" | "acted on" | "recovered";
+  result: "fits" | "differs" | "acted-on" | "recovered";
 }
 
 export function check(situation: string, isFit: boolean): Check {
@@ -28,6 +28,6 @@ export function check(situation: string, isFit: boolean): Check {
 export function isConfirmed(checks: readonly Check[]): boolean {
   return [...Map.groupBy(checks, ({ situation }) => situation).values()].every((inSituation) => {
     const count = (expected: Check["result"]): number => inSituation.filter(({ result }) => result === expected).length;
-    return count("recovered") === 0 && (count("acted on") > 0 || count("fits") > count("differs"));
+    return count("recovered") === 0 && (count("acted-on") > 0 || count("fits") > count("differs"));
   });
 }

@@ -4,6 +4,7 @@
  * fact can rest on a misreading.
  */
 import type { EventOf, TraceEvent } from "../../../engine/trace/event";
+import { TraceIndex } from "../../trace-index";
 import type { RaftReply, RaftRequest } from "../message";
 import { parseRun, type ParsedRun } from "../parsing/parsed-run";
 import type { SavedState } from "../saved-state";
@@ -11,17 +12,16 @@ import { isConfirmed, type Check } from "./check";
 import { commitChecks, lastIndexChecks, prevIndexChecks, snapshotIndexChecks } from "./message-checks";
 import { successChecks, savedVoteChecks } from "./reply-checks";
 import { compactionChecks } from "./save-checks";
-import { TraceIndex } from "../../trace-index";
 
-/** The fields that programs encode in different ways, as the report names them. */
-type EncodedField =
+/** The fields that programs encode in different ways. */
+export type EncodedField =
   | "lastLogIndex"
   | "prevLogIndex"
   | "leaderCommit"
   | "lastIncludedIndex"
   | "success"
   | "votedFor"
-  | "a compacted log";
+  | "compaction";
 
 export class ConfirmedParse extends TraceIndex {
   readonly unconfirmed = new Set<EncodedField>();
@@ -39,7 +39,7 @@ export class ConfirmedParse extends TraceIndex {
     this.parsed = parsed;
     const { checks, states } = compactionChecks(parsed);
     this.compacted = states;
-    this.confirmField("a compacted log", checks);
+    this.confirmField("compaction", checks);
     this.confirmField("votedFor", savedVoteChecks(parsed));
     this.confirmField("prevLogIndex", prevIndexChecks(parsed));
     this.confirmField("success", successChecks(parsed));
@@ -62,7 +62,7 @@ export class ConfirmedParse extends TraceIndex {
   }
 
   private parse(state: string): SavedState | undefined {
-    const isHidden = this.unconfirmed.has("a compacted log") && this.compacted.has(state);
+    const isHidden = this.unconfirmed.has("compaction") && this.compacted.has(state);
     const saved = isHidden ? undefined : this.parsed.savedStates.read(state);
     return saved && this.unconfirmed.has("votedFor") ? { ...saved, votedFor: undefined } : saved;
   }

@@ -22,7 +22,7 @@ export function prevIndexChecks(parsed: ParsedRun): Check[] {
     const request = event.kind === "answer" ? acceptedRequestOf(event, parsed) : undefined;
     if (request === undefined) continue;
     const { prevLogIndex: prev, prevLogTerm, entries, term } = request;
-    if (checks.size === 0 && prevLogTerm === 0) checks.set("", check("empty log", prev === 0));
+    if (checks.size === 0 && prevLogTerm === 0) checks.set("", check("empty-log", prev === 0));
     const key = `${term} ${prev}`;
     const isPlaced = checks.has(key) ? undefined : parsed.evidence.isPlacedAfter(prev, entries);
     if (isPlaced !== undefined) checks.set(key, check("entries", isPlaced));
@@ -47,7 +47,7 @@ export function commitChecks({ events, messages, evidence }: ParsedRun): Check[]
     areLogsEmpty &&=
       request.kind === "heartbeat" ? !request.isLoaded : request.entries.length + request.prevLogTerm === 0;
     if (typeof leaderCommit !== "number") continue;
-    if (areLogsEmpty && checks.size === 0) checks.set("", check("empty log", leaderCommit === 0));
+    if (areLogsEmpty && checks.size === 0) checks.set("", check("empty-log", leaderCommit === 0));
     // `applied` is a range, and this is its upper end: the most that the sender may have applied when it built the
     // request.
     const [, applied] = evidence.at(send.n).applied;
@@ -79,7 +79,7 @@ export function lastIndexChecks(parsed: ParsedRun, read: (state: string) => Save
   return collectReportedLogEnds(parsed).flatMap(({ index, term, state = "", accepted = 0 }) => {
     const disk = read(state);
     const end = disk === undefined ? accepted : lastIndex(disk);
-    if (end === 0 && term === 0) return check("empty log", index === 0);
+    if (end === 0 && term === 0) return check("empty-log", index === 0);
     return end > 0 && term > 0 && isNear(index, end) ? check("entries", index === end) : [];
   });
 }

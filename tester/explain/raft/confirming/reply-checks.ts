@@ -47,7 +47,7 @@ function fieldsInUse(reply: string): string {
 /**
  * Checks our reading of `votedFor`. A vote should be in the voter's saved state. A program may be correct without
  * saving it, for example if it votes only as it enters a term. A second vote in one term shows that the program really
- * lost its vote, which confirms our reading ("acted on").
+ * lost its vote, which confirms our reading ("acted-on").
  */
 export function savedVoteChecks(parsed: ParsedRun): Check[] {
   const states = new Map<NodeId, string>();
@@ -60,7 +60,7 @@ export function savedVoteChecks(parsed: ParsedRun): Check[] {
     const key = `${event.server} ${vote.term}`;
     if (votes.get(key) === vote.candidate) continue;
     const disk = parsed.savedStates.read(states.get(event.server) ?? "");
-    if (votes.has(key)) checks.push({ situation: "vote", result: "acted on" });
+    if (votes.has(key)) checks.push({ situation: "vote", result: "acted-on" });
     else if (disk?.term === vote.term && disk.votedFor !== undefined)
       checks.push(check("vote", disk.votedFor === vote.candidate));
     votes.set(key, vote.candidate);

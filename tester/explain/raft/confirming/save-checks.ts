@@ -5,7 +5,7 @@
  *
  * A saved state's `base` is the last index that its snapshot covers, as we read it. `evidence` holds what the tester
  * saw for itself, whatever the student's formats. A check that "differs" becomes "recovered" if the program still finds
- * the right value, so we misread it, or "acted on" if the program uses the wrong value too, so the mistake is its own.
+ * the right value, so we misread it, or "acted-on" if the program uses the wrong value too, so the mistake is its own.
  */
 import type { EventOf, TraceEvent } from "../../../engine/trace/event";
 import type { ParsedRun } from "../parsing/parsed-run";
@@ -69,7 +69,7 @@ class DiskHistory {
       this.snapshotEnds.every((end) => end >= index) &&
       !this.extraNumbersInUse.includes("true")
     )
-      last.result = "acted on";
+      last.result = "acted-on";
   }
 
   private onSave({ state, snapshot = this.snapshot }: EventOf<"save">): void {

@@ -3,13 +3,13 @@
  * the run one turn at a time, a turn being a server's handling of one event. A `Scene` holds that turn, the server's
  * current state, and its state `before` the turn.
  */
-import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
+import type { EventOf, TraceEvent } from "../../../engine/trace/event";
 import type { Turn } from "../../../engine/trace/turns";
-import type { Observer, Scene, World } from "../world";
-import type { RaftFindings } from "../rule";
 import type { RaftReply, RaftRequest } from "../message";
-import type { SavedState } from "../saved-state";
 import type { ObservedCall } from "../observed-node";
+import type { RaftFindings } from "../rule";
+import type { SavedState } from "../saved-state";
+import type { Observer, Scene, World } from "../world";
 
 /** A reply as its server sends it, with the request that it belongs to. */
 export interface Answered<Request = RaftRequest> extends RaftReply {
@@ -64,11 +64,7 @@ export abstract class Detector implements Observer {
     if (saved !== undefined) this.onSave!(save, saved, scene);
   }
 
-  protected name(node: NodeId): string {
-    return this.findings.name(node);
-  }
-
-  /** Reports that an event's server broke a rule. The text continues a sentence that starts with the server's name. */
+  /** Reports that an event's server broke a rule. */
   protected blame(...finding: Parameters<RaftFindings["blame"]>): void {
     this.findings.blame(...finding);
   }

@@ -4,12 +4,10 @@
  */
 import type { NodeId, TraceEvent } from "../../../engine/trace/event";
 import type { Violation } from "../../../laws/violation";
-import type { Fact } from "../../diagnosis";
+import { RECENT_US, TraceIndex } from "../../trace-index";
 import type { ObservedNode, ObservedCall } from "../observed-node";
 import type { World } from "../world";
-import { RECENT_US, TraceIndex } from "../../trace-index";
 
-export const IN_LAST_2_S = "in the last 2 s";
 /** Something that happens this many times isn't a coincidence. */
 export const REPEATS_MIN = 3;
 
@@ -43,18 +41,4 @@ export class Ending extends TraceIndex {
     this.returns ??= new Map(this.eventsOf("return").map((event) => [event.call, event]));
     return this.returns.get(send.call);
   }
-}
-
-/** Builds a list of one fact, so that callers can return either that or `[]`. It adds the sentence's period. */
-export function fact(
-  kind: string,
-  text: string,
-  nodes?: NodeId[],
-  more?: Pick<Fact, "at" | "index" | "subcase" | "method">,
-): Fact[] {
-  return [{ kind, text: `${text}.`, nodes, ...more }];
-}
-
-export function ms(us: number): string {
-  return `${Math.round(us / 1_000)} ms`;
 }

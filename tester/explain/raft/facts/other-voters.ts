@@ -2,19 +2,36 @@
  * Finds a server that acts as if the voters differed from those in its own saved log. This applies to Lab 6, where the
  * cluster's membership changes. The failure report lists this fact before the others.
  */
-import { listed } from "../../../base/text/shown";
-import { formatConfiguration } from "../../../engine/trace/configurations";
 import type { NodeId, TraceEvent } from "../../../engine/trace/event";
 import { Majority } from "../../../engine/trace/majority";
 import { parseVoterChange } from "../../../engine/trace/voters";
 import { absencesAt } from "../../absent-servers";
-import type { Fact } from "../../diagnosis";
+import type { Cited } from "../../finding";
 import { isAboutProgress } from "../../ranking";
 import { isVoteCall } from "../detectors/elections/vote-calls";
 import { appliedBy, type ObservedCall, type ObservedNode } from "../observed-node";
 import { termOfEntry } from "../saved-state";
-import { fact, IN_LAST_2_S, type Ending } from "./ending";
-import { confirmedBy } from "./replication";
+import type { Ending } from "./ending";
+import { confirmedBy } from "./follower-calls";
+
+export type VoterMismatch = Cited & {
+  kind: "other-voters";
+  server: NodeId;
+  voters: Majority["voters"];
+  /** Whether a change in the saved log names the voters. Otherwise they are those at `snapshotEnd`, which may be 0. */
+  isLogged: boolean;
+  snapshotEnd: number;
+  deviation: Deviation;
+};
+
+/** What a server did that its voters don't explain. */
+export type Deviation =
+  | { kind: "voters-not-called"; missing: NodeId[]; called: NodeId[] }
+  | { kind: "majority-not-applied"; index: number; holders: NodeId[]; strangers: NodeId[] }
+  | { kind: "voters-not-asked"; term: number; missing: NodeId[]; called: NodeId[] }
+  | { kind: "majority-not-won"; term: number; votes: NodeId[] }
+  | { kind: "won-with-too-few"; votes: NodeId[] }
+  | { kind: "applied-with-too-few"; index: number; holders: NodeId[] };
 
 /** A server, and the newest voters in its saved log or snapshot. */
 interface Member {
@@ -24,10 +41,7 @@ interface Member {
   sent: readonly ObservedCall[];
 }
 
-/**
- * The check for each violated law. A check returns what a server did that its voters don't explain, as the words that
- * follow "But it". `Majority.isMadeBy` says whether some servers are a majority of those voters.
- */
+/** The check for each violated law. `Majority.isMadeBy` says whether some servers are a majority of the voters. */
 const CHECKS = new Map([
   ["elected-by-a-majority", checkWin],
   ["committed-by-a-majority", checkCommit],
@@ -38,7 +52,7 @@ const CHECKS = new Map([
  * only the server that violated the law. `ending` is a view of the run up to its failure, in which "recent" means the
  * last 2 s.
  */
-export function findVoterMismatch(ending: Ending): Fact[] {
+export function findVoterMismatch(ending: Ending): VoterMismatch[] {
   const { world, events, violation } = ending;
   if (!world.voters.haveChanged) return [];
   const isStuck = isAboutProgress(violation);
@@ -56,11 +70,9 @@ export function findVoterMismatch(ending: Ending): Fact[] {
     const sent = ending.rpcs.filter((call) => call.send.server === id && call.incarnation === incarnation);
     const check = isStuck ? (server.isLeader ? checkStuckLeader : checkStuckCandidate) : CHECKS.get(violation.law);
     const deviation = check?.(ending, { server, savedVoters, sent });
-    const unlogged =
-      savedLog.base > 0 ? `snapshot ends at index ${savedLog.base}, where` : "saved log has no change, so";
-    const source = logged ? "saved log names the voters" : `${unlogged} the voters are`;
-    const voters = formatConfiguration(ending.run, savedVoters.voters);
-    if (deviation) return fact("other-voters", `${server.name}'s ${source} ${voters}. But it ${deviation}`, [id]);
+    if (deviation === undefined) continue;
+    const source = { voters: savedVoters.voters, isLogged: logged !== undefined, snapshotEnd: savedLog.base };
+    return [{ kind: "other-voters", server: id, ...source, deviation, nodes: [id] }];
   }
   return [];
 }
@@ -69,25 +81,24 @@ export function findVoterMismatch(ending: Ending): Fact[] {
  * Checks a stable leader for two things: it sends nothing to one of its voters, or it doesn't apply an entry of its
  * term that a majority of its voters confirmed.
  */
-function checkStuckLeader(ending: Ending, member: Member): string | undefined {
+function checkStuckLeader(ending: Ending, member: Member): Deviation | undefined {
   const { server, savedVoters, sent } = member;
   if (ending.isRecent(ending.last(server.id, "state")!)) return undefined;
   // A leader may wait for a reply before it sends again.
   const receivers = receiversOf(sent.filter(({ send, isSettled }) => ending.isRecent(send) || !isSettled));
   const missingVoters = savedVoters.voters.filter((id) => id !== server.id && !receivers.includes(id));
   if (missingVoters.length > 0 && receivers.length > 0)
-    return `leads, and sent ${namesOf(ending, missingVoters)} nothing ${IN_LAST_2_S}. It called ${namesOf(ending, receivers)}`;
+    return { kind: "voters-not-called", missing: missingVoters, called: receivers };
   const index = Math.max(0, ...sent.filter(({ send }) => !ending.isRecent(send)).map(confirmedBy));
   const holders = holdersOf(member, index);
   const isDue = index > appliedBy(server) && termOfEntry(server.savedLog!, index) === server.term;
   if (!isDue || !savedVoters.isMadeBy(holders)) return undefined;
-  const others = receivers.filter((id) => !savedVoters.voters.includes(id));
-  const extra = others.length === 0 ? "" : `. It still calls ${namesOf(ending, others)}`;
-  return `hasn't applied index ${index}, although it knows that ${namesOf(ending, holders)}, a majority of them, stored that entry${extra}`;
+  const strangers = receivers.filter((id) => !savedVoters.voters.includes(id));
+  return { kind: "majority-not-applied", index, holders, strangers };
 }
 
 /** Checks the server's last finished election. In the current one, requests may still be on their way. */
-function checkStuckCandidate(ending: Ending, member: Member): string | undefined {
+function checkStuckCandidate(ending: Ending, member: Member): Deviation | undefined {
   const { server, savedVoters, sent } = member;
   const last = sent
     .filter(isVoteCall)
@@ -96,28 +107,25 @@ function checkStuckCandidate(ending: Ending, member: Member): string | undefined
   const { term } = last.request;
   const receivers = receiversOf(sent.filter(({ request }) => request?.kind === "vote" && request.term === term));
   const missingVoters = savedVoters.voters.filter((id) => id !== server.id && !receivers.includes(id));
-  if (missingVoters.length > 0)
-    return `didn't ask ${namesOf(ending, missingVoters)} for a vote in term ${term}. It asked ${namesOf(ending, receivers)}`;
+  if (missingVoters.length > 0) return { kind: "voters-not-asked", term, missing: missingVoters, called: receivers };
   const votes = votesOf(ending, member, term);
-  return savedVoters.isMadeBy(votes)
-    ? `didn't win term ${term} with the votes of ${namesOf(ending, votes)}, a majority of them`
-    : undefined;
+  return savedVoters.isMadeBy(votes) ? { kind: "majority-not-won", term, votes } : undefined;
 }
 
-function checkWin(ending: Ending, member: Member): string | undefined {
+function checkWin(ending: Ending, member: Member): Deviation | undefined {
   const votes = votesOf(ending, member, member.server.term);
   return member.savedVoters.isMadeBy(votes) || !ending.world.canReadVoteReplies
     ? undefined
-    : `won when ${describeTooFew(ending, votes)} had voted for it`;
+    : { kind: "won-with-too-few", votes };
 }
 
-function checkCommit(ending: Ending, member: Member): string | undefined {
+function checkCommit(ending: Ending, member: Member): Deviation | undefined {
   const last = ending.events[ending.violation.n];
   if (last.kind !== "apply" || !member.server.isLeader || !ending.world.canReadAppendReplies) return undefined;
   const holders = holdersOf(member, last.index);
   return member.savedVoters.isMadeBy(holders)
     ? undefined
-    : `applied index ${last.index} when ${describeTooFew(ending, holders)} had confirmed it`;
+    : { kind: "applied-with-too-few", index: last.index, holders };
 }
 
 /** Returns the voters whose votes reached a candidate within its term, including itself. */
@@ -144,12 +152,4 @@ function holdersOf({ server, savedVoters, sent }: Member, index: number): NodeId
 
 function receiversOf(calls: readonly ObservedCall[], ...more: NodeId[]): NodeId[] {
   return [...new Set([...more, ...calls.map(({ send }) => send.to)])].sort((a, b) => a - b);
-}
-
-function describeTooFew(ending: Ending, voters: readonly NodeId[]): string {
-  return voters.length === 0 ? "none of them" : `only ${namesOf(ending, voters)}`;
-}
-
-function namesOf(ending: Ending, ids: readonly NodeId[]): string {
-  return listed(ids.map(ending.name));
 }

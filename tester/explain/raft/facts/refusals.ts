@@ -1,13 +1,49 @@
 /**
- * For the report on a stuck Raft run, counts the AppendEntries that a follower recently rejected, and quotes what it
+ * For the report on a stuck Raft run, counts the AppendEntries that a follower recently rejected, and finds what it
  * has saved or confirmed at prevLogIndex.
  */
+import type { NodeId, EventOf } from "../../../engine/trace/event";
 import { parseFields } from "../../../engine/trace/json-text";
-import type { Fact, Observation } from "../../diagnosis";
-import { endOf, describePrevious, type AppendRequest } from "../message";
-import { lastIndex, termOfEntry } from "../saved-state";
+import type { Subcase } from "../../diagnosis";
+import type { Cited } from "../../finding";
+import { endOf, type AppendRequest, type LogEnd, type SentNumber, previousOf } from "../message";
 import type { ObservedNode, ObservedCall } from "../observed-node";
-import { REPEATS_MIN, fact, IN_LAST_2_S, type Ending } from "./ending";
+import { lastIndex, termOfEntry } from "../saved-state";
+import { REPEATS_MIN, type Ending } from "./ending";
+
+export type RefusalFact = Cited & { kind: "refusals"; last: EventOf<"send">; count: number; pattern: RefusalPattern };
+
+export type RefusalPattern =
+  | { kind: "other-term"; term: number; replyTerm: number }
+  | { kind: "backing-up"; first: SentNumber; last: SentNumber }
+  /** `same` of the requests had this previous entry. */
+  | { kind: "stuck"; previous: LogEnd; same: number; own: OwnEntry };
+
+/** What the follower has at prevLogIndex. */
+export type OwnEntry =
+  | {
+      kind:
+        | "log-start"
+        | "impossible"
+        | "confirmed"
+        | "unconfirmed"
+        | "snapshot-end"
+        | "saved"
+        | "saved-before-restart";
+    }
+  | { kind: "in-snapshot" | "short-log"; end: number }
+  | { kind: "lost-snapshot"; end: number; snapshotEnd: number }
+  | { kind: "other-term"; term: number };
+
+const SUBCASES: Partial<Record<OwnEntry["kind"], Subcase>> = {
+  "log-start": "has-entry",
+  "in-snapshot": "has-entry",
+  "snapshot-end": "has-entry",
+  saved: "has-entry",
+  "saved-before-restart": "had-entry-at-boot",
+  impossible: "impossible-entry",
+  "lost-snapshot": "lost-snapshot",
+};
 
 type Refused = ObservedCall & { request: AppendRequest };
 
@@ -18,10 +54,10 @@ type Refused = ObservedCall & { request: AppendRequest };
  *
  * @param link a follower, and the RPCs that its leader sent it
  */
-export function describeRefusals(
+export function findRefusals(
   ending: Ending,
   link: { follower: ObservedNode; sent: readonly ObservedCall[] },
-): Fact[] {
+): RefusalFact[] {
   const { follower, sent } = link;
   const refused = sent.filter(
     (call): call is Refused =>
@@ -30,75 +66,56 @@ export function describeRefusals(
   if (refused.length < REPEATS_MIN) return [];
   const { send, request, reply, delivery, answer } = refused.at(-1)!;
   const prev = request.prevLogIndex;
-  const nodes = [follower.id, send.server];
-  const at = [delivery!.at.n];
-  const count = `${follower.name} rejected ${refused.length} AppendEntries from ${ending.name(send.server)} ${IN_LAST_2_S}`;
-  if (reply!.term !== undefined && reply!.term !== request.term)
-    return fact(
-      "refusals",
-      `${count}. The requests had term ${request.term}, and it replied with term ${reply!.term}`,
-      nodes,
-      { at, subcase: "other-term" },
-    );
+  const cited = { nodes: [follower.id, send.server], at: [delivery!.at.n] };
+  const found = (pattern: RefusalPattern, subcase?: Subcase): RefusalFact[] => [
+    { kind: "refusals", last: send, count: refused.length, pattern, subcase, ...cited },
+  ];
+  const replyTerm = reply!.term ?? request.term;
+  if (replyTerm !== request.term) return found({ kind: "other-term", term: request.term, replyTerm }, "other-term");
   const same = refused.filter((call) => call.request.prevLogIndex === prev).length;
-  if (same < REPEATS_MIN)
-    return fact(
-      "refusals",
-      `${count}, while prevLogIndex went from ${ending.world.describeNumber(refused[0].request.prevLogIndex, "index")} to ${ending.world.describeNumber(prev, "index")}`,
-      nodes,
-      { at },
-    );
-  const where = `${same === refused.length ? "all" : `${same} of them`} with prevLogIndex ${describePrevious(request)}`;
-  const { text, subcase } = describeOwnEntry(ending, follower, request);
+  if (same < REPEATS_MIN) {
+    const first = ending.world.asSent(refused[0].request.prevLogIndex, "index");
+    return found({ kind: "backing-up", first, last: ending.world.asSent(prev, "index") });
+  }
+  const own = findOwnEntry(ending, follower, request);
   // A number in the reply may tell the leader where to retry. One above prevLogIndex can't make the leader back up.
   const hints = Object.entries(parseFields(answer!.reply)).filter(([name]) => !/term/i.test(name));
   const isSameHint = hints.some(([, value]) => typeof value === "number" && value > prev);
-  return fact("refusals", `${count}, ${where}${text}`, nodes, {
-    at,
-    subcase: subcase ?? (isSameHint ? "same-hint" : undefined),
-  });
+  const subcase = SUBCASES[own.kind] ?? (isSameHint ? "same-hint" : undefined);
+  return found({ kind: "stuck", previous: previousOf(request), same, own }, subcase);
 }
 
 /**
- * Returns a sentence, starting with ". ", on what the follower has at prevLogIndex. Without a saved log, it uses what
+ * Finds what the follower has at prevLogIndex. Without a saved log, it uses what
  * the follower has confirmed. A saved log's `base` is the last index of its snapshot.
  */
-function describeOwnEntry(
+function findOwnEntry(
   ending: Ending,
   follower: ObservedNode,
   { prevLogIndex: prev, prevLogTerm, term }: AppendRequest,
-): Observation {
+): OwnEntry {
   const { id, savedLog: disk, incarnation, hasSaved } = follower;
-  if (prev === 0 && (disk?.base ?? 0) === 0)
-    return prevLogTerm === 0
-      ? { text: ". Every log matches at that index", subcase: "has-entry" }
-      : { text: ". No log has an entry at that index", subcase: "impossible-entry" };
+  if (prev === 0 && (disk?.base ?? 0) === 0) return { kind: prevLogTerm === 0 ? "log-start" : "impossible" };
   if (disk === undefined) {
     const confirmed = ending.rpcs.filter(
       ({ send, request, reply }) => send.to === id && request?.term === term && reply?.isSuccess === true,
     );
     const upTo = confirmed.reduce((most, { request }) => Math.max(most, endOf(request) ?? 0), 0);
-    return upTo >= prev
-      ? { text: ". It had confirmed that index before" }
-      : { text: ". It has never confirmed that index to this leader" };
+    return { kind: upTo >= prev ? "confirmed" : "unconfirmed" };
   }
   const own = termOfEntry(disk, prev);
-  if (prev < disk.base) return { text: `. Its saved snapshot covers up to index ${disk.base}`, subcase: "has-entry" };
-  if (own === undefined) return describeShortLog(ending, follower);
-  if (own !== prevLogTerm) return { text: `. Its saved entry at that index has term ${own}` };
-  if (prev === disk.base) return { text: ". That is the last entry of its saved snapshot", subcase: "has-entry" };
-  return incarnation > 1 && !hasSaved
-    ? { text: ". It saved exactly that entry before its restart", subcase: "had-entry-at-boot" }
-    : { text: ". It has saved exactly that entry", subcase: "has-entry" };
+  if (prev < disk.base) return { kind: "in-snapshot", end: disk.base };
+  if (own === undefined) return findShortLog(ending, id, lastIndex(disk));
+  if (own !== prevLogTerm) return { kind: "other-term", term: own };
+  if (prev === disk.base) return { kind: "snapshot-end" };
+  return { kind: incarnation > 1 && !hasSaved ? "saved-before-restart" : "saved" };
 }
 
-/** Says where a follower's saved log ends, and mentions the last snapshot that it received if that goes further. */
-function describeShortLog(ending: Ending, { id, disk }: ObservedNode): Observation {
+/** Compares the end of a follower's saved log with the last snapshot that it received. */
+function findShortLog(ending: Ending, id: NodeId, end: number): OwnEntry {
   const installs = ending.rpcs.filter(
     ({ send, request, delivery }) => send.to === id && request?.kind === "install" && delivery,
   );
-  const index = endOf(installs.at(-1)?.request) ?? 0;
-  const text = `. Its saved log ends at index ${lastIndex(disk!)}`;
-  if (index <= lastIndex(disk!)) return { text };
-  return { text: `${text}, although it received a snapshot up to index ${index}`, subcase: "lost-snapshot" };
+  const snapshotEnd = endOf(installs.at(-1)?.request) ?? 0;
+  return snapshotEnd <= end ? { kind: "short-log", end } : { kind: "lost-snapshot", end, snapshotEnd };
 }

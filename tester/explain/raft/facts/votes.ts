@@ -1,20 +1,51 @@
 /**
- * For the report on a Raft cluster that has no leader, says what became of the vote requests: unanswered, refused,
+ * For the report on a Raft cluster that has no leader, finds what became of the vote requests: unanswered, refused,
  * granted but ignored, or split among candidates.
  */
-import { listed } from "../../../base/text/shown";
-import type { Fact } from "../../diagnosis";
-import { isBehind, describePosition, type LogEnd } from "../message";
-import { logEnd } from "../saved-state";
+import type { NodeId } from "../../../engine/trace/event";
+import type { Cited } from "../../finding";
+import { isBehind, type LogEnd } from "../message";
 import type { ObservedCall } from "../observed-node";
-import { REPEATS_MIN, fact, IN_LAST_2_S, type Ending } from "./ending";
+import { logEnd } from "../saved-state";
+import { REPEATS_MIN, type Ending } from "./ending";
+
+/** A request for votes. `hasMovedOn` says whether its candidate has entered a later term since. */
+export interface VoteRound {
+  candidate: NodeId;
+  term: number;
+  hasMovedOn: boolean;
+}
+
+/** A voter's refusal of a request whose term was new to it. */
+export interface VoteRefusal {
+  voter: NodeId;
+  voterTerm: number;
+  logs: ComparedLogs | undefined;
+}
+
+/** The recent replies that reached candidates. Those that are neither granted nor refused can't be read. */
+export interface VoteTally {
+  replies: number;
+  granted: number;
+  refused: number;
+}
+
+export type VoteFact = Cited &
+  (
+    | { kind: "unanswered-votes"; round: VoteRound; requests: number }
+    | { kind: "votes"; tally: VoteTally }
+    | { kind: "few-votes"; round: VoteRound; refusal: VoteRefusal | undefined; tally: VoteTally }
+    | { kind: "votes-ignored"; candidate: NodeId; term: number; voters: NodeId[] }
+    | { kind: "refused-vote"; round: VoteRound; refusal: VoteRefusal }
+    | { kind: "split-votes"; round: VoteRound; contestedTerms: number }
+  );
 
 /**
  * Returns the most specific explanation that fits, and a count of the votes. `ending` is a view of the run up to its
  * failure, in which "recent" means the last 2 s. A call has a `delivery` once its request arrived, an `answer` once the
  * reply was sent, and `isReturned` once the reply arrived.
  */
-export function voteFacts(ending: Ending, voteCalls: readonly ObservedCall[]): Fact[] {
+export function voteFacts(ending: Ending, voteCalls: readonly ObservedCall[]): VoteFact[] {
   const delivered = voteCalls.filter(({ delivery }) => delivery !== undefined && ending.isRecent(delivery.at));
   // No request got a reply. That proves nothing if the program sends its replies as separate messages (`isOneWay`).
   if (
@@ -23,16 +54,22 @@ export function voteFacts(ending: Ending, voteCalls: readonly ObservedCall[]): F
     delivered.every(({ answer }) => answer === undefined)
   ) {
     const { send, delivery } = delivered[0];
-    const text = `${describeCandidate(ending, delivered[0])}. Servers received ${delivered.length} vote requests ${IN_LAST_2_S} and replied to none`;
-    return fact("no-reply", text, [send.to], { at: [ending.violation.n, delivery!.at.n] });
+    const at = [ending.violation.n, delivery!.at.n];
+    return [
+      {
+        kind: "unanswered-votes",
+        round: roundOf(ending, delivered[0]),
+        requests: delivered.length,
+        nodes: [send.to],
+        at,
+      },
+    ];
   }
   const returned = voteCalls.filter((call) => call.isReturned && ending.isRecent(ending.returnOf(call)!));
   const answered = returned.filter(({ reply }) => reply?.isSuccess !== undefined);
   if (answered.length < REPEATS_MIN) return [];
   const granted = answered.filter(({ reply }) => reply!.isSuccess).length;
-  const [most, verb] = 2 * granted > answered.length ? [granted, "granted"] : [answered.length - granted, "refused"];
-  const outcome = answered.length < returned.length ? `at least ${most} ${verb}` : `${granted || "none"} granted`;
-  const count = `Candidates received ${returned.length} replies ${IN_LAST_2_S}, and ${outcome} the vote`;
+  const tally = { replies: returned.length, granted, refused: answered.length - granted };
   const found = [
     ...findIgnoredVotes(ending, answered),
     ...findRefusedVote(ending, answered),
@@ -40,24 +77,22 @@ export function voteFacts(ending: Ending, voteCalls: readonly ObservedCall[]): F
   ];
   const refusals = answered.filter(({ reply }) => !reply!.isSuccess);
   const last = refusals.findLast(isRefusalOfNewTerm) ?? refusals.at(-1) ?? answered.at(-1)!;
-  if (found.length > 0) return [found[0], ...fact("votes", count)];
+  if (found.length > 0) return [found[0], { kind: "votes", tally }];
   // A late copy of a request is rightly refused, so the first arrival shows the reason.
   const arrival = ending.eventsOf("deliver", last.send.to).find(({ call }) => call === last.send.call)!;
-  const refusal = isRefusalOfNewTerm(last) ? ` ${describeRefusal(ending, last)}.` : "";
-  return fact("few-votes", `${describeCandidate(ending, last)}.${refusal} ${count}`, [last.send.to], {
-    at: [arrival.n],
-  });
+  const refusal = isRefusalOfNewTerm(last) ? refusalIn(ending, last) : undefined;
+  return [{ kind: "few-votes", round: roundOf(ending, last), refusal, tally, nodes: [last.send.to], at: [arrival.n] }];
 }
 
-function describeCandidate(ending: Ending, { send, request }: ObservedCall): string {
-  const hasMovedOn = ending.world.server(send.server).term > request!.term;
-  return `${ending.name(send.server)} ${hasMovedOn ? "asked" : "waits"} for votes in term ${request!.term}`;
+function roundOf({ world }: Ending, { send, request }: ObservedCall): VoteRound {
+  const { term } = request!;
+  return { candidate: send.server, term, hasMovedOn: world.server(send.server).term > term };
 }
 
 /**
  * Finds a candidate that received a majority of the votes while it was still in their term, but never led that term.
  */
-function findIgnoredVotes(ending: Ending, answered: readonly ObservedCall[]): Fact[] {
+function findIgnoredVotes(ending: Ending, answered: readonly ObservedCall[]): VoteFact[] {
   const isInTime = (call: ObservedCall): boolean => {
     const { n } = ending.returnOf(call)!;
     const state = ending.eventsOf("state", call.send.server, 0, n).at(-1);
@@ -73,20 +108,24 @@ function findIgnoredVotes(ending: Ending, answered: readonly ObservedCall[]): Fa
       ending.world.server(send.server).led.has(request!.term)
     )
       continue;
-    const names = listed(voters.map((id) => ending.name(id)));
-    const text = `${ending.name(send.server)} got ${voters.length === 1 ? "a vote" : "votes"} from ${names} in term ${request!.term}, but didn't become leader`;
-    return fact("votes-ignored", text, [send.server], {
-      at: [Math.max(...calls.map((call) => ending.returnOf(call)!.n)), send.n],
-    });
+    const at = [Math.max(...calls.map((call) => ending.returnOf(call)!.n)), send.n];
+    return [{ kind: "votes-ignored", candidate: send.server, term: request!.term, voters, nodes: [send.server], at }];
   }
   return [];
 }
 
-function findRefusedVote(ending: Ending, answered: readonly ObservedCall[]): Fact[] {
+function findRefusedVote(ending: Ending, answered: readonly ObservedCall[]): VoteFact[] {
   const refused = answered.find((call) => isRefusalOfNewTerm(call) && compareLogs(ending, call)?.isAhead === false);
   if (refused === undefined) return [];
-  const text = `${describeCandidate(ending, refused)}. ${describeRefusal(ending, refused)}`;
-  return fact("refused-vote", text, [refused.send.to], { at: [refused.delivery!.at.n] });
+  return [
+    {
+      kind: "refused-vote",
+      round: roundOf(ending, refused),
+      refusal: refusalIn(ending, refused),
+      nodes: [refused.send.to],
+      at: [refused.delivery!.at.n],
+    },
+  ];
 }
 
 /**
@@ -104,15 +143,16 @@ function byTerm(calls: readonly ObservedCall[]): ObservedCall[][] {
 }
 
 /** Reports that candidates collided in all recent terms. */
-function findSplitVotes(ending: Ending, voteCalls: readonly ObservedCall[]): Fact[] {
+function findSplitVotes(ending: Ending, voteCalls: readonly ObservedCall[]): VoteFact[] {
   const real = voteCalls.filter(({ mayBePreVote }) => !mayBePreVote);
   // Skip the first and the last term, whose requests may lie partly outside the recent period.
   const terms = byTerm(real.filter(({ send }) => ending.isRecent(send))).slice(1, -1);
   if (terms.length < 2 || !terms.every(haveCandidatesCollided)) return [];
   const last = terms.at(-1)!.at(-1)!;
   const contested = byTerm(real).filter((calls) => calls.some(({ send }) => send.server !== calls[0].send.server));
-  const text = `${describeCandidate(ending, last)}, one of ${contested.length} terms with several candidates`;
-  return fact("split-votes", text, [last.send.server]);
+  return [
+    { kind: "split-votes", round: roundOf(ending, last), contestedTerms: contested.length, nodes: [last.send.server] },
+  ];
 }
 
 /**
@@ -125,7 +165,8 @@ function isRefusalOfNewTerm({ request, reply, delivery }: ObservedCall): boolean
 
 /** A voter's log, beside the log that the request describes. */
 interface ComparedLogs {
-  name: "log" | "saved log";
+  /** Whether `own` comes from the voter's disk, rather than from its fields. */
+  isSaved: boolean;
   own: LogEnd;
   offered: LogEnd;
   isAhead: boolean;
@@ -141,14 +182,10 @@ function compareLogs({ world }: Ending, { request, delivery }: ObservedCall): Co
   const own = inMemory ?? (isSettled && before.disk !== undefined ? logEnd(before.disk) : undefined);
   const offered = (request?.kind === "vote" ? request.log : undefined) ?? (own?.index === 0 ? own : undefined);
   if (own === undefined || offered === undefined) return undefined;
-  return { name: inMemory ? "log" : "saved log", own, offered, isAhead: isBehind(offered, own) };
+  return { isSaved: inMemory === undefined, own, offered, isAhead: isBehind(offered, own) };
 }
 
-/** Says why a refusal in a new term may be right, as far as the voter's log is known. */
-function describeRefusal(ending: Ending, call: ObservedCall): string {
-  const refused = `${ending.name(call.send.to)} was in term ${call.delivery!.before.term} and refused`;
-  const logs = compareLogs(ending, call);
-  if (logs === undefined) return refused;
-  if (!logs.isAhead) return `${refused}, although the term was new to it and its ${logs.name} wasn't ahead`;
-  return `${refused}. Its ${logs.name} ended at index ${describePosition(logs.own)}, and the request said index ${describePosition(logs.offered)}`;
+/** Returns what may justify a refusal in a new term, as far as the voter's log is known. */
+function refusalIn(ending: Ending, call: ObservedCall): VoteRefusal {
+  return { voter: call.send.to, voterTerm: call.delivery!.before.term, logs: compareLogs(ending, call) };
 }

@@ -8,16 +8,16 @@
  * apply new commands. If a Raft encodes the entries in its requests, they seem to have none, and "Broken first" may be
  * false.
  */
-import { parseJson } from "../../../engine/trace/json-text";
 import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
-import type { LogEnd, RaftRequest, ObservedEntry } from "../message";
+import { parseJson } from "../../../engine/trace/json-text";
+import type { LogEnd, RaftRequest, ObservedEntry, SentNumber } from "../message";
 import type { SavedState } from "../saved-state";
 import { parseEntry } from "./entries";
 import type { Evidence } from "./evidence";
-import { MessageForms } from "./message-forms";
 import { Ids } from "./ids";
 import { isInteger, isObject, listsIn, nameAt, messageListAt, scalarsIn, valueAt } from "./json";
 import { memoizeByText } from "./memoize-by-text";
+import { MessageForms } from "./message-forms";
 import { RequestReader, type RequestSample, type RequestShape } from "./request-reader";
 
 export class Messages {
@@ -193,10 +193,10 @@ export class Messages {
     return { index: index + this.shift, term: Math.max(0, term), asSent };
   }
 
-  /** Describes a number that was read from a request. If the program counts differently, it adds the number as sent. */
-  describeNumber(value: number, field: "index" | "commit"): string {
+  /** Pairs a number that was read from a request with the number as the program sent it. */
+  asSent(value: number, field: "index" | "commit"): SentNumber {
     const shift = field === "index" ? this.shift : [...this.shapes.values()].find(({ commit }) => commit)?.commitShift;
-    return shift ? `${value} (sent as ${value - shift})` : `${value}`;
+    return { value, sent: value - (shift ?? 0) };
   }
 
   /** Returns a request's commit index, null if only other forms carry one, or undefined if it can't be read. */

@@ -1,4 +1,5 @@
-import { runReportOf, type RunReport } from "../../../explain/run-report";
+import type { RunReport } from "../../../explain/run-report";
+import { runReportOf } from "../../../explain/wording/failure";
 import { FAILED } from "../../../run/result.fixture";
 import { compareCauses } from "./same-cause";
 

@@ -4,11 +4,12 @@
  */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import { isOfTurn, type ObservedNode } from "../../observed-node";
+import type { RaftFindings } from "../../rule";
 import type { Scene } from "../../world";
 import { Detector } from "../detector";
+import type { CommitMistake } from "../mistakes";
 import { CommitKnowledge } from "./commit-knowledge";
 import type { LeaderCommits } from "./leader-commits";
-import type { RaftFindings } from "../../rule";
 
 /**
  * Sees the run one turn at a time, a turn being a server's handling of one event. `node` is that server's current
@@ -103,13 +104,21 @@ export class AppliedEntries extends Detector {
     const install = this.installs.get(id);
     const followsInstall = install !== undefined && install.n > since && install.index === index - 1;
     if (isFirst && !followsInstall) {
-      const startedFrom = last === 0 ? "without a snapshot" : `with a snapshot up to index ${last}`;
-      const what = `restarted ${startedFrom}, but the first entry it applies is index ${index}`;
-      return this.blame("restored-as-saved", apply, what, { index, ranAt: [bootAt, n] });
+      return this.blame(
+        "restored-as-saved",
+        apply,
+        { kind: "wrong-first-entry", index, snapshotEnd: last },
+        { index, ranAt: [bootAt, n] },
+      );
     }
-    const after = followsInstall ? `, after it received ${describeSnapshot(index - 1, last)}` : "";
-    const what = `applies index ${index} ${describeOrder(index, applied)}${after}`;
-    this.blame("applied-once-in-order", apply, what, { index, ranAt: [n, since] });
+    const snapshot = index - 1 < last ? "old" : "unapplied";
+    const followsSnapshot = followsInstall ? snapshot : undefined;
+    this.blame(
+      "applied-once-in-order",
+      apply,
+      { kind: "out-of-order", index, lastApplied: applied, followsSnapshot },
+      { index, ranAt: [n, since] },
+    );
   }
 
   private checkFollower(apply: EventOf<"apply">, scene: Scene, commitKnowledge: CommitKnowledge): void {
@@ -120,25 +129,18 @@ export class AppliedEntries extends Detector {
     if (node.incarnation > 1 && node.save !== undefined && world.savedStates.mayHoldCommitIndex(node.save.state, index))
       return;
     if (!commitKnowledge.hasHeardCommit && node.incarnation > 1) {
-      const what = `After its restart, ${node.name} applies index ${index} before any leader has told it what is committed`;
-      return this.findings.add("commit-to-the-last-new-entry", apply, [node.id], what, {
-        ...more,
-        ranAt: [apply.n, node.bootAt],
-      });
+      const ranAt = [apply.n, node.bootAt];
+      return this.blame("commit-to-the-last-new-entry", apply, { kind: "commit-unheard", index }, { ...more, ranAt });
     }
     // A stale leader's request prompted this apply, so what the current leader sent doesn't explain it.
     if (received?.kind === "append" && received.term < node.term) return;
     if (commitKnowledge.lacking !== undefined) return this.reportMismatch(apply, commitKnowledge.lacking, scene);
-    const reason =
-      commitKnowledge.leaderCommit < index
-        ? `the highest leaderCommit it has received is ${world.describeNumber(commitKnowledge.leaderCommit, "commit")}`
-        : `no AppendEntries from its leader has matched its log beyond index ${commitKnowledge.matched}`;
-    this.blame(
-      "commit-to-the-last-new-entry",
-      apply,
-      `applies index ${index}, but in term ${commitKnowledge.term} ${reason}`,
-      more,
-    );
+    const { term, leaderCommit, matched } = commitKnowledge;
+    const mistake: CommitMistake =
+      leaderCommit < index
+        ? { kind: "beyond-leader-commit", index, term, leaderCommit: world.asSent(leaderCommit, "commit") }
+        : { kind: "beyond-match", index, term, matched };
+    this.blame("commit-to-the-last-new-entry", apply, mistake, more);
   }
 
   /**
@@ -147,24 +149,18 @@ export class AppliedEntries extends Detector {
    */
   private reportMismatch(apply: EventOf<"apply">, lacking: { index: number; from: NodeId }, scene: Scene): void {
     const { node, turn, world } = scene;
-    const from = this.name(lacking.from);
+    const { index } = apply;
+    const { from, index: mismatchAt } = lacking;
     const answer = turn.effects.find((each) => each.kind === "answer" && isOfTurn(turn, each));
     const isRefused = answer?.kind === "answer" && world.replyOf(answer).isSuccess === false;
-    const what = `${isRefused ? "rejects" : "receives"} an AppendEntries from ${from} that doesn't match its saved log at index ${lacking.index}, but still applies index ${apply.index}`;
     const rule = isRefused ? "refusal-changes-nothing" : "previous-entry-checked";
-    this.blame(rule, apply, what, { peer: lacking.from, index: apply.index, term: node.term });
+    this.blame(
+      rule,
+      apply,
+      { kind: "applied-despite-mismatch", index, from, mismatchAt, isRefused },
+      { peer: from, index, term: node.term },
+    );
   }
-}
-
-function describeOrder(index: number, applied: number): string {
-  if (applied === 0) return "first";
-  return index === applied ? "twice" : `right after index ${applied}`;
-}
-
-function describeSnapshot(index: number, applied: number): string {
-  return index < applied
-    ? `an old snapshot up to index ${index}`
-    : `a snapshot up to index ${index} without applying it`;
 }
 
 /**

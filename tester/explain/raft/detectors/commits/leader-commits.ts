@@ -2,16 +2,16 @@
  * Checks that a leader commits only after a majority has acknowledged an entry from its own term (Raft §5.3, §5.4.2).
  * We observe a commit when the leader applies the entry.
  */
-import { listed } from "../../../../base/text/shown";
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
-import { mayCarryMore, endOf, endOfAppend } from "../../message";
+import { endOf } from "../../message";
+import type { ObservedNode } from "../../observed-node";
+import type { RaftFinding } from "../../rule";
 import { lastIndex, termOfEntry } from "../../saved-state";
 import type { World, Scene } from "../../world";
-import type { RaftFinding } from "../../rule";
-import type { Observation } from "../../../diagnosis";
-import type { ObservedNode } from "../../observed-node";
 import { Detector } from "../detector";
+import type { LeaderApply, Miscount } from "../mistakes";
 import { Acknowledgements, findClaims, isBelieved, type Claim } from "./acknowledgements";
+import { mayBeMajority, requiredProof } from "./stored-copies";
 
 /** An applied entry that too few servers have acknowledged. */
 interface EarlyCommit {
@@ -19,8 +19,6 @@ interface EarlyCommit {
   term: number;
   /** The other servers that have acknowledged the index. */
   holders: NodeId[];
-  /** The start of the finding's sentence, after the leader's name. */
-  commits: string;
 }
 
 /**
@@ -41,12 +39,14 @@ export class LeaderCommits extends Detector {
 
   /**
    * Returns the highest index that a server may commit, given the acknowledgments that it has received. Returns 0 if
-   * the entry at that index is too old to commit by counting replicas (see `checkTerm`).
+   * the entry at that index is too old to commit by counting replicas.
    */
   committable({ id, term, savedLog: disk, reportedLog }: ObservedNode, world: World): number {
     const index = world.majorityIndexWith(this.acknowledgements.confirmed.indices(id, term));
-    if (disk === undefined) return (reportedLog.reportedTermAt(index) ?? term) < term - 1 ? 0 : index;
-    return lastIndex(disk) < index || (termOfEntry(disk, index) ?? 0) < term - 1 ? 0 : index;
+    if (disk !== undefined && lastIndex(disk) < index) return 0;
+    const entryTerm =
+      disk === undefined ? (reportedLog.reportedTermAt(index) ?? term) : (termOfEntry(disk, index) ?? 0);
+    return isTooOld(entryTerm, term) ? 0 : index;
   }
 
   /** Checks a server that applies an entry which it can only have committed as leader of this term. */
@@ -67,45 +67,46 @@ export class LeaderCommits extends Detector {
       const counted = Math.max(majorityIndex, world.majorityIndexWith(claimed.indices(node.id, term)));
       return this.checkTerm(apply, node, counted, term);
     }
-    // Too few followers confirmed the index. Either some claimed more than they were sent, or the leader miscounted.
-    const holders = confirmed.holders(node.id, term, apply.index);
-    const sentenceStart = this.describeApply(apply, node, term);
-    const early = { apply, term, holders, commits: sentenceStart };
-    const claims = indices.length === 0 ? [] : this.claimsOn(early, world);
+    this.reportEarlyCommit({ apply, term, holders: confirmed.holders(node.id, term, apply.index) }, scene);
+  }
+
+  /** Too few followers confirmed the index. Either some claimed more than they were sent, or the leader miscounted. */
+  private reportEarlyCommit(early: EarlyCommit, scene: Scene): void {
+    const { node, world } = scene;
+    const { term, holders } = early;
+    const hasReplies = this.acknowledgements.confirmed.indices(node.id, term).length > 0;
+    const claims = hasReplies ? this.claimsOn(early, world) : [];
     const isClaimed =
       claims.length > 0 && mayBeMajority(world, [node.id, ...holders, ...claims.map(({ at }) => at.server)]);
     if (isClaimed) this.reportClaim(early, claims, scene);
     else this.reportTooFew(early, scene);
   }
 
-  private describeApply({ index }: EventOf<"apply">, node: ObservedNode, term: number): string {
-    return `, ${node.term === term ? "leader of" : "which led"} term ${term}, applies index ${index}`;
-  }
-
   /** Checks that the leader has saved an entry when its own copy is needed for the majority. */
   private checkOwnCopy(apply: EventOf<"apply">, { id, disk }: ObservedNode, { events }: World): void {
     const { index } = apply;
     if (disk === undefined || lastIndex(disk) >= index) return;
-    const what = `relies on its own copy for a majority when it applies index ${index}, but its saved log ends at index ${lastIndex(disk)}`;
     const started = events
       .slice(0, apply.n)
       .filter((each) => each.kind === "started" && each.server === id && each.index === index);
-    this.blame("saved-before-answered", apply, what, { index, ranAt: [started.at(-1)?.n ?? apply.n] });
+    this.blame(
+      "saved-before-answered",
+      apply,
+      { kind: "own-copy-unsaved", index, savedEnd: lastIndex(disk) },
+      { index, ranAt: [started.at(-1)?.n ?? apply.n] },
+    );
   }
 
-  /**
-   * Checks that a leader counts replicas only for an entry from its own term. The immediately preceding term is also
-   * safe, because no other leader came in between.
-   */
+  /** Checks that the newest entry that a majority has confirmed, at index `counted`, may be committed by counting. */
   private checkTerm(apply: EventOf<"apply">, node: ObservedNode, counted: number, term: number): void {
     const { savedLog: disk, reportedLog } = node;
     // If the entry isn't on disk yet, its term is unknown and may be the leader's, so report nothing.
     const newest = disk === undefined ? reportedLog.reportedTermAt(counted) : termOfEntry(disk, counted);
-    if (newest === undefined || newest >= term - 1) return;
+    if (newest === undefined || !isTooOld(newest, term)) return;
     this.blame(
       "own-term-commits",
       apply,
-      `${this.describeApply(apply, node, term)}, but the newest entry that a majority has confirmed is from term ${newest}`,
+      { kind: "older-term-counted", ...leaderApply(apply, term, node), newestTerm: newest },
       { index: apply.index, term },
     );
   }
@@ -122,85 +123,57 @@ export class LeaderCommits extends Detector {
     return followers.flatMap((id) => covering.findLast(({ at }) => at.server === id) ?? []);
   }
 
-  private reportClaim({ apply, term, commits }: EarlyCommit, claims: readonly Claim[], { world, turn }: Scene): void {
+  private reportClaim({ apply, term }: EarlyCommit, claims: readonly Claim[], { world, turn, node }: Scene): void {
     // Report only if the leader acted on the claim. Otherwise the number in the reply may mean something else.
     if (!claims.every((claim) => claim.heard === turn.trigger.n || isBelieved(world, claim))) return;
     const { server, index } = apply;
     const [{ at, upTo, sent }] = claims;
-    const what = `${commits} after ${this.name(at.server)} confirmed index ${upTo}, in reply to a request that ended at index ${sent}`;
+    const claim = { from: at.server, claimed: upTo, sentEnd: sent };
     const more = { index, term, peer: at.server, ...requiredProof(world, server, index), ranAt: [at.n, apply.n] };
-    this.blame("match-index-is-acknowledged", apply, what, more);
+    this.blame(
+      "match-index-is-acknowledged",
+      apply,
+      { kind: "claim-believed", ...leaderApply(apply, term, node), ...claim },
+      more,
+    );
   }
 
   /** Reports which followers confirmed the index. The trace doesn't show what else the leader counted. */
-  private reportTooFew({ apply, term, holders, commits }: EarlyCommit, scene: Scene): void {
-    const { world } = scene;
+  private reportTooFew({ apply, term, holders }: EarlyCommit, scene: Scene): void {
+    const { world, node } = scene;
     const { server, index, n } = apply;
-    const names = listed(holders.map((id) => this.name(id)));
-    const confirmers =
-      holders.length === 0
-        ? "no follower has"
-        : `only ${holders.length} of its ${world.servers - 1} followers (${names}) ${holders.length === 1 ? "has" : "have"}`;
-    const earlier = [...scene.node.led].flatMap((led) =>
-      led < term ? this.acknowledgements.confirmed.holders(server, led, index) : [],
-    );
-    const isFromEarlierTerm = mayBeMajority(world, [server, ...holders, ...earlier]);
-    const { text: more, subcase }: Observation = isFromEarlierTerm
-      ? { text: ". Others confirmed it in an earlier term", subcase: "earlier-term" }
-      : this.describeLastReply(apply, term, scene);
-    const what = `${commits}, but ${confirmers} confirmed that index in ${scene.node.term === term ? "this" : "that"} term${more}`;
-    const ranAt = isFromEarlierTerm ? [n, this.electedAt.get(server) ?? n] : [n];
-    const proof = isFromEarlierTerm ? {} : requiredProof(world, server, index);
-    this.blame("majority-commits", apply, what, { index, term, ranAt, subcase, ...proof });
+    const earlierTerms = [...node.led].filter((led) => led < term);
+    const earlierHolders = earlierTerms.flatMap((led) => this.acknowledgements.confirmed.holders(server, led, index));
+    const blame = (miscount: Miscount | undefined, more: Partial<RaftFinding>): void => {
+      const count = { holders, followers: world.servers - 1, miscount };
+      const mistake = { kind: "too-few-copies", ...leaderApply(apply, term, node), ...count } as const;
+      this.blame("majority-commits", apply, mistake, { index, term, ...more });
+    };
+    if (mayBeMajority(world, [server, ...holders, ...earlierHolders]))
+      return blame({ kind: "earlier-term" }, { ranAt: [n, this.electedAt.get(server) ?? n], subcase: "earlier-term" });
+    const reply = findUnfitReply(index, term, scene);
+    blame(reply, { ranAt: [n], subcase: reply && "unfit-reply", ...requiredProof(world, server, index) });
   }
-
-  /** Describes the reply that started the turn, if it doesn't confirm the index. */
-  private describeLastReply(
-    { index }: EventOf<"apply">,
-    term: number,
-    { turn: { trigger }, call }: Scene,
-  ): Observation {
-    const sent = endOf(call?.request);
-    if (trigger.kind !== "return" || sent === undefined) return { text: "" };
-    const reply = `. The reply it just received from ${this.name(trigger.from)}`;
-    if (call!.request!.term !== term)
-      return { text: `${reply} is for a request from term ${call!.request!.term}`, subcase: "unfit-reply" };
-    if (call!.reply?.isSuccess === false) return { text: `${reply} is a rejection`, subcase: "unfit-reply" };
-    return sent < index
-      ? { text: `${reply} is for entries up to index ${sent}`, subcase: "unfit-reply" }
-      : { text: "" };
-  }
-}
-
-function mayBeMajority({ voters }: World, servers: readonly NodeId[]): boolean {
-  return !voters.ever.areTooFew([...new Set(servers)]);
 }
 
 /**
- * Returns the extra proof needed to blame a leader for committing too early. If a majority may have stored the entry,
- * the leader may have learned that from a message that we can't read, so the same event must also violate
- * "committed-by-a-majority".
+ * Whether a leader must not commit an entry by counting its replicas. An entry from the immediately preceding term is
+ * safe, because no other leader came in between.
  */
-function requiredProof(world: World, leader: NodeId, index: number): Pick<RaftFinding, "provenBy"> {
-  const disk = world.server(leader).savedLog;
-  const term = disk && termOfEntry(disk, index);
-  const isStored = mayBeMajority(
-    world,
-    world.ids.filter((id) => id === leader || mayStore(world, id, index, term)),
-  );
-  return isStored ? { provenBy: "committed-by-a-majority" } : {};
+function isTooOld(entryTerm: number, leaderTerm: number): boolean {
+  return entryTerm < leaderTerm - 1;
 }
 
-/** Whether a server may have stored the entry. `term` is the term of the leader's entry, if it is known. */
-function mayStore(world: World, id: NodeId, index: number, term: number | undefined): boolean {
-  const disk = world.server(id).savedLog;
-  if (disk !== undefined) {
-    const own = termOfEntry(disk, index);
-    return lastIndex(disk) >= index && (own === undefined || term === undefined || own === term);
-  }
-  return [...world.calls.values()].some(({ send, delivery, request }) => {
-    if (send.to !== id || send.server >= world.servers || delivery === undefined) return false;
-    if (request?.kind === "append") return endOfAppend(request) >= index;
-    return mayCarryMore(request);
-  });
+function leaderApply({ index }: EventOf<"apply">, term: number, node: ObservedNode): LeaderApply {
+  return { index, term, isInTerm: node.term === term };
+}
+
+/** Returns the reply that started the turn, if it doesn't confirm the index in this term. */
+function findUnfitReply(index: number, term: number, { turn: { trigger }, call }: Scene): Miscount | undefined {
+  const sentEnd = endOf(call?.request);
+  if (trigger.kind !== "return" || call?.request === undefined || sentEnd === undefined) return undefined;
+  const { from } = trigger;
+  if (call.request.term !== term) return { kind: "reply-of-other-term", from, term: call.request.term };
+  if (call.reply?.isSuccess === false) return { kind: "rejection", from };
+  return sentEnd < index ? { kind: "shorter-request", from, sentEnd } : undefined;
 }

@@ -1,9 +1,10 @@
 /** Checks that a RequestVote carries the index and term of the candidate's last entry (Raft §5.4.1). */
-import { isBehind, describePosition, type LogEnd } from "../../message";
-import { lastIndex, logEnd, type SavedState } from "../../saved-state";
+import { isBehind, type LogEnd } from "../../message";
 import { knownLogEnd, type ObservedNode } from "../../observed-node";
+import { lastIndex, logEnd, type SavedState } from "../../saved-state";
 import type { Scene, World } from "../../world";
 import { Detector } from "../detector";
+import type { ElectionMistake } from "../mistakes";
 import { candidacyIn, type VoteCall } from "./vote-calls";
 
 export class CandidateLog extends Detector {
@@ -28,27 +29,23 @@ export class CandidateLog extends Detector {
    * saved log or, without one, from the entries that it has sent or confirmed (`reportedLog`). That is only a lower
    * bound, so a longer log is a mistake only if the candidate can't have its last entry.
    */
-  private check({ send, request: { term } }: VoteCall, reportedEnd: LogEnd, { node, before, world }: Scene): void {
-    const knownEnd = knownLogEnd(node);
-    const asks = `asks for votes in term ${term} with a log that ends at index ${describePosition(reportedEnd)}`;
-    const blame = (what: string, ranAt?: number[]): void =>
-      this.blame("request-vote-tells-the-own-log", send, what, { term, ranAt });
-    if (reportedEnd.term >= term && reportedEnd.index > 0)
-      return blame(`${asks}, but its last entry must be from an earlier term`);
-    if (knownEnd === undefined || isSame(reportedEnd, knownEnd)) return;
-    const isSaved = knownEnd.how === "saved";
+  private check({ send, request: { term } }: VoteCall, reported: LogEnd, { node, before, world }: Scene): void {
+    const known = knownLogEnd(node);
+    const blame = (mistake: ElectionMistake, ranAt?: number[]): void =>
+      this.blame("request-vote-tells-the-own-log", send, mistake, { term, ranAt });
+    if (reported.term >= term && reported.index > 0) return blame({ kind: "log-of-own-term", term, reported });
+    if (known === undefined || isSame(reported, known)) return;
+    const { isSaved } = known;
     // If the log was saved again in this turn, it may have changed after the request was built.
-    if (isSaved && !endsAtPosition(before.disk, knownEnd)) return;
-    const what = `${asks}, but it has ${knownEnd.how} entries up to index ${describePosition(knownEnd)}`;
-    if (isSaved && isLostInRestart(node, reportedEnd)) {
+    if (isSaved && !endsAtPosition(before.disk, known)) return;
+    const ends = { term, reported, known };
+    if (isSaved && isLostInRestart(node, reported)) {
       const ranAt = [node.bootAt, send.n];
-      this.findings.add("restored-as-saved", send, [node.id], `After its restart, ${node.name} ${what}`, {
-        term,
-        ranAt,
-      });
-    } else if (isBehind(reportedEnd, knownEnd))
-      blame(what, [send.n, (isSaved ? node.save?.n : node.reportedLog.lastGrowthAt) ?? send.n]);
-    else if (isInvented(node, reportedEnd, world)) blame(`${what}, and no server has sent it that entry`);
+      this.blame("restored-as-saved", send, { kind: "log-lost-in-restart", ...ends }, { term, ranAt });
+    } else if (isBehind(reported, known)) {
+      const grewAt = isSaved ? node.save?.n : node.reportedLog.lastGrowthAt;
+      blame({ kind: "log-misreported", ...ends }, [send.n, grewAt ?? send.n]);
+    } else if (isInvented(node, reported, world)) blame({ kind: "log-invented", ...ends });
     // The candidate has contradicted its earlier messages, so they no longer show its log.
     if (!isSaved) node.reportedLog.forget();
   }

@@ -2,10 +2,12 @@
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { VoteRequest } from "../../message";
 import type { ObservedNode } from "../../observed-node";
+import type { RaftFinding, RuleName } from "../../rule";
+import type { SavedState } from "../../saved-state";
 import type { Scene } from "../../world";
 import { Detector, type Answered } from "../detector";
+import type { FirstVote } from "../mistakes";
 import { candidacyIn } from "./vote-calls";
-import type { SavedState } from "../../saved-state";
 
 interface Vote {
   candidate: NodeId;
@@ -39,12 +41,15 @@ export class OneVote extends Detector {
     if (next.term !== term || next.votedFor === votedFor || typeof votedFor !== "number") return;
     if (next.votedFor === null || turn.trigger.kind === "boot") this.cleared.add(`${node.id} ${term}`);
     if (next.votedFor !== null) return;
-    const vote = `the vote for ${this.name(votedFor)} in term ${term}`;
     if (!node.hasSaved && node.incarnation > 1) {
-      const what = `After its restart, ${node.name} saves its state without ${vote}, which it had saved before the crash`;
-      this.findings.add("vote-survives-a-crash", save, [node.id], what, { term, ranAt: [node.bootAt, save.n] });
+      this.blame(
+        "vote-survives-a-crash",
+        save,
+        { kind: "vote-lost-in-restart", term, votedFor },
+        { term, ranAt: [node.bootAt, save.n] },
+      );
     } else {
-      this.blame("vote-kept-in-its-term", save, `had saved ${vote}, but now saves that term without a vote`, { term });
+      this.blame("vote-kept-in-its-term", save, { kind: "vote-dropped", term, votedFor }, { term });
     }
   }
 
@@ -80,52 +85,39 @@ export class OneVote extends Detector {
   private reportSecondVote(
     answer: EventOf<"answer">,
     { term, candidate }: VoteRequest,
-    first: Vote,
+    vote: Vote,
     node: ObservedNode,
   ): void {
-    const { id, booted } = node;
-    const details = { term, earlier: first.n, ranAt: [answer.n, first.n], peer: candidate };
-    const unsavedDetails = { ...details, ranAt: [first.n], isMissed: true as const, subcase: "unsaved-vote" as const };
-    const unrestoredDetails = { ...details, ranAt: [node.bootAt, answer.n] };
-    const isSelf = first.candidate === id;
-    const voted = `${isSelf ? "ran for election" : `voted for ${this.name(first.candidate)}`} in term ${term}`;
-    const again = `votes for ${this.name(candidate)} in the same term`;
-    const againAfterRestart = `${again} after its restart`;
-    if (first.incarnation === node.incarnation) {
-      this.blame("one-vote-a-term", answer, `${voted}, but now ${again}`, details);
-    } else if (booted === undefined) {
-      // The disk can't be read. The trace shows only whether the server saved at all.
-      if (first.isSaved)
-        this.blame(
-          "vote-survives-a-crash",
-          answer,
-          `${voted} before its crash, but ${againAfterRestart}`,
-          unrestoredDetails,
-        );
-      else
-        this.blame(
-          "saved-before-answered",
-          answer,
-          `${voted} and saved nothing before its crash, but ${againAfterRestart}`,
-          unsavedDetails,
-        );
-    } else if (booted.term === term && booted.votedFor === first.candidate) {
+    const firstVote = this.fateOf(vote, term, node);
+    const first = vote.candidate === node.id ? undefined : vote.candidate;
+    if (firstVote === "unsaved" && first === undefined) return;
+    const blame = (rule: RuleName, more: Partial<RaftFinding>): void =>
+      this.blame(
+        rule,
+        answer,
+        { kind: "second-vote", term, first, second: candidate, firstVote },
+        { term, earlier: vote.n, peer: candidate, ...more },
+      );
+    switch (firstVote) {
+      case "same-boot":
+        return blame("one-vote-a-term", { ranAt: [answer.n, vote.n] });
+      case "cleared":
+        return blame("vote-kept-in-its-term", { ranAt: [answer.n, vote.n] });
       // The server either didn't restore the vote or ignores it. The trace doesn't show which.
-      this.blame(
-        "vote-survives-a-crash",
-        answer,
-        `${voted} and saved that vote, but ${againAfterRestart}`,
-        unrestoredDetails,
-      );
-    } else if (this.cleared.has(`${id} ${term}`)) {
-      this.blame("vote-kept-in-its-term", answer, `${voted}, but ${again} after a restart`, details);
-    } else if (!isSelf) {
-      this.blame(
-        "saved-before-answered",
-        answer,
-        `${voted} without saving the vote, and ${againAfterRestart}`,
-        unsavedDetails,
-      );
+      case "saved":
+      case "unreadable":
+        return blame("vote-survives-a-crash", { ranAt: [node.bootAt, answer.n] });
+      case "unsaved":
+      case "nothing-saved":
+        return blame("saved-before-answered", { ranAt: [vote.n], isMissed: true, subcase: "unsaved-vote" });
     }
+  }
+
+  private fateOf(vote: Vote, term: number, { id, booted, incarnation }: ObservedNode): FirstVote {
+    if (vote.incarnation === incarnation) return "same-boot";
+    // The disk can't be read. The trace shows only whether the server saved at all.
+    if (booted === undefined) return vote.isSaved ? "unreadable" : "nothing-saved";
+    if (booted.term === term && booted.votedFor === vote.candidate) return "saved";
+    return this.cleared.has(`${id} ${term}`) ? "cleared" : "unsaved";
   }
 }

@@ -1,5 +1,5 @@
 /** Finds RequestVote handlers that never return, or that return nothing. */
-import { methodName, type NodeId } from "../../../../engine/trace/event";
+import type { NodeId } from "../../../../engine/trace/event";
 import type { ObservedCall } from "../../observed-node";
 import type { World } from "../../world";
 import { Detector } from "../detector";
@@ -22,18 +22,16 @@ export class SilentHandlers extends Detector {
   private check(calls: readonly ObservedCall[], sent: ReadonlySet<string>, endUs: number): void {
     const [{ delivery, send }] = calls;
     const { at } = delivery!;
-    const handler = `'s ${methodName(send.method)}`;
+    const { method } = send;
     if (calls.length < REPEATS_MIN || endUs - at.atUs < WAIT_MAX_US) return;
     // If the handler sent the candidate a message, that message may be the reply, so an empty return value is no
     // mistake.
     if (calls.some((call) => sent.has(sendKey(call.send.to, call.send.server, call.delivery!.at.atUs)))) return;
     const answers = calls.flatMap(({ answer }) => answer ?? []);
     if (answers.length === 0) {
-      const what = `${handler} is called ${calls.length} times from this point on, and never returns`;
-      this.blame("requests-are-answered", at, what);
+      this.blame("requests-are-answered", at, { kind: "handler-never-returns", method, calls: calls.length });
     } else if (answers.every(({ reply }) => reply === "null")) {
-      const what = `${handler} returns nothing, so a candidate can't learn whether it got the vote`;
-      this.blame("requests-are-answered", at, what);
+      this.blame("requests-are-answered", at, { kind: "handler-returns-nothing", method });
     }
   }
 }

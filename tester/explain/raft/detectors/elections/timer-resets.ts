@@ -34,12 +34,12 @@ export class TimerResets extends Detector {
     // The rule ensures that elections start, which isn't the duty of a server that may not be a voter.
     if (world.voters.ever.votersAmong([node.id]).length === 0) return;
     const { term, kind } = received;
-    const from = this.name(call!.send.server);
+    const from = call!.send.server;
     if (kind !== "vote" && term < before.term) {
       this.blame(
         "timer-reset-by-the-right-things",
         trigger,
-        `, in term ${before.term}, clears a timer and sets a new one when it receives a message from ${from} with term ${term}`,
+        { kind: "timer-reset-by-old-term", term: before.term, from, otherTerm: term },
         { term: before.term },
       );
     }
@@ -49,7 +49,7 @@ export class TimerResets extends Detector {
       this.blame(
         "timer-reset-by-the-right-things",
         trigger,
-        `refuses to vote for ${from} in term ${term}, but clears a timer and sets a new one`,
+        { kind: "timer-reset-by-refused-vote", term, from },
         { term },
       );
     }

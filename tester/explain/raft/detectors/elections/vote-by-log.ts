@@ -1,11 +1,11 @@
 /** Checks that a server votes only for a candidate whose log is at least as up to date as its own (Raft §5.4.1). */
-import { isBehind, describePosition } from "../../message";
-import { logEnd } from "../../saved-state";
+import { isBehind } from "../../message";
 import { isAnsweredAlone, knownLogEnd } from "../../observed-node";
+import type { RaftFindings } from "../../rule";
+import { logEnd } from "../../saved-state";
 import type { Scene } from "../../world";
 import { Detector, type Answered } from "../detector";
 import type { OneVote } from "./one-vote";
-import type { RaftFindings } from "../../rule";
 
 export class VoteByLog extends Detector {
   constructor(
@@ -29,11 +29,11 @@ export class VoteByLog extends Detector {
     const isAlone = turn.waited.filter(({ kind }) => kind === "deliver").length <= 1;
     if (candidateEnd === undefined || voterEnd === undefined || !isAlone || !isBehind(candidateEnd, voterEnd)) return;
     // The candidate must also have been behind the log that was saved when its request arrived.
-    if (voterEnd.how === "saved" && (before.disk === undefined || !isBehind(candidateEnd, logEnd(before.disk)))) return;
+    if (voterEnd.isSaved && (before.disk === undefined || !isBehind(candidateEnd, logEnd(before.disk)))) return;
     this.blame(
       "vote-for-up-to-date-logs",
       answer,
-      `has ${voterEnd.how} index ${describePosition(voterEnd)}, but votes in term ${term} for ${this.name(candidate)}, whose request says its log ends at index ${describePosition(candidateEnd)}`,
+      { kind: "vote-for-older-log", term, candidate, reported: candidateEnd, known: voterEnd },
       { peer: candidate, term },
     );
   }

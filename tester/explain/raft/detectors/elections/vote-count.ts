@@ -1,12 +1,12 @@
 /** Checks that a candidate becomes leader when a majority has voted for it in this term, and not before (Raft §5.2). */
-import { listed } from "../../../../base/text/shown";
 import { getOrInsert } from "../../../../base/get-or-insert";
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { ObservedNode, ObservedCall } from "../../observed-node";
+import type { SavedState } from "../../saved-state";
 import type { Scene, World } from "../../world";
 import { Detector } from "../detector";
+import type { ElectionMistake } from "../mistakes";
 import { isVoteCall } from "./vote-calls";
-import type { SavedState } from "../../saved-state";
 
 /** A candidate that has votes from a majority, but isn't leader yet. */
 interface Elected {
@@ -108,11 +108,11 @@ export class VoteCount extends Detector {
     if (!isOver && atUs - last.at.atUs < BECOME_LEADER_US) return;
     this.elected.delete(node.id);
     if (isOver || leadsLater(world, last)) return;
-    const others = last.voters.filter((id) => id !== node.id).map((id) => this.name(id));
+    const others = last.voters.filter((id) => id !== node.id);
     this.blame(
       "majority-elects",
       last.at,
-      `has votes from ${listed([...others, "itself"])} in term ${last.term}, but never becomes its leader`,
+      { kind: "majority-ignored", term: last.term, voters: others },
       {
         term: last.term,
         isStandstill: true,
@@ -131,7 +131,7 @@ export class VoteCount extends Detector {
     this.blame(
       "saved-before-answered",
       state,
-      `needs its own vote to lead term ${state.term}, but hasn't saved that vote`,
+      { kind: "own-vote-unsaved", term: state.term },
       {
         term: state.term,
         subcase: "unsaved-vote",
@@ -143,12 +143,12 @@ export class VoteCount extends Detector {
   private reportTooFewVotes(state: EventOf<"state">, votes: number, { node, world, turn, call }: Scene): void {
     const { term } = state;
     const isStale = turn.trigger.kind === "return" && call?.request?.kind === "vote" && call.request.term !== term;
-    const after = isStale ? `, right after a reply to its request from term ${call.request!.term}` : "";
-    const how =
+    const staleTerm = isStale ? call.request!.term : undefined;
+    const mistake: ElectionMistake =
       turn.trigger.kind === "boot" && node.incarnation > 1
-        ? "right after its restart, without a new election"
-        : `after receiving ${votes} of ${world.servers} votes in that term, including its own${after}`;
-    this.blame("majority-elects", state, `becomes leader of term ${term} ${how}`, {
+        ? { kind: "leads-after-restart", term }
+        : { kind: "too-few-votes", term, votes, servers: world.servers, staleTerm };
+    this.blame("majority-elects", state, mistake, {
       term,
       ranAt: [state.n, this.electionStartedAt.get(node.id) ?? state.n],
     });

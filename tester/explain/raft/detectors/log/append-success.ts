@@ -1,13 +1,13 @@
 /**
  * Checks that a follower reports success only if it has saved the previous entry and the new ones, unaltered (§5.3).
  */
-import { brief } from "../../../../engine/trace/brief";
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
-import { previousOf, describePrevious, type ObservedEntry, type AppendRequest } from "../../message";
-import { savedEntry, lastIndex, termOfEntry, type SavedState } from "../../saved-state";
+import { previousOf, type ObservedEntry, type AppendRequest } from "../../message";
 import { isAnsweredAlone, isSettled } from "../../observed-node";
+import { savedEntry, lastIndex, termOfEntry, type SavedState } from "../../saved-state";
 import type { Scene } from "../../world";
 import { firstEffectOf, Detector, type Answered } from "../detector";
+import type { LogMistake } from "../mistakes";
 import { isInMemory } from "./entry-in-memory";
 
 /** A successful AppendEntries, with the follower's saved log before the request and at the time of the reply. */
@@ -46,7 +46,12 @@ export class AppendSuccess extends Detector {
   private reportLackingPrevious(success: Success, { node, world }: Scene): void {
     const { call, request, answer, logBefore } = success;
     const prev = request.prevLogIndex;
-    const text = `replies with success to ${this.name(answer.to)} for entries after index ${describePrevious(request)}, but ${describeSavedInstead(logBefore, prev)}`;
+    const mistake: LogMistake = {
+      kind: "previous-entry-not-saved",
+      from: answer.to,
+      previous: previousOf(request),
+      saved: logBefore,
+    };
     // If the server has applied that index or is busy with another request, it may have the entry in memory but not on
     // disk.
     const wasInMemory = world.memory.before(call.delivery!.at).log?.has(previousOf(request));
@@ -55,7 +60,7 @@ export class AppendSuccess extends Detector {
     this.blame(
       mayBeUnsaved ? "saved-before-answered" : "previous-entry-checked",
       success.answer,
-      text,
+      mistake,
       findingDetails(success, prev),
     );
   }
@@ -78,8 +83,14 @@ export class AppendSuccess extends Detector {
     // If a leader sent two different entries for one index and term, the follower may correctly have kept the first.
     const earlier = savedEntry(logBefore, index);
     if (!call.delivery!.isSettled || (earlier?.term === own.term && earlier.command === own.command)) return;
-    const text = `receives ${brief(sent.command!)} for index ${index} from ${this.name(success.answer.to)}, but saves ${brief(own.command!)} there`;
-    this.blame("entries-stored-as-sent", success.answer, text, findingDetails(success, index));
+    const mistake: LogMistake = {
+      kind: "saves-other-command",
+      from: success.answer.to,
+      index,
+      sent: sent.command!,
+      own: own.command!,
+    };
+    this.blame("entries-stored-as-sent", success.answer, mistake, findingDetails(success, index));
   }
 
   /**
@@ -88,7 +99,12 @@ export class AppendSuccess extends Detector {
   private reportMissing(success: Success, index: number, sent: number, { node, world, turn }: Scene): void {
     const { answer, logBefore, logAfter } = success;
     const own = termOfEntry(logAfter, index);
-    const text = `replies with success to ${this.name(answer.to)} for index ${index} (term ${sent}), but ${describeSavedInstead(logAfter, index)}`;
+    const mistake: LogMistake = {
+      kind: "new-entry-not-saved",
+      from: answer.to,
+      entry: { index, term: sent },
+      saved: logAfter,
+    };
     const wasInMemory =
       world.memory.after(turn).log?.has({ index, term: sent }) ?? isInMemory(world, node, answer.n, index, sent);
     const isLogSaved =
@@ -97,21 +113,15 @@ export class AppendSuccess extends Detector {
     if (wasInMemory !== false) this.lagging.add(node.id);
     // If nothing shows whether the entry was in memory, assume that it was, unless this turn saved the log without it.
     if (wasInMemory ?? !isLogSaved)
-      return this.blame("saved-before-answered", success.answer, text, findingDetails(success, index));
+      return this.blame("saved-before-answered", success.answer, mistake, findingDetails(success, index));
     const isOldEntryRetained = own !== undefined && own === termOfEntry(logBefore, index) && wasInMemory === false;
     this.blame(
       isOldEntryRetained ? "conflicts-removed" : "entries-stored-as-sent",
       success.answer,
-      text,
+      mistake,
       findingDetails(success, index),
     );
   }
-}
-
-function describeSavedInstead(log: SavedState, index: number): string {
-  const term = termOfEntry(log, index);
-  if (term === undefined) return `its saved log ends at index ${lastIndex(log)}`;
-  return `its saved entry at that index has term ${term}`;
 }
 
 function lacksPrevious({ request: { prevLogIndex: prev, prevLogTerm }, logBefore, logAfter }: Success): boolean {

@@ -2,7 +2,6 @@
  * Checks that a follower applies the command that its leader sends for that index, since a leader has all committed
  * entries.
  */
-import { brief } from "../../../../engine/trace/brief";
 import { canonical } from "../../../../engine/trace/canonical";
 import type { EventOf } from "../../../../engine/trace/event";
 import type { Scene } from "../../world";
@@ -18,7 +17,7 @@ export class AppliedAsSent extends Detector {
     this.blame(
       "applied-as-sent",
       apply,
-      `receives ${brief(sent)} for index ${index} from ${this.name(send.server)}, but applies ${brief(command)} there`,
+      { kind: "applies-other-command", from: send.server, index, sent, own: command },
       { peer: send.server, term: request.term, index },
     );
   }

@@ -4,8 +4,8 @@
  */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import { endOf, type AppendRequest } from "../../message";
-import { savedEntry, lastIndex, type SavedState } from "../../saved-state";
 import type { ObservedCall } from "../../observed-node";
+import { savedEntry, lastIndex, type SavedState } from "../../saved-state";
 import type { Scene } from "../../world";
 import { Detector } from "../detector";
 
@@ -44,7 +44,7 @@ export class LateCuts extends Detector {
     this.blame(
       "matching-entries-kept",
       save,
-      `truncates its log from index ${lastIndex(logBefore)} to ${end}, although ${this.name(call.send.server)}'s entries up to index ${end} match its own`,
+      { kind: "matching-entries-cut", from: call.send.server, oldEnd: lastIndex(logBefore), newEnd: end, sentEnd: end },
       { peer: call.send.server, index: end + 1 },
     );
   }

@@ -1,14 +1,15 @@
 /**
  * Checks that a rejected AppendEntries changes nothing, and that a successful one removes only conflicts (Raft §5.3).
  */
-import { savedEntry, lastIndex, termOfEntry, type SavedState } from "../../saved-state";
 import { mayBeInMemory } from "../../memory";
+import type { AppendRequest } from "../../message";
 import { isSettledAround } from "../../observed-node";
+import type { RaftFindings } from "../../rule";
+import { savedEntry, lastIndex, termOfEntry, type SavedState } from "../../saved-state";
 import type { Scene } from "../../world";
 import { firstEffectOf, Detector, answerOf, type Answered } from "../detector";
+import type { LogMistake } from "../mistakes";
 import { findingDetails, type AppendSuccess } from "./append-success";
-import type { AppendRequest } from "../../message";
-import type { RaftFindings } from "../../rule";
 
 export class LogAfterAppend extends Detector {
   constructor(
@@ -39,7 +40,7 @@ export class LogAfterAppend extends Detector {
 
   /** Reports a rejection after which the log has a new entry with the term of one of the rejected entries. */
   private checkRefusal(append: Answered<AppendRequest>, logBefore: SavedState, logAfter: SavedState): void {
-    const { prevLogIndex: prev, entries, term } = append.request;
+    const { prevLogIndex: prev, entries } = append.request;
     const changed = logAfter.entries.findIndex((entry, i) => {
       const index = logAfter.base + 1 + i;
       return (
@@ -49,8 +50,14 @@ export class LogAfterAppend extends Detector {
       );
     });
     if (changed < 0) return;
-    const text = `rejects the entries that ${this.name(append.answer.to)} sends after index ${prev} in term ${term}, but saves a new entry at index ${logAfter.base + 1 + changed} (term ${logAfter.entries[changed].term})`;
-    this.blame("refusal-changes-nothing", append.answer, text, findingDetails(append, prev + 1));
+    const entry = { index: logAfter.base + 1 + changed, term: logAfter.entries[changed].term };
+    const mistake: LogMistake = {
+      kind: "rejected-entry-saved",
+      from: append.answer.to,
+      request: append.request,
+      entry,
+    };
+    this.blame("refusal-changes-nothing", append.answer, mistake, findingDetails(append, prev + 1));
   }
 
   /**
@@ -62,19 +69,19 @@ export class LogAfterAppend extends Detector {
     const sentEnd = prev + entries.length;
     const oldEnd = lastIndex(logBefore);
     const newEnd = lastIndex(logAfter);
-    const from = this.name(append.answer.to);
+    const from = append.answer.to;
     const conflict = entries.findIndex(({ term }, i) => (savedEntry(logBefore, prev + 1 + i)?.term ?? term) !== term);
     const hasConflict = conflict >= 0;
     const hadMore = oldEnd > sentEnd;
     if (hasConflict && hadMore && newEnd > sentEnd) {
-      const text = `overwrites index ${prev + 1 + conflict} with an entry from ${from}, but keeps the entries that followed the old one`;
-      this.blame("conflicts-removed", append.answer, text, findingDetails(append, sentEnd + 1));
+      const mistake: LogMistake = { kind: "entries-kept-after-conflict", from, index: prev + 1 + conflict };
+      this.blame("conflicts-removed", append.answer, mistake, findingDetails(append, sentEnd + 1));
     } else if (newEnd > Math.max(oldEnd, sentEnd)) {
-      const text = `had saved entries up to index ${oldEnd} and receives entries up to index ${sentEnd} from ${from}, but saves a log that ends at index ${newEnd}`;
-      this.blame("entries-stored-as-sent", append.answer, text, findingDetails(append, sentEnd + 1));
+      const mistake: LogMistake = { kind: "log-too-long", from, oldEnd, newEnd, sentEnd };
+      this.blame("entries-stored-as-sent", append.answer, mistake, findingDetails(append, sentEnd + 1));
     } else if (!hasConflict && hadMore && newEnd < oldEnd && sentEnd >= logBefore.base) {
-      const text = `truncates its log from index ${oldEnd} to ${newEnd}, although ${from}'s entries up to index ${sentEnd} match its own`;
-      this.blame("matching-entries-kept", append.answer, text, findingDetails(append, newEnd + 1));
+      const mistake: LogMistake = { kind: "matching-entries-cut", from, oldEnd, newEnd, sentEnd };
+      this.blame("matching-entries-kept", append.answer, mistake, findingDetails(append, newEnd + 1));
     }
   }
 }

@@ -3,6 +3,7 @@ import type { LogInMemory } from "../../memory";
 import { endOfAppend, type AppendRequest } from "../../message";
 import type { Scene } from "../../world";
 import { Detector } from "../detector";
+import type { LogMistake } from "../mistakes";
 import { findingDetails } from "./append-success";
 import { answeredAppendIn } from "./log-after-append";
 
@@ -21,15 +22,14 @@ export class RemovedEntries extends Detector {
     if (logBefore === undefined || logAfter === undefined) return;
     const { request, answer, isSuccess } = append;
     if (logAfter.lastIndex >= lastUndisputed(request, logBefore)) return;
-    const from = this.name(answer.to);
-    const truncates = `truncates its log from index ${logBefore.lastIndex} to ${logAfter.lastIndex}`;
+    const cut = { from: answer.to, oldEnd: logBefore.lastIndex, newEnd: logAfter.lastIndex };
     const details = findingDetails(append, logAfter.lastIndex + 1);
     if (isSuccess === false) {
-      const text = `rejects ${from}'s AppendEntries after index ${request.prevLogIndex}, but ${truncates}`;
-      this.blame("refusal-changes-nothing", answer, text, details);
+      const mistake: LogMistake = { kind: "cut-on-rejection", ...cut, prevLogIndex: request.prevLogIndex };
+      this.blame("refusal-changes-nothing", answer, mistake, details);
     } else {
-      const text = `${truncates}, although no entry from ${from} conflicts with index ${logAfter.lastIndex + 1}`;
-      this.blame("matching-entries-kept", answer, text, details);
+      const mistake: LogMistake = { kind: "cut-without-conflict", ...cut };
+      this.blame("matching-entries-kept", answer, mistake, details);
     }
   }
 }

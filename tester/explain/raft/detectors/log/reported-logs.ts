@@ -2,10 +2,11 @@
  * Checks the log rules (Raft §5.3) when no readable save shows a server's log. It uses the server's `reportedLog`
  * instead: the entries that the server has sent as leader or confirmed as follower.
  */
+import { previousOf, type AppendRequest } from "../../message";
 import { isOfTurn, type ObservedNode } from "../../observed-node";
 import type { Scene } from "../../world";
-import { previousOf, describePrevious, type AppendRequest } from "../../message";
 import { Detector, type Answered } from "../detector";
+import type { LogMistake } from "../mistakes";
 import { findingDetails } from "./append-success";
 
 export class ReportedLogs extends Detector {
@@ -31,12 +32,14 @@ export class ReportedLogs extends Detector {
     // An unknown term proves that the entry is missing only if the whole log is known.
     if (reportedLog.end === undefined || ownTerm === prevLogTerm || (ownTerm === undefined && !reportedLog.isWhole))
       return;
-    const knownEntries =
-      ownTerm === undefined
-        ? `entries only up to index ${reportedLog.end.index}`
-        : `an entry with term ${ownTerm} at that index`;
-    const text = `replies with success to ${this.name(answer.to)} for entries after index ${describePrevious(request)}, but has sent or confirmed ${knownEntries}`;
-    this.blame("previous-entry-checked", append.answer, text, findingDetails(append, prev));
+    const mistake: LogMistake = {
+      kind: "previous-entry-never-reported",
+      from: answer.to,
+      previous: previousOf(request),
+      ownTerm,
+      ownEnd: reportedLog.end.index,
+    };
+    this.blame("previous-entry-checked", append.answer, mistake, findingDetails(append, prev));
   }
 
   /**
@@ -48,8 +51,13 @@ export class ReportedLogs extends Detector {
     // `short` is an accepted AppendEntries that ended before the end of the log.
     const { short } = reportedLog;
     if (reportedLog.reportedTermAt(prev) !== prevLogTerm || short === undefined || short.end >= prev) return;
-    const text = `confirmed index ${prev}, then accepted a message that ends at index ${short.end}, and now rejects ${this.name(append.answer.to)}'s AppendEntries after index ${prev}`;
+    const mistake: LogMistake = {
+      kind: "confirmed-entry-dropped",
+      from: append.answer.to,
+      index: prev,
+      shortEnd: short.end,
+    };
     const ranAt = [short.n, append.answer.n];
-    this.blame("matching-entries-kept", append.answer, text, { ...findingDetails(append, prev), ranAt });
+    this.blame("matching-entries-kept", append.answer, mistake, { ...findingDetails(append, prev), ranAt });
   }
 }

@@ -2,9 +2,8 @@
  * Checks that a saved command never changes, and that one call to `start` adds its command to a log only once (Raft
  * §5.3).
  */
-import { brief } from "../../../../engine/trace/brief";
-import { parseJson } from "../../../../engine/trace/json-text";
 import type { EventOf, JsonText } from "../../../../engine/trace/event";
+import { parseJson } from "../../../../engine/trace/json-text";
 import { isObject } from "../../parsing/json";
 import { savedEntry, type SavedState } from "../../saved-state";
 import type { Scene, World } from "../../world";
@@ -29,7 +28,7 @@ export class SavedCommands extends Detector {
       return this.blame(
         "command-stays-as-taken",
         save,
-        `, leader of term ${logAfter.term}, saves ${brief(command)} at index ${index}, where it had saved ${brief(oldEntry.command!)}`,
+        { kind: "saved-command-changed", term: logAfter.term, index, before: oldEntry.command!, after: command },
         { term, index },
       );
     }
@@ -46,7 +45,7 @@ export class SavedCommands extends Detector {
       return this.blame(
         "one-entry-a-command",
         save,
-        `saves ${brief(command)} at index ${first}, and again at index ${index}`,
+        { kind: "command-saved-twice", command, first, index },
         { term, index },
       );
     }

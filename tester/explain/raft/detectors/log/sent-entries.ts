@@ -1,11 +1,17 @@
 /** Checks that a leader sends entries from its own log, which it never truncates during its term (Raft §5.3). */
-import { brief } from "../../../../engine/trace/brief";
 import { canonical } from "../../../../engine/trace/canonical";
-import type { EventOf, JsonText } from "../../../../engine/trace/event";
+import type { EventOf, JsonText, NodeId } from "../../../../engine/trace/event";
 import type { ObservedEntry } from "../../message";
 import { savedEntry } from "../../saved-state";
 import type { Scene, World } from "../../world";
 import { Detector } from "../detector";
+import type { LogMistake } from "../mistakes";
+
+/** The receiver of an entry, and the index at which it was sent. */
+interface Place {
+  to: NodeId;
+  index: number;
+}
 
 export class SentEntries extends Detector {
   /** The applied commands, by `server index`. */
@@ -27,43 +33,40 @@ export class SentEntries extends Detector {
     for (const [i, sent] of [{ term: prevLogTerm }, ...entries].entries()) {
       const index = prev + i;
       const own = saved && savedEntry(saved, index);
-      const mismatch =
-        describeDifference(sent, own, this.applied.get(`${id} ${index}`)) ??
-        this.describeOtherIndex(`${id} ${term}`, sent, index, world);
-      if (mismatch === undefined) continue;
-      return this.blame(
-        "append-tells-the-own-log",
-        send,
-        `tells ${this.name(send.to)} that index ${index} has ${mismatch}`,
-        { term, index },
-      );
+      const place = { to: send.to, index };
+      const mistake =
+        findDifference(place, sent, own, this.applied.get(`${id} ${index}`)) ??
+        this.findOtherIndex(place, `${id} ${term}`, sent, world);
+      if (mistake !== undefined) return this.blame("append-tells-the-own-log", send, mistake, { term, index });
     }
   }
 
-  /** Describes the problem if a leader sends one command at two indices, although `start` received it only once. */
-  private describeOtherIndex(
+  /** Finds a command that a leader sends at two indices, although `start` received it only once. */
+  private findOtherIndex(
+    place: Place,
     leaderAndTerm: string,
     { command }: ObservedEntry,
-    index: number,
     world: World,
-  ): string | undefined {
+  ): LogMistake | undefined {
     if (command === undefined || world.timesStarted(command) !== 1) return undefined;
-    const first = this.sentAt.get(`${leaderAndTerm} ${command}`) ?? index;
+    const first = this.sentAt.get(`${leaderAndTerm} ${command}`) ?? place.index;
     this.sentAt.set(`${leaderAndTerm} ${command}`, first);
-    return first === index ? undefined : `${brief(command)}, but it has sent that command for index ${first}`;
+    return first === place.index ? undefined : { kind: "command-sent-twice", ...place, command, first };
   }
 }
 
-/** Describes how a sent entry differs from the entry that its sender saved, or from the command that it applied. */
-function describeDifference(
+/** Finds how a sent entry differs from the entry that its sender saved, or from the command that it applied. */
+function findDifference(
+  place: Place,
   sent: ObservedEntry,
   saved: ObservedEntry | undefined,
   applied: JsonText | undefined,
-): string | undefined {
-  if (saved !== undefined && saved.term !== sent.term)
-    return `term ${sent.term}, but its saved entry at that index has term ${saved.term}`;
-  const [how, own] = saved === undefined ? ["applied", applied] : ["saved", saved.command];
+): LogMistake | undefined {
+  const isSaved = saved !== undefined;
+  if (isSaved && saved.term !== sent.term)
+    return { kind: "sends-other-term", ...place, sentTerm: sent.term, savedTerm: saved.term };
+  const own = isSaved ? saved.command : applied;
   if (own === undefined || sent.command === undefined || own === sent.command) return undefined;
   if (canonical(own) === canonical(sent.command)) return undefined;
-  return `${brief(sent.command)}, but it has ${how} ${brief(own)} there`;
+  return { kind: "sends-other-command", ...place, sent: sent.command, own, isSaved };
 }

@@ -2,11 +2,11 @@
  * Checks that `start` accepts a command only on a leader, and that the entry gets the returned index and term (Raft
  * §5.3).
  */
-import { brief } from "../../../../engine/trace/brief";
 import type { EventOf, JsonText, NodeId } from "../../../../engine/trace/event";
 import { lastIndex, type SavedState } from "../../saved-state";
 import type { Scene } from "../../world";
 import { Detector, firstEffectOf } from "../detector";
+import type { LogMistake } from "../mistakes";
 
 export class StartPromises extends Detector {
   /** The result of `start` on a leader, for each command that was passed to `start` only once. */
@@ -26,7 +26,12 @@ export class StartPromises extends Detector {
       this.blame(
         "start-keeps-its-word",
         save,
-        `accepted ${brief(command)} at index ${index} in term ${term}, but saves it at index ${log.base + 1 + at} with term ${log.entries[at].term}`,
+        {
+          kind: "started-entry-moved",
+          command,
+          promised: { index, term },
+          saved: { index: log.base + 1 + at, term: log.entries[at].term },
+        },
         { index, ranAt: [n] },
       );
     }
@@ -38,8 +43,8 @@ export class StartPromises extends Detector {
     const started = this.returned.get(command);
     if (started?.server !== node.id || started.n < node.bootAt || !node.isLeader || started.term !== node.term) return;
     if (started.index === index || index !== node.applied + 1) return;
-    const what = `start returned index ${started.index} for ${brief(command)}, but ${node.name} applies that command at index ${index}`;
-    this.findings.add("start-keeps-its-word", started, [node.id], what, { index, ranAt: [started.n, apply.n] });
+    const mistake: LogMistake = { kind: "applied-at-other-index", command, promised: started.index, index };
+    this.blame("start-keeps-its-word", started, mistake, { index, ranAt: [started.n, apply.n] });
   }
 
   override end(scene: Scene): void {
@@ -61,11 +66,6 @@ export class StartPromises extends Detector {
     if (turn.isCut || before.disk === undefined || node.disk === undefined) return;
     const index = lastIndex(node.disk);
     if (index !== lastIndex(before.disk) + 1 || node.disk.entries.at(-1)?.command !== start.command) return;
-    this.blame(
-      "start-keeps-its-word",
-      start,
-      `returns isLeader: false from start, but saves the command at index ${index} anyway`,
-      { index },
-    );
+    this.blame("start-keeps-its-word", start, { kind: "refused-command-saved", index }, { index });
   }
 }

@@ -7,6 +7,7 @@ import type { FieldsInMemory } from "../../memory";
 import { lastIndex, logEnd, type SavedState } from "../../saved-state";
 import type { Scene } from "../../world";
 import { Detector } from "../detector";
+import type { PersistenceMistake } from "../mistakes";
 
 export class IncompleteSaves extends Detector {
   protected override onSave(
@@ -22,13 +23,13 @@ export class IncompleteSaves extends Detector {
     const { term, votedFor } = savedBefore;
     const index = lastIndex(savedBefore);
     if (lastIndex(savedAfter) < index && holdsThroughout(({ log }) => log?.has(logEnd(savedBefore)))) {
-      const text = `still has index ${index} in memory, but saves a log that ends at index ${lastIndex(savedAfter)}`;
-      this.blame("saved-before-answered", save, text, { index, subcase: "incomplete-save" });
+      const mistake: PersistenceMistake = { kind: "save-lacks-entry", index, savedEnd: lastIndex(savedAfter) };
+      this.blame("saved-before-answered", save, mistake, { index, subcase: "incomplete-save" });
     }
     const isVoteGone = savedAfter.term === term && savedAfter.votedFor === null && typeof votedFor === "number";
     if (isVoteGone && holdsThroughout((fields) => fields.votedFor === votedFor)) {
-      const text = `still has its vote for ${this.name(votedFor)} in term ${term} in memory, but saves its state without it`;
-      this.blame("saved-before-answered", save, text, { term, subcase: "incomplete-save" });
+      const mistake: PersistenceMistake = { kind: "save-lacks-vote", term, votedFor };
+      this.blame("saved-before-answered", save, mistake, { term, subcase: "incomplete-save" });
     }
   }
 }

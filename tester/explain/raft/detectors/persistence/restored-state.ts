@@ -14,7 +14,7 @@ export class RestoredState extends Detector {
     this.blame(
       "restored-as-saved",
       turn.trigger,
-      `had saved term ${term}, but starts in term ${node.term} after its restart`,
+      { kind: "term-not-restored", savedTerm: term, term: node.term },
       { term },
     );
   }
@@ -32,7 +32,7 @@ export class RestoredState extends Detector {
       return this.blame(
         "restored-as-saved",
         save,
-        `had saved its log up to index ${lastIndex(savedAtBoot)}, but saves it only up to index ${lastIndex(savedNow)} after its restart`,
+        { kind: "log-not-restored", index: lastIndex(savedAtBoot), savedEnd: lastIndex(savedNow) },
         { index: lastIndex(savedAtBoot), ranAt },
       );
     }
@@ -42,7 +42,12 @@ export class RestoredState extends Detector {
       this.blame(
         "restored-as-saved",
         save,
-        `had saved index ${index} with term ${savedAtBoot.entries[changed].term}, but saves it with term ${savedNow.entries[changed].term} after its restart`,
+        {
+          kind: "entry-not-restored",
+          index,
+          savedTerm: savedAtBoot.entries[changed].term,
+          term: savedNow.entries[changed].term,
+        },
         { index, ranAt },
       );
     }

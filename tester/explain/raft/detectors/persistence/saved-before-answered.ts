@@ -1,8 +1,8 @@
 /** Checks that a server saves its term, its vote and a leader's snapshot before it replies (Raft §5.5). */
 import type { EventOf } from "../../../../engine/trace/event";
 import type { InstallRequest } from "../../message";
-import { lastIndex } from "../../saved-state";
 import type { ObservedNode, ObservedCall } from "../../observed-node";
+import { lastIndex } from "../../saved-state";
 import type { Scene } from "../../world";
 import { Detector, type Answered } from "../detector";
 
@@ -21,7 +21,7 @@ export class SavedBeforeAnswered extends Detector {
       this.blame(
         "saved-before-answered",
         answer,
-        `replies to ${this.name(answer.to)} in term ${term}, but hasn't saved that term`,
+        { kind: "term-unsaved", to: answer.to, term },
         { peer: answer.to, term, subcase: "unsaved-term", ranAt: [this.enteredAt.get(`${id} ${term}`) ?? answer.n] },
       );
     }
@@ -29,7 +29,7 @@ export class SavedBeforeAnswered extends Detector {
       this.blame(
         "saved-before-answered",
         answer,
-        `grants ${this.name(answer.to)} its vote in term ${request.term}, but hasn't saved the vote`,
+        { kind: "vote-unsaved", to: answer.to, term: request.term },
         { peer: answer.to, term: request.term, subcase: "unsaved-vote" },
       );
     }
@@ -51,7 +51,7 @@ export class SavedBeforeAnswered extends Detector {
     this.blame(
       "saved-before-answered",
       answer,
-      `acknowledges ${this.name(answer.to)}'s snapshot up to index ${index}, but its saved snapshot ends at index ${disk.base}`,
+      { kind: "snapshot-unsaved", to: answer.to, index, savedEnd: disk.base },
       { peer: answer.to, index, subcase: "unsaved-snapshot" },
     );
   }

@@ -2,15 +2,15 @@
  * Checks that a leader's snapshot replaces the entries it covers. Later entries may stay only if the log matches
  * (Figure 13).
  */
-import { parseJson } from "../../../../engine/trace/json-text";
 import type { EventOf } from "../../../../engine/trace/event";
+import { parseJson } from "../../../../engine/trace/json-text";
 import type { InstallRequest } from "../../message";
+import type { ObservedNode } from "../../observed-node";
 import { listsIn } from "../../parsing/json";
 import { lastIndex, termOfEntry, type SavedState } from "../../saved-state";
-import type { ObservedNode } from "../../observed-node";
 import type { Scene } from "../../world";
 import { Detector, firstEffectOf } from "../detector";
-import { describeDiscardedEntries } from "./log-cuts";
+import { discardedEntries } from "./log-cuts";
 
 export class InstalledSnapshots extends Detector {
   /** The service must get a snapshot only if it hasn't applied that far yet (Raft §7). */
@@ -20,7 +20,7 @@ export class InstalledSnapshots extends Detector {
     this.blame(
       "old-snapshots-ignored",
       apply,
-      `, which has applied up to index ${node.applied}, delivers a snapshot that ends at index ${index} to its service`,
+      { kind: "old-snapshot-delivered", index, applied: node.applied },
       { index },
     );
   }
@@ -50,7 +50,7 @@ export class InstalledSnapshots extends Detector {
       this.blame(
         "positions-count-the-snapshot",
         save,
-        `treats index ${index}, the last one that a snapshot covers, as an entry with term ${logAfter.baseTerm}, but its term is ${term}`,
+        { kind: "installs-wrong-term", index, term, wrongTerm: logAfter.baseTerm },
         { index },
       );
     }
@@ -61,14 +61,9 @@ export class InstalledSnapshots extends Detector {
     const index = logAfter.base;
     const ownTerm = termOfEntry(logBefore, index);
     if (ownTerm === term && lastIndex(logAfter) < lastIndex(logBefore)) {
-      this.blame("snapshot-replaces-its-prefix", save, describeDiscardedEntries(logBefore, logAfter), { index });
+      this.blame("snapshot-replaces-its-prefix", save, discardedEntries(logBefore, logAfter), { index });
     } else if (ownTerm !== undefined && ownTerm !== term && lastIndex(logAfter) > index) {
-      this.blame(
-        "snapshot-replaces-its-prefix",
-        save,
-        `keeps entries after index ${index}, although its entry at that index has a different term than the snapshot`,
-        { index },
-      );
+      this.blame("snapshot-replaces-its-prefix", save, { kind: "conflicting-entries-kept", index }, { index });
     }
   }
 }

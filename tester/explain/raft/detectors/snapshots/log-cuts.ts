@@ -3,11 +3,11 @@
  */
 import type { EventOf } from "../../../../engine/trace/event";
 import { mayCarryMore, type ObservedEntry } from "../../message";
-import { lastIndex, termOfEntry, type SavedState } from "../../saved-state";
 import { isSettled } from "../../observed-node";
+import { lastIndex, termOfEntry, type SavedState } from "../../saved-state";
 import type { Scene } from "../../world";
 import { Detector } from "../detector";
-import { entriesText } from "../../entries-text";
+import type { SnapshotMistake } from "../mistakes";
 
 export class LogCuts extends Detector {
   /**
@@ -17,7 +17,7 @@ export class LogCuts extends Detector {
   check(save: EventOf<"save">, logBefore: SavedState, logAfter: SavedState, scene: Scene): void {
     if (isOwnSnapshot(scene, logBefore)) this.checkOwnCompaction(save, logBefore, logAfter);
     else if (isInstalledInPause(scene, logBefore, logAfter) && lastIndex(logAfter) < lastIndex(logBefore)) {
-      this.blame("snapshot-replaces-its-prefix", save, describeDiscardedEntries(logBefore, logAfter), {
+      this.blame("snapshot-replaces-its-prefix", save, discardedEntries(logBefore, logAfter), {
         index: logAfter.base,
       });
     }
@@ -31,7 +31,7 @@ export class LogCuts extends Detector {
       this.blame(
         "positions-count-the-snapshot",
         save,
-        `saves term ${logAfter.baseTerm} for index ${index}, the last one that its snapshot covers, but that entry had term ${term}`,
+        { kind: "compacts-with-wrong-term", index, term, wrongTerm: logAfter.baseTerm },
         { index },
       );
     }
@@ -40,14 +40,24 @@ export class LogCuts extends Detector {
     this.blame(
       "snapshot-replaces-its-prefix",
       save,
-      `had saved entries up to index ${lastIndex(logBefore)} and compacts its log up to index ${index}, but saves ${logAfter.entries.length < rest.length ? "fewer" : "different"} entries after that index`,
+      {
+        kind: "compaction-changes-entries",
+        index,
+        oldEnd: lastIndex(logBefore),
+        hasFewer: logAfter.entries.length < rest.length,
+      },
       { index },
     );
   }
 }
 
-export function describeDiscardedEntries(logBefore: SavedState, logAfter: SavedState): string {
-  return `installs a snapshot up to index ${logAfter.base} and discards ${entriesText(lastIndex(logAfter) + 1, lastIndex(logBefore))}, although its log matches the snapshot`;
+export function discardedEntries(logBefore: SavedState, logAfter: SavedState): SnapshotMistake {
+  return {
+    kind: "matching-entries-discarded",
+    index: logAfter.base,
+    oldEnd: lastIndex(logBefore),
+    newEnd: lastIndex(logAfter),
+  };
 }
 
 function isPrefix(prefix: readonly ObservedEntry[], log: readonly ObservedEntry[]): boolean {

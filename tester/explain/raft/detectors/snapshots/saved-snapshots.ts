@@ -1,10 +1,10 @@
 /** Checks that a saved log starts where its snapshot ends, and that this index never decreases (Raft §7, Figure 13). */
 import type { EventOf } from "../../../../engine/trace/event";
-import { lastIndex, type SavedState } from "../../saved-state";
 import type { ObservedNode } from "../../observed-node";
+import { lastIndex, type SavedState } from "../../saved-state";
 import type { Scene } from "../../world";
-import { LogCuts } from "./log-cuts";
 import { Detector } from "../detector";
+import { LogCuts } from "./log-cuts";
 
 export class SavedSnapshots extends Detector {
   /** The index at which a server last applied a command, by `server command`. */
@@ -35,14 +35,14 @@ export class SavedSnapshots extends Detector {
       this.blame(
         "snapshot-saved-with-its-state",
         save,
-        `saves a log that starts after index ${newBase}, but passes no snapshot to the persister with it`,
+        { kind: "compacts-without-snapshot", base: newBase },
         { index: newBase, ranAt },
       );
     } else if (snapshotEnd !== undefined && snapshotEnd > newBase && !isCompactedLater(save, logAfter, scene)) {
       this.blame(
         "snapshot-saved-with-its-state",
         save,
-        `saves a snapshot up to index ${snapshotEnd} with a log that starts after index ${newBase}`,
+        { kind: "snapshot-ahead-of-log", index: snapshotEnd, base: newBase },
         { index: snapshotEnd },
       );
     } else if (newBase < logBefore.base) {
@@ -56,16 +56,11 @@ export class SavedSnapshots extends Detector {
       return this.blame(
         "restored-as-saved",
         save,
-        `had saved a log that starts after index ${oldBase}, but saves one that starts after index ${index} after its restart`,
+        { kind: "base-not-restored", oldBase, base: index },
         { index, ranAt: [node.bootAt, save.n] },
       );
     }
-    this.blame(
-      "old-snapshots-ignored",
-      save,
-      `, whose snapshot ends at index ${oldBase}, goes back to one that ends at index ${index}`,
-      { index },
-    );
+    this.blame("old-snapshots-ignored", save, { kind: "snapshot-goes-back", oldBase, base: index }, { index });
   }
 
   /**
@@ -88,7 +83,7 @@ export class SavedSnapshots extends Detector {
       this.blame(
         "positions-count-the-snapshot",
         save,
-        `saves the command from index ${appliedIndex} at index ${index}, although its snapshot up to index ${logAfter.base} covers that entry`,
+        { kind: "compacted-entry-returns", base: logAfter.base, appliedAt: appliedIndex, savedAt: index },
         { index },
       );
     }
@@ -96,7 +91,7 @@ export class SavedSnapshots extends Detector {
       this.blame(
         "old-snapshots-ignored",
         save,
-        `already has a snapshot up to index ${logAfter.base}, but trims its log again when it receives one up to index ${trigger.index}`,
+        { kind: "trims-again", index: trigger.index, base: logAfter.base },
         { index: logAfter.base },
       );
     }

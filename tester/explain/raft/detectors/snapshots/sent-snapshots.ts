@@ -2,9 +2,9 @@
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { InstallRequest } from "../../message";
 import type { ObservedNode } from "../../observed-node";
+import type { SavedState } from "../../saved-state";
 import type { Scene, World } from "../../world";
 import { Detector } from "../detector";
-import type { SavedState } from "../../saved-state";
 
 export class SentSnapshots extends Detector {
   /** The snapshots that each server has saved, oldest first. */
@@ -31,7 +31,7 @@ export class SentSnapshots extends Detector {
     this.blame(
       "positions-count-the-snapshot",
       send,
-      `sends a snapshot up to index ${index} with lastIncludedTerm ${sentTerm}, but has saved term ${disk.baseTerm} for it`,
+      { kind: "sends-wrong-term", index, term: disk.baseTerm, wrongTerm: sentTerm },
       { index },
     );
   }
@@ -55,11 +55,6 @@ export class SentSnapshots extends Detector {
     const [{ index }] = matchingSnapshots;
     // If we don't know the snapshot's index, the saved log may simply start before the snapshot's end.
     if (sentIndex > index && texts.every((text) => snapshotEnds.get(text) === undefined)) return;
-    this.blame(
-      "positions-count-the-snapshot",
-      send,
-      `sends a snapshot that ends at index ${index}, but labels it index ${sentIndex}`,
-      { index },
-    );
+    this.blame("positions-count-the-snapshot", send, { kind: "snapshot-mislabeled", index, sentIndex }, { index });
   }
 }

@@ -3,20 +3,21 @@ import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { Trigger } from "../../../../engine/trace/turns";
 import { isBehind, type AppendRequest, type RaftRequest } from "../../message";
 import { knownLogEnd, termOfTrigger, type ObservedNode, type ObservedCall } from "../../observed-node";
+import type { SavedState } from "../../saved-state";
 import type { Scene, World } from "../../world";
 import { Detector, firstEffectOf, type Answered } from "../detector";
+import type { TermMistake } from "../mistakes";
 import { asksForVotes } from "./leadership";
-import type { SavedState } from "../../saved-state";
 
 /** A server may time out on an RPC and ignore its reply, so a reply that takes longer than this proves nothing. */
 const REPLY_TIMEOUT_US = 100_000;
 
-/** A reply with a higher term that a leader received, and the message to report if the leader stays in its term. */
+/** A reply with a higher term that a leader received, and the mistake to report if the leader stays in its term. */
 interface HigherTermReply {
   at: Trigger;
   incarnation: number;
   term: number;
-  what: string;
+  mistake: TermMistake;
 }
 
 /**
@@ -40,7 +41,7 @@ export class HigherTerm extends Detector {
    */
   private readonly unrequestedVotes = new Map<
     NodeId,
-    { at: EventOf<"save">; term: number; votedFor: NodeId; what: string }
+    { at: EventOf<"save">; term: number; votedFor: NodeId; mistake: TermMistake }
   >();
 
   override begin({ turn, node, call, received: request }: Scene): void {
@@ -63,9 +64,10 @@ export class HigherTerm extends Detector {
     if (typeof votedFor !== "number" || (votedFor !== savedBefore.votedFor && node.unreadCandidacy >= 0)) return;
     if ((votedFor === node.id && mayBeCandidate(scene, term)) || this.asked.has(`${node.id} ${votedFor} ${term}`))
       return;
-    const what = `enters term ${term} and saves a vote for ${this.name(votedFor)}, which hasn't asked for one in that term${votedFor === savedBefore.votedFor ? `. It had the same vote in term ${savedBefore.term}` : ""}`;
+    const keptFromTerm = votedFor === savedBefore.votedFor ? savedBefore.term : undefined;
+    const mistake = { kind: "unrequested-vote", term, votedFor, keptFromTerm } as const;
     const isFromLeader = scene.turn.trigger.kind === "deliver" && scene.call?.isByLeader === true;
-    if (!isFromLeader) this.unrequestedVotes.set(node.id, { at: save, term, votedFor, what });
+    if (!isFromLeader) this.unrequestedVotes.set(node.id, { at: save, term, votedFor, mistake });
   }
 
   /**
@@ -76,11 +78,11 @@ export class HigherTerm extends Detector {
     const vote = this.unrequestedVotes.get(node.id);
     const own = knownLogEnd(node);
     if (vote === undefined || request.kind !== "vote" || isSuccess !== false) return;
-    const { at, term, votedFor, what } = vote;
+    const { at, term, votedFor, mistake } = vote;
     if (request.term !== term || node.disk?.term !== term || node.disk.votedFor !== votedFor) return;
     if (request.log !== undefined && own !== undefined && isBehind(request.log, own)) return;
     this.unrequestedVotes.delete(node.id);
-    this.blame("no-vote-unasked", at, what, { term });
+    this.blame("no-vote-unasked", at, mistake, { term });
   }
 
   override end(scene: Scene): void {
@@ -107,7 +109,14 @@ export class HigherTerm extends Detector {
     this.blame(
       "higher-term-adopted",
       answer,
-      `, in term ${before.term}, ${isAccepted ? "accepts" : "replies to"} a request from ${this.name(send.server)} with term ${term}, but stays in term ${node.term}`,
+      {
+        kind: "higher-request-ignored",
+        term: before.term,
+        from: send.server,
+        otherTerm: term,
+        termAfter: node.term,
+        isAccepted,
+      },
       { term },
     );
   }
@@ -122,8 +131,14 @@ export class HigherTerm extends Detector {
     if (world.voters.ever.votersAmong([send.to]).length === 0) return;
     if (term === undefined || turn.trigger.atUs - send.atUs > REPLY_TIMEOUT_US || this.replies.has(node.id)) return;
     if (!before.isLeader || request.term !== before.term || term <= before.term || node.term >= term) return;
-    const what = `, leader of term ${before.term}, receives a reply with term ${term} from ${this.name(send.to)}, but stays in term ${node.term}`;
-    this.replies.set(node.id, { at: turn.trigger, incarnation: node.incarnation, term, what });
+    const mistake: TermMistake = {
+      kind: "higher-reply-ignored",
+      term: before.term,
+      from: send.to,
+      otherTerm: term,
+      termAfter: node.term,
+    };
+    this.replies.set(node.id, { at: turn.trigger, incarnation: node.incarnation, term, mistake });
   }
 
   /**
@@ -134,7 +149,7 @@ export class HigherTerm extends Detector {
     if (last === undefined || last.at.atUs >= atUs) return;
     this.replies.delete(node.id);
     if (last.incarnation !== node.incarnation || !node.isUp || node.term >= last.term) return;
-    this.blame("higher-term-adopted", last.at, last.what, { term: last.term });
+    this.blame("higher-term-adopted", last.at, last.mistake, { term: last.term });
   }
 }
 

@@ -19,19 +19,22 @@ export class Leadership extends Detector {
 
   private checkNewTerm(scene: Scene): void {
     const { turn, node, before } = scene;
-    const leader = `, leader of term ${before.term}`;
+    const terms = { term: before.term, otherTerm: node.term };
     // A server that is alone has nobody to ask, and nobody to learn a term from.
     const isElection = asksForVotes(scene) || scene.world.run.servers === 1;
     if (node.isLeader && !isElection) {
-      const what = `${leader}, learns of term ${node.term}, but remains leader in that term`;
-      this.blame("leader-steps-down", turn.trigger, what, { term: node.term });
+      this.blame("leader-steps-down", turn.trigger, { kind: "leads-in-learned-term", ...terms }, { term: node.term });
     } else if (turn.trigger.kind === "fire" && isElection && node.term === before.term + 1) {
       // An election raises the term by exactly one. A larger jump comes from a request that was waiting for a lock.
-      const what = `${leader}, starts an election for term ${node.term} when one of its timers fires`;
-      this.blame("leader-leads-on", turn.trigger, what, {
-        term: node.term,
-        ranAt: [turn.trigger.n, this.changedAt.get(node.id) ?? turn.trigger.n],
-      });
+      this.blame(
+        "leader-leads-on",
+        turn.trigger,
+        { kind: "leader-runs-again", ...terms },
+        {
+          term: node.term,
+          ranAt: [turn.trigger.n, this.changedAt.get(node.id) ?? turn.trigger.n],
+        },
+      );
     }
   }
 
@@ -45,7 +48,7 @@ export class Leadership extends Detector {
       this.blame(
         "only-leaders-append",
         send,
-        `sends AppendEntries in term ${request.term}, but getState has never said that it leads that term`,
+        { kind: "appends-without-leading", term: request.term },
         {
           term: request.term,
           ranAt: [send.n, this.changedAt.get(node.id) ?? send.n],

@@ -1,5 +1,4 @@
 /** Checks that a server rejects a request from a lower term, and doesn't change its role because of it (Raft §5.1). */
-import { counted } from "../../../../base/text/counted";
 import type { Trigger } from "../../../../engine/trace/turns";
 import type { Scene } from "../../world";
 import { Detector, type Answered } from "../detector";
@@ -9,11 +8,16 @@ export class LowerTerm extends Detector {
     if (isSuccess !== true || call.delivery?.incarnation !== node.incarnation) return;
     const { before } = call.delivery;
     if (before.term <= term) return;
-    const verb = kind === "vote" ? "grants" : "replies with success to";
     this.blame(
       "lower-term-refused",
       answer,
-      `, in term ${before.term}, ${verb} a request from ${this.name(call.send.server)} with term ${term}`,
+      {
+        kind: "old-request-accepted",
+        term: before.term,
+        from: call.send.server,
+        otherTerm: term,
+        isVote: kind === "vote",
+      },
       { peer: call.send.server, term },
     );
   }
@@ -26,16 +30,24 @@ export class LowerTerm extends Detector {
     const { trigger, waited } = turn;
     const { term } = before;
     if (turn.isCut || !before.isLeader || node.isLeader || node.term !== term) return;
-    const stepsDown = `, leader of term ${term}, steps down after`;
     if (trigger.kind === "deliver" && call?.request !== undefined && !call.mayBePreVote && call.request.term < term) {
-      const what = `${stepsDown} a request from ${this.name(call.send.server)} with term ${call.request.term}`;
-      this.blame("lower-term-refused", trigger, what, { term, peer: call.send.server });
+      const from = call.send.server;
+      this.blame(
+        "lower-term-refused",
+        trigger,
+        { kind: "deposed-by-old-request", term, from, otherTerm: call.request.term },
+        { term, peer: from },
+      );
     }
     // After a pause, a server handles all queued requests in one turn.
     const isOld = (each: Trigger): boolean => each.kind === "deliver" && (world.requestOf(each)?.term ?? term) < term;
     if (waited.length > 0 && waited.every(isOld)) {
-      const what = `${stepsDown} ${counted(waited.length, "request from an earlier term", "requests from earlier terms")}`;
-      this.blame("lower-term-refused", trigger, what, { term });
+      this.blame(
+        "lower-term-refused",
+        trigger,
+        { kind: "deposed-by-old-requests", term, requests: waited.length },
+        { term },
+      );
     }
   }
 }

@@ -3,8 +3,8 @@
  * the server's own election. If these sources disagree, no check that compares terms can be trusted.
  */
 import type { NodeId } from "../../../../engine/trace/event";
-import { paperFieldsOf } from "../../paper-names";
 import { termOfTrigger } from "../../observed-node";
+import { paperFieldsOf } from "../../paper-names";
 import type { Scene } from "../../world";
 import { Detector, firstEffectOf } from "../detector";
 import { candidacyIn } from "../elections/vote-calls";
@@ -39,11 +39,7 @@ export class ReportedTerm extends Detector {
     // unreadable.
     const { term } = send === undefined || send.to >= world.servers ? { term: 0 } : paperFieldsOf(send.args);
     if (typeof term === "number" && term > node.term)
-      this.blame(
-        "one-current-term",
-        send!,
-        `sends a request with term ${term}, while getState says that it leads term ${node.term}`,
-      );
+      this.blame("one-current-term", send!, { kind: "leader-sends-other-term", term: node.term, otherTerm: term });
   }
 
   private checkCandidate(scene: Scene): void {
@@ -51,11 +47,11 @@ export class ReportedTerm extends Detector {
     const call = candidacyIn(scene);
     const terms = turn.effects.map((each) => (each.kind === "send" ? world.requestOf(each)?.term : undefined));
     if (call === undefined || terms.includes(node.term)) return;
-    this.blame(
-      "one-current-term",
-      call.send,
-      `asks for votes with term ${call.request.term}, while getState says that it has entered term ${node.term}`,
-    );
+    this.blame("one-current-term", call.send, {
+      kind: "candidate-sends-other-term",
+      term: node.term,
+      otherTerm: call.request.term,
+    });
   }
 
   /** Detects a server that, while handling a message, reports or enters a term that no message contained. */
@@ -66,11 +62,11 @@ export class ReportedTerm extends Detector {
     const replyTerm =
       answer === undefined || world.calls.get(answer.call)?.mayBePreVote ? 0 : (world.replyOf(answer).term ?? 0);
     if (replyTerm > Math.max(node.term, highestReceived))
-      this.blame(
-        "one-current-term",
-        answer!,
-        `replies with term ${replyTerm}, while getState says that it is in term ${node.term}`,
-      );
+      this.blame("one-current-term", answer!, {
+        kind: "replies-with-other-term",
+        term: node.term,
+        otherTerm: replyTerm,
+      });
     const receivedTerm = termOfTrigger(turn.trigger, call);
     // A timeout may legitimately raise the term right after the message, but then the disk has the same term as
     // `getState`.
@@ -82,10 +78,10 @@ export class ReportedTerm extends Detector {
       isAhead &&
       !node.isLeader
     )
-      this.blame(
-        "one-current-term",
-        state,
-        `receives a message with term ${highestReceived}, but getState then says that it is in term ${node.term}`,
-      );
+      this.blame("one-current-term", state, {
+        kind: "overshoots-received-term",
+        term: node.term,
+        otherTerm: highestReceived,
+      });
   }
 }

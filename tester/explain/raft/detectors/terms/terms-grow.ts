@@ -1,8 +1,8 @@
 /** Checks that a server's term never decreases (Raft §5.1). */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
+import type { SavedState } from "../../saved-state";
 import type { Scene, World } from "../../world";
 import { Detector } from "../detector";
-import type { SavedState } from "../../saved-state";
 
 export class TermsGrow extends Detector {
   /** The event in which each server entered its highest term. */
@@ -11,9 +11,14 @@ export class TermsGrow extends Detector {
   protected override onSave(save: EventOf<"save">, savedAfter: SavedState, { node }: Scene): void {
     const savedBefore = node.disk;
     if (savedBefore === undefined || savedAfter.term >= savedBefore.term) return;
-    this.blame("terms-only-grow", save, `had saved term ${savedBefore.term}, but now saves term ${savedAfter.term}`, {
-      term: savedAfter.term,
-    });
+    this.blame(
+      "terms-only-grow",
+      save,
+      { kind: "saves-lower-term", term: savedBefore.term, otherTerm: savedAfter.term },
+      {
+        term: savedAfter.term,
+      },
+    );
   }
 
   protected override onState(state: EventOf<"state">, { node, before, turn, world }: Scene): void {
@@ -23,16 +28,16 @@ export class TermsGrow extends Detector {
     if (turn.trigger.kind === "boot") {
       if (highestState === undefined || highestState.term <= term || !hasReachedOthersSince(highestState, world))
         return;
-      const what = `was in term ${highestState.term} before its crash, but is in term ${term} after its restart`;
+      const mistake = { kind: "restarts-in-lower-term", term: highestState.term, otherTerm: term } as const;
       // If the term was saved, the report shows the code of the restart, and otherwise the code that entered the term.
       // An unreadable disk (no `booted`) counts as saved if the server ever saved.
       const isSaved = node.booted === undefined ? (node.save?.n ?? 0) > 0 : node.booted.term >= highestState.term;
       const more = isSaved
         ? { ranAt: [state.n, highestState.n] }
         : { ranAt: [highestState.n], subcase: "unsaved-term" as const };
-      this.blame("terms-only-grow", state, what, { term, ...more });
+      this.blame("terms-only-grow", state, mistake, { term, ...more });
     } else if (term < node.term) {
-      this.blame("terms-only-grow", state, `goes back from term ${before.term} to term ${term}`, { term });
+      this.blame("terms-only-grow", state, { kind: "goes-back", term: before.term, otherTerm: term }, { term });
     }
   }
 }

@@ -2,9 +2,9 @@
  * The interface through which each protocol words its messages and elections for the report's narrative, the numbered
  * account of a failed run.
  */
-import { brief } from "../engine/trace/brief";
-import { methodName, type EventOf, type TraceEvent } from "../engine/trace/event";
-import type { TraceIndex } from "./trace-index";
+import { brief } from "../../../engine/trace/brief";
+import { methodName, type EventOf, type TraceEvent } from "../../../engine/trace/event";
+import type { TraceIndex } from "../../trace-index";
 
 export interface RequestPhrase {
   /** It follows the sender's name: `S0's entries 1 to 3`. */

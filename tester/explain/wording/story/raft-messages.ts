@@ -1,9 +1,10 @@
 /** Describes Raft's messages for the list of events that led to a failure. */
-import type { EventOf } from "../../engine/trace/event";
-import type { MessageWords } from "../../engine/trace/event-describer";
-import { isCalledPreVote } from "../message-phrases";
-import { endOfAppend, describePosition, describePrevious, type AppendRequest } from "./message";
-import type { World } from "./world";
+import type { EventOf } from "../../../engine/trace/event";
+import type { MessageWords } from "../../../engine/trace/event-describer";
+import { endOfAppend, type AppendRequest, previousOf } from "../../raft/message";
+import type { World } from "../../raft/world";
+import { describePosition, describeNumber } from "../raft/positions";
+import { isCalledPreVote } from "./message-phrases";
 
 /** A refusal's term is the voter's, unless the voter replied with one that it had already left. */
 function describeRefusalTerms(asked: number, replied: number | undefined): string {
@@ -23,7 +24,7 @@ export const messageWordsIn = (world: World): MessageWords => ({
     if (request?.kind === "append")
       return `${sender}, in term ${request.term}, sends ${receiver} ${describeAppend(request, world)}`;
     if (request?.kind === "install") {
-      return `${sender}, in term ${request.term}, sends ${receiver} a snapshot up to index ${world.describeNumber(request.lastIncludedIndex, "index")}`;
+      return `${sender}, in term ${request.term}, sends ${receiver} a snapshot up to index ${describeNumber(world.asSent(request.lastIncludedIndex, "index"))}`;
     }
     // A partly readable request may be a heartbeat or carry entries, so we don't describe it.
     return undefined;
@@ -47,7 +48,7 @@ export const messageWordsIn = (world: World): MessageWords => ({
     const end = endOfAppend(request);
     return isSuccess
       ? `${sender} accepts ${receiver}'s entries up to index ${end}${inTerm}`
-      : `${sender} rejects ${receiver}'s AppendEntries after index ${world.describeNumber(request.prevLogIndex, "index")}${inTerm}`;
+      : `${sender} rejects ${receiver}'s AppendEntries after index ${describeNumber(world.asSent(request.prevLogIndex, "index"))}${inTerm}`;
   },
 });
 
@@ -61,5 +62,5 @@ function describeAppend(request: AppendRequest, world: World): string {
   const { prevLogIndex: prev, entries, leaderCommit } = request;
   const range = entries.length === 1 ? `entry ${prev + 1}` : `entries ${prev + 1} to ${prev + entries.length}`;
   const what = entries.length === 0 ? "an empty AppendEntries" : range;
-  return `${what} after index ${describePrevious(request)}${typeof leaderCommit === "number" ? `, leaderCommit ${world.describeNumber(leaderCommit, "commit")}` : ""}`;
+  return `${what} after index ${describePosition(previousOf(request))}${typeof leaderCommit === "number" ? `, leaderCommit ${describeNumber(world.asSent(leaderCommit, "commit"))}` : ""}`;
 }

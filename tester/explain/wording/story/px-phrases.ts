@@ -2,15 +2,15 @@
  * Words Multi-Paxos's messages, and a new leader's choice of commands, for the report's narrative (its numbered account
  * of a failed run).
  */
-import { counted } from "../../base/text/counted";
-import { listed } from "../../base/text/shown";
-import { brief } from "../../engine/trace/brief";
-import type { EventOf, NodeId } from "../../engine/trace/event";
-import { parseFields } from "../../engine/trace/json-text";
-import { parseReply, parseRequest, type PaxosRequest, type SlotCommand } from "../../protocols/px/message";
-import { formatSlots } from "../../protocols/px/message-words";
-import { methodText, type ProtocolPhrases, type ReplyPhrase, type RequestPhrase } from "../phrases";
-import type { TraceIndex } from "../trace-index";
+import { counted } from "../../../base/text/counted";
+import { listed } from "../../../base/text/shown";
+import { brief } from "../../../engine/trace/brief";
+import type { EventOf, NodeId } from "../../../engine/trace/event";
+import { parseFields } from "../../../engine/trace/json-text";
+import { parseReply, parseRequest, type PaxosRequest, type SlotCommand } from "../../../protocols/px/message";
+import { formatSlots } from "../../../protocols/px/message-words";
+import type { TraceIndex } from "../../trace-index";
+import { methodText, type ProtocolPhrases, type ReplyPhrase, type RequestPhrase } from "./phrases";
 
 const COMMAND_MAX = 24;
 const SLOTS_MAX = 3;

@@ -2,13 +2,13 @@
  * Words Viewstamped Replication's messages, and a new primary's choice of log, for the report's narrative (its numbered
  * account of a failed run).
  */
-import { listed } from "../../base/text/shown";
-import { canonicalOf } from "../../engine/trace/canonical";
-import type { EventOf } from "../../engine/trace/event";
-import { parseFields } from "../../engine/trace/json-text";
-import { parseRequest, parseReply, type VrMessage } from "../../protocols/vr/message";
-import { methodText, type ProtocolPhrases, type ReplyPhrase, type RequestPhrase } from "../phrases";
-import type { TraceIndex } from "../trace-index";
+import { listed } from "../../../base/text/shown";
+import { canonicalOf } from "../../../engine/trace/canonical";
+import type { EventOf } from "../../../engine/trace/event";
+import { parseFields } from "../../../engine/trace/json-text";
+import { parseRequest, parseReply, type VrMessage } from "../../../protocols/vr/message";
+import type { TraceIndex } from "../../trace-index";
+import { methodText, type ProtocolPhrases, type ReplyPhrase, type RequestPhrase } from "./phrases";
 
 export const vrPhrases: ProtocolPhrases = {
   words: { starts: "starts a change to view", wins: "becomes primary of view", vote: "doViewChange" },

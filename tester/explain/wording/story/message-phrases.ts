@@ -2,19 +2,17 @@
  * Describes a run's messages for the report's narrative. It uses the protocol's own words where the messages can be
  * parsed (`vote request for term 3`), and otherwise their method names.
  */
-import { shouldThrowHiddenErrors } from "../base/fault";
-import { brief } from "../engine/trace/brief";
-import { type EventOf, type TraceEvent } from "../engine/trace/event";
-import { parseFields } from "../engine/trace/json-text";
-import { argumentsOf } from "../engine/trace/operations";
-import { baseProtocolOf } from "../protocols/base-protocol";
-import { protocolIn } from "../protocols/protocols";
-import { splitIntoGroups } from "./groups";
+import { shouldThrowHiddenErrors } from "../../../base/fault";
+import type { EventOf, TraceEvent } from "../../../engine/trace/event";
+import { parseFields } from "../../../engine/trace/json-text";
+import { baseProtocolOf } from "../../../protocols/base-protocol";
+import { protocolIn } from "../../../protocols/protocols";
+import { splitIntoGroups } from "../../groups";
+import type { AppendRequest } from "../../raft/message";
+import { World } from "../../raft/world";
 import { methodText, type MessagePhrases, type RequestPhrase } from "./phrases";
-import { paxosPhrases } from "./px/phrases";
-import type { AppendRequest } from "./raft/message";
-import { World } from "./raft/world";
-import { vrPhrases } from "./vr/phrases";
+import { paxosPhrases } from "./px-phrases";
+import { vrPhrases } from "./vr-phrases";
 
 const RAFT_WORDS = { starts: "starts an election for term", wins: "wins term", vote: "vote" };
 
@@ -34,15 +32,6 @@ export function messagePhrasesIn(events: readonly TraceEvent[]): MessagePhrases 
 
 function phraseByMethod(send: EventOf<"send">): RequestPhrase {
   return { text: methodText(send) };
-}
-
-/** Names a client's request by its method and the operation's strings that it carries: `submit("put", "k", "v")`. */
-export function describeClientRequest(send: EventOf<"send">, operation: EventOf<"invoke">): string {
-  const method = phraseByMethod(send).text;
-  const values = [method.toLowerCase() === operation.op.toLowerCase() ? null : operation.op, ...argumentsOf(operation)];
-  const strings = values.filter((word) => typeof word === "string").map((word) => JSON.stringify(word));
-  const carried = strings.filter((text) => send.args.includes(text)).map((text) => brief(text, 20));
-  return carried.length === 0 ? method : `${method}(${carried.join(", ")})`;
 }
 
 function raftPhrases(events: readonly TraceEvent[]): MessagePhrases {

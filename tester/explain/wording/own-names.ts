@@ -5,11 +5,11 @@
  * It finds `getState` and `kill()` in the finished text, so that a course's own laws need no markup. A method that is
  * written as a bare word must be named in the violation's field `method`.
  */
-import { ENDLESS_EVENT } from "../laws/endless-event";
-import { submissionErrors } from "../laws/submission-errors";
-import type { RunOutcome } from "../run/outcome";
-import { languageWithId } from "../submission/languages";
-import type { Diagnosis, Rule } from "./diagnosis";
+import { ENDLESS_EVENT } from "../../laws/endless-event";
+import { submissionErrors } from "../../laws/submission-errors";
+import type { RunOutcome } from "../../run/outcome";
+import { languageWithId } from "../../submission/languages";
+import type { Diagnosis, Rule } from "../diagnosis";
 
 interface RunTexts {
   run: RunOutcome;
