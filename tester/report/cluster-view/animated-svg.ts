@@ -11,7 +11,8 @@ import type { RunAnimation } from "./run-animation";
 import { buildLegend } from "./legend";
 import { computeMoment } from "./moment";
 import { Player, type PlayerStep } from "./player";
-import { chooseEmphasis, featuredNodes, buildScene } from "./scene";
+import { chooseEmphasis, featuredNodes } from "./emphasis";
+import { buildScene } from "./scene";
 import { box, clipText, text, estimateTextWidth, type Shape, type Sprite } from "./sprite";
 import { STYLE } from "./style";
 

@@ -6,7 +6,8 @@ import type { NodeId } from "../../engine/trace/event";
 import type { PeerProgress } from "../../explain/picture";
 import type { RunAnimation } from "./run-animation";
 import type { Area } from "./layout";
-import type { LogRow, ServerAppearance } from "./moment";
+import type { LogRow } from "./log-row";
+import type { ServerAppearance } from "./moment";
 import { box, toHueClass, path, text, type DiskLog, type Emphasis, type Shape, type Sprite } from "./sprite";
 
 const NAME_PX = 46;

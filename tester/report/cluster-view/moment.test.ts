@@ -5,7 +5,8 @@ import { condense } from "./condense";
 import { RunAnimation } from "./run-animation";
 import { describeGroup } from "./group-boxes";
 import { chooseColumns } from "./logs";
-import { computeMoment, type LogRow, type Moment } from "./moment";
+import type { LogRow } from "./log-row";
+import { computeMoment, type Moment } from "./moment";
 import { RunBuilder } from "./run.fixture";
 import { buildScene } from "./scene";
 

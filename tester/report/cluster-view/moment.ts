@@ -5,28 +5,16 @@
 import { formatCall, formatResult } from "../../engine/trace/operations";
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import { roleWord, type PeerProgress } from "../../explain/picture";
-import type { ObservedEntry, ObservedState, ServerRole } from "../../explain/server-state";
-import type { Applied } from "./applied";
+import type { ObservedState, ServerRole } from "../../explain/server-state";
 import { isSeparated, type IsOpen, type Reach } from "./cuts";
 import type { RunAnimation, Flight, AnimatedGroup, AnimatedTimer } from "./run-animation";
 import { FLIGHT_MS } from "./pace";
+import { buildLogRow, isInferenceWrong, type LogRow } from "./log-row";
 
 /** A position in an animation: the index of the latest event, and a screen time between that event and the next. */
 export interface Cursor {
   place: number;
   ms: number;
-}
-
-export interface LogRow {
-  /** True if the program's log is unreadable, so that the row shows the applied entries instead. */
-  isApplied: boolean;
-  /** True if the row comes from the server's messages or saves, so that its real log may differ. */
-  isInferred?: true | undefined;
-  /** The last index in the snapshot, the last committed index, and the last index of the log. */
-  snapshot: number;
-  committed: number;
-  last: number;
-  knownAt(index: number): ObservedEntry | undefined;
 }
 
 export interface ServerAppearance {
@@ -101,11 +89,10 @@ export function computeMoment(animation: RunAnimation, cursor: Cursor): Moment {
     const voters = animation.votersAt(place, group);
     const reach = animation.cuts.reachOf(id, group, place, voters);
     // The first majority is that of the committed configuration.
-    const nonVoterNote = voters.majorities[0].voters.includes(id) ? "" : "not a voter";
+    const isVoter = voters.majorities[0].voters.includes(id);
     const serverTimers = timers.filter(({ server }) => server === id);
     const { isUp, isPaused } = state;
-    const leaders = group.map((other) => states[other]).filter((each) => each.isUp && each.role.value === "leader");
-    const [leader] = leaders.sort((a, b) => (b.term.value ?? 0) - (a.term.value ?? 0));
+    const leader = findNewestLeader(group.map((other) => states[other]));
     const role = state.role.value ?? "follower";
     return {
       id,
@@ -115,9 +102,9 @@ export function computeMoment(animation: RunAnimation, cursor: Cursor): Moment {
       role,
       title: isPlain ? (isUp ? "server" : "down") : roleTitleOf(animation, state),
       note:
-        (isPaused ? "" : nonVoterNote) ||
-        describeTrouble(isPaused, reach) ||
-        describeServerNote(animation, id, group, place),
+        isVoter || isPaused
+          ? describeTrouble(isPaused, reach) || describeServerNote(animation, id, group, place)
+          : "not a voter",
       term: isPlain ? undefined : state.term.value,
       countdown: chooseCountdown(serverTimers, role, atUs),
       log: buildLogRow(animation, animation.applied.at(id, place), state, isLogInferenceWrong),
@@ -126,6 +113,11 @@ export function computeMoment(animation: RunAnimation, cursor: Cursor): Moment {
   });
   const messages = animation.flights.at(place).map((flight) => locateMessage(animation, flight, cursor));
   return { atUs, servers, clerks: collectClerks(animation, place), messages, groups, isOpen };
+}
+
+function findNewestLeader(states: readonly ObservedState[]): ObservedState | undefined {
+  const leaders = states.filter(({ isUp, role }) => isUp && role.value === "leader");
+  return leaders.sort((a, b) => (b.term.value ?? 0) - (a.term.value ?? 0)).at(0);
 }
 
 /** Returns the note for a server that is paused or can't reach a majority, or "". */
@@ -190,41 +182,6 @@ function countVotes(animation: RunAnimation, id: NodeId, place: number): number 
     if (event.kind === "send" && grantedCalls.has(event.call)) voters.add(event.to);
   }
   return voters.size;
-}
-
-/** Whether a server has applied more entries than its inferred log holds. If so, no inferred log can be trusted. */
-function isInferenceWrong(animation: RunAnimation, place: number): boolean {
-  return animation.states.at(place).some(({ isUp, log: { value, isInferred } }, id) => {
-    const { last, snapshot } = animation.applied.at(id, place);
-    return isUp && isInferred && value !== undefined && last > Math.max(snapshot, value.first + value.length - 1);
-  });
-}
-
-/**
- * Returns a server's row in the picture of the logs. If its log is unreadable or can't be trusted, the row is built
- * from the entries that it has applied.
- */
-function buildLogRow(
-  animation: RunAnimation,
-  applied: Applied,
-  state: ObservedState,
-  isInferenceWrong: boolean,
-): LogRow {
-  const committed = Math.max(state.commitIndex.value ?? 0, applied.last);
-  const appliedAt = (index: number) => (index <= applied.last ? applied.entries.get(index) : undefined);
-  const { value: log, isInferred } = state.log;
-  // If the program keeps its snapshot's index in a field that we don't know, the rest of its log seems to begin at 1.
-  const isShifted = applied.hasSnapshot && log?.first === 1 && log.length < applied.last;
-  if (log === undefined || isShifted || (isInferred && isInferenceWrong)) {
-    const end = animation.picture.endOf?.(state);
-    const last = Math.max(applied.last, applied.snapshot, end ?? 0);
-    return { isApplied: end === undefined, snapshot: applied.snapshot, committed, last, knownAt: appliedAt };
-  }
-  const { first, length, entries } = log;
-  const snapshot = isInferred ? applied.snapshot : first - 1;
-  const last = Math.max(snapshot, first + length - 1);
-  const knownAt = (index: number) => entries[index - first] ?? appliedAt(index);
-  return { isApplied: false, isInferred, snapshot, committed, last, knownAt };
 }
 
 /**

@@ -7,7 +7,8 @@ import { computeMoment } from "./moment";
 import { Player, type PlayerStep } from "./player";
 import { pointAlong } from "./ring";
 import { RunBuilder } from "./run.fixture";
-import { chooseEmphasis, featuredNodes, buildScene } from "./scene";
+import { chooseEmphasis, featuredNodes } from "./emphasis";
+import { buildScene } from "./scene";
 import type { Sprite } from "./sprite";
 import { STYLE } from "./style";
 

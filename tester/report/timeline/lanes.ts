@@ -4,7 +4,7 @@
 import type { NodeId } from "../../engine/trace/event";
 import type { RunAnimation } from "../cluster-view/run-animation";
 import type { PlayerStep } from "../cluster-view/player";
-import { featuredNodes, nodesOf } from "../cluster-view/scene";
+import { featuredNodes, nodesOf } from "../cluster-view/emphasis";
 
 /**
  * Returns the nodes to hide so that `maxLanes` lanes remain. The nodes involved in the cause and the violation always
