@@ -7,7 +7,7 @@
  * `replay` and the timeline show what didn't fit.
  */
 import { line, shown, shownLine, type Shown } from "../base/text/shown";
-import { type Failure, type RunReport } from "../explain/run-report";
+import type { Failure, RunReport } from "../explain/run-report";
 import { DEMANDS } from "../laws/demands";
 import { isOwnError } from "../run/order/simplicity";
 import { missesRate } from "../run/outcome";
@@ -28,6 +28,7 @@ import {
 import { describeHarm } from "./harm-note";
 import { isStepListRun } from "./narrative/listed-run";
 import { renderStepLines, renderNarrativeLines } from "./narrative/narrative-text";
+import type { NarrativeStep } from "./narrative/step";
 import {
   clipToRows,
   leadingPart,
@@ -105,14 +106,17 @@ function hasCause(run: RunReport["run"], { origin }: Failure, { site }: CodeCont
 function lastStepsPart({ violation }: Failure, { codeContext, width = WIDTH }: BriefOptions): ReportPart {
   return (rows) => {
     if (rows < STEPS_ROWS_MIN || codeContext?.narrative !== undefined) return [];
-    const allSteps = codeContext?.tell?.().steps ?? [];
+    const { steps: allSteps = [], textsWithout } = codeContext?.tell?.() ?? {};
     // Drop a step that only repeats the violation's message, as the step at the end of a wait does.
-    const steps = allSteps.filter(({ text }) => text !== violation.what);
-    // One step alone either repeats the failure, or seems to be its cause.
-    const versions = steps
-      .slice(0, -1)
-      .map((_, skipped) => [line`  What led to this:`, ...renderStepLines(steps, width, skipped)]);
-    return versions.find((lines) => countRows(lines, width) <= rows) ?? [];
+    const isNews = ({ text }: NarrativeStep): boolean => text !== violation.what;
+    // One step alone either repeats the failure, or seems to be its cause, so at least two remain.
+    for (let skipped = 0; skipped < allSteps.filter(isNews).length - 1; skipped++) {
+      const texts = textsWithout?.(skipped);
+      const steps = allSteps.map((step, i) => ({ ...step, text: texts?.[i] ?? step.text })).filter(isNews);
+      const lines = [line`  What led to this:`, ...renderStepLines(steps, width, skipped)];
+      if (countRows(lines, width) <= rows) return lines;
+    }
+    return [];
   };
 }
 

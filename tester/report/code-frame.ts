@@ -9,6 +9,7 @@ import { codeFrameColumns } from "@babel/code-frame";
 import { cutShown, line, shownLine, type Shown } from "../base/text/shown";
 import { brief } from "../engine/trace/brief";
 import { languageOfFile } from "../submission/languages";
+import { cutExcerpt, type Excerpt } from "./excerpt";
 import { renderListing } from "./listing-frame";
 import { CODE_MAX, pathIn } from "./source-lines";
 import { columnsOf, cutTo, wrapLine } from "./terminal/wrap";
@@ -57,14 +58,6 @@ function shareAbove({ source, line: marked, isTrue, endsWindow }: Site): number 
   return (isTrue ?? /^\s*select \{/.test(source[marked - 1])) ? SHARE_ABOVE.ofBlock : SHARE_ABOVE.usually;
 }
 
-/** Returns the first and last of `count` lines around the marked one, within its function. */
-function chooseLineRange(site: Site, count: number): [first: number, last: number] {
-  const { line: marked, within } = site;
-  const preferredFirst = marked - Math.round((count - 1) * shareAbove(site));
-  const first = Math.max(within.first, Math.min(preferredFirst, within.last - count + 1));
-  return [first, Math.min(within.last, first + count - 1)];
-}
-
 /** Returns at most `rows` rows of at most `width` columns, or none if even the marked line doesn't fit. */
 export function renderCodeFrame(site: Site, options: FrameOptions, rows = FRAME_ROWS): Shown[] {
   const heading = renderHeading(site, options);
@@ -76,7 +69,7 @@ export function renderCodeFrame(site: Site, options: FrameOptions, rows = FRAME_
   // A longer frame is better. Among those of one length, it is better to wrap the lines further from the marked one.
   for (let count = room - heading.length; count > 0; count--)
     for (const reach of [Infinity, WRAPPED_REACH]) {
-      const frame = [...heading, ...renderRows(site, ...chooseLineRange(site, count), { ...options, reach })];
+      const frame = [...heading, ...renderRows(site, cutExcerpt(site, count, shareAbove(site)), { ...options, reach })];
       if (frame.length <= room) return frame;
     }
   return [];
@@ -112,11 +105,10 @@ function findMarkerSpan(
 /** Wraps the long lines within `reach` lines of the marked one, and cuts the others. */
 function renderRows(
   site: Site,
-  first: number,
-  last: number,
+  { first, texts: lines }: Excerpt,
   { width, paint, reach }: FrameOptions & { reach: number },
 ): Shown[] {
-  const texts = site.source.slice(first - 1, last).map((text) => cutShown(escapeCode(text.trimEnd()), CODE_MAX));
+  const texts = lines.map((text) => cutShown(escapeCode(text.trimEnd()), CODE_MAX));
   const indent = Math.min(...texts.filter(Boolean).map((text) => text.search(/\S/)));
   const markedIndex = site.line - first;
   const [start, end] = findMarkerSpan(texts[markedIndex], site).map((offset) => ({
@@ -124,7 +116,7 @@ function renderRows(
     column: offset - indent,
   }));
   const code = texts.map((text) => text.slice(indent)).join("\n");
-  const excerpt = { startLine: first, linesAbove: markedIndex, linesBelow: last - site.line };
+  const excerpt = { startLine: first, linesAbove: markedIndex, linesBelow: lines.length - 1 - markedIndex };
   const rows = codeFrameColumns(code, { start, end }, excerpt)
     .split("\n")
     .map((row) => `  ${row}`);

@@ -7,8 +7,9 @@ import { shownLine } from "../base/text/shown";
 import { brief } from "../engine/trace/brief";
 import type { Site } from "../explain/locate/site";
 import type { ProbedValue } from "../explain/replay/probed";
-import { conditionNote, type StepLine } from "../explain/replay/ran-line";
+import { briefConditionNote, type StepLine } from "../explain/replay/ran-line";
 import { rarestLines } from "../explain/replay/rarest-lines";
+import { cutExcerpt } from "./excerpt";
 import { escape } from "./html-text";
 
 export interface FrameLine {
@@ -71,7 +72,7 @@ function listedLines(listing: readonly StepLine[], file: string): FrameLine[] {
     label: each.file === file ? `${each.line}` : `${each.file.replace(/.*\//, "")}:${each.line}`,
     text: each.text,
     values: formatValues(each.values),
-    note: conditionNote(each)?.replace("this was ", ""),
+    note: briefConditionNote(each),
   }));
 }
 
@@ -83,9 +84,8 @@ export function buildFrame(site: Site, ran: ReadonlyMap<number, Partial<FrameLin
   const marked: FrameLine = { label: `${line}`, text: source[line - 1], look, values, note: site.note };
   const frame = { place: `${file}:${line}`, when: `${within.name ? `in ${within.name}, ` : ""}${site.when}` };
   if (site.listing !== undefined) return { ...frame, lines: listedLines(site.listing, file) };
-  const above = Math.round((LINES_MAX - 1) * (site.isTrue ? SHARE_ABOVE.ofTrueCondition : SHARE_ABOVE.usually));
-  const first = Math.max(within.first, Math.min(line - above, within.last - LINES_MAX + 1));
-  const lines = source.slice(first - 1, Math.min(within.last, first + LINES_MAX - 1)).map((text, i) => {
+  const { first, texts } = cutExcerpt(site, LINES_MAX, site.isTrue ? SHARE_ABOVE.ofTrueCondition : SHARE_ABOVE.usually);
+  const lines = texts.map((text, i) => {
     return first + i === line ? marked : { ...ran.get(first + i), label: `${first + i}`, text };
   });
   return { ...frame, lines };

@@ -3,7 +3,7 @@
  * they read. Unlike a code frame, which quotes consecutive lines and marks one, it skips lines and marks none.
  */
 import { cutShown, line as text, shownLine, type Shown } from "../base/text/shown";
-import { conditionNote, isSameFunction, type StepLine } from "../explain/replay/ran-line";
+import { briefConditionNote, isSameFunction, type StepLine } from "../explain/replay/ran-line";
 import { rarestLines } from "../explain/replay/rarest-lines";
 import { CODE_MAX } from "./source-lines";
 import type { Paint } from "./terminal/paint";
@@ -55,7 +55,7 @@ function lineRows(
     i === 0 ? row : blank + row.slice(blank.length),
   );
   const fits = (notes: readonly string[]): boolean => columnsOf(`${rows.at(-1)}  // ${notes.join(", ")}`) <= width;
-  const outcome = conditionNote(line)?.replace(/^this was /, "");
+  const outcome = briefConditionNote(line);
   const notes = outcome === undefined ? [] : [outcome];
   const values = line.values.map((read) => `${read.text} = ${read.value}`).filter((value) => !printedValues.has(value));
   // A lookup that decides a condition is often the whole mistake.

@@ -57,7 +57,7 @@ export function byName(a: { name: string }, b: { name: string }): number {
 export class Refusal extends Error {
   /** @param advice a sentence that tells the student what to do, and ends the message */
   constructor(
-    what: string,
+    readonly what: string,
     readonly advice?: string,
   ) {
     super(advice === undefined ? what : `${what} ${advice}`);

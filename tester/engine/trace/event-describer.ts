@@ -48,6 +48,12 @@ export function describeExpected({ expected }: { expected: string }): string {
   return expected.replace(/^(S\d+|1 of (?:S\d+(?:, )?)+) apply /, "$1 applies ");
 }
 
+/** Says what stopped a node: `throws TypeError: …` or `too many timers`. */
+export function describeStop(event: EventOf<"throw" | "overrun">): string {
+  if (event.kind === "overrun") return `too many ${event.budget}`;
+  return `${isEndless(event.error) ? "stuck in" : "throws"} ${brief(event.error.text, 60)}`;
+}
+
 /**
  * A protocol's descriptions of its messages. `who` is the sender and `whom` the receiver. Each method returns undefined
  * for a message that it doesn't recognize.
@@ -140,11 +146,11 @@ const FORMATS: FormatsByKind = {
   },
   kill: { ...METHOD_CALL, sentence: ({ server }, { name }) => `tester: kill ${name(server)}` },
   throw: {
-    label: ({ error }) => `✕ ${isEndless(error) ? "stuck in" : "throws"} ${brief(error.text, 60)}`,
+    label: (event) => `✕ ${describeStop(event)}`,
     line: ({ error }) => `${isEndless(error) ? "STUCK IN" : "THROWS"} ${[error.text, ...error.frames].join(" ")}`,
   },
   overrun: {
-    label: ({ budget }) => `✕ too many ${budget}`,
+    label: (event) => `✕ ${describeStop(event)}`,
     line: ({ budget, limit, unit }) => `OVERRUN ${budget}: more than ${limit} ${unit}`,
   },
 

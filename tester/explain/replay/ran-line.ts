@@ -32,9 +32,17 @@ export function isSameFunction(a: ListedLine, b: ListedLine | undefined): boolea
 const OUTCOMES = { true: "true", false: "false", both: "sometimes true, sometimes false" };
 
 /** Gives an outcome only if the line starts with its condition, so that it is clear what was true. */
-export function conditionNote({ text, outcome }: Pick<ListedLine, "text" | "outcome">): string | undefined {
+export function conditionNote(
+  { text, outcome }: Pick<ListedLine, "text" | "outcome">,
+  opening = "this was ",
+): string | undefined {
   if (outcome === undefined || !/^[\s}]*(else )?(if|while|for(?! ?(await )?\()(?!.*;))\b/.test(text)) return undefined;
   // If the condition continues below, the part on this line may have had the other outcome.
   const isOpen = text.split("(").length > text.split(")").length || /(&&|\|\|)\s*(\/\/.*)?$/.test(text);
-  return `${isOpen ? "the whole condition" : "this"} was ${OUTCOMES[outcome]}`;
+  return `${isOpen ? "the whole condition was " : opening}${OUTCOMES[outcome]}`;
+}
+
+/** Like {@link conditionNote}, but just `true` in place of `this was true`. */
+export function briefConditionNote(line: Pick<ListedLine, "text" | "outcome">): string | undefined {
+  return conditionNote(line, "");
 }

@@ -33,11 +33,12 @@ export function openDownload(path: string, scratch: string, saved?: Assignment):
     const unpacked = unpackZip(realPath(path), folder);
     // The whole class depends on a manifest, which may be inside the download's wrapper.
     const manifest = unpacked.skipped.find((each) => each.path.slice(0, 2).some(platformOfManifest));
-    if (manifest !== undefined) throw new Refusal(manifest.sentence, "Download it again.");
+    if (manifest !== undefined) throw new UsageError(`${path}: ${manifest.sentence} Download it again.`);
     return { ...listDownload(folder, saved), isUnpacked: true, unpacked };
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
-    throw new UsageError(`${path}: ${error.message.replace("Create a new zip", "Download it again")}`);
+    // The refusal's own advice is for the student who made the zip.
+    throw new UsageError(`${path}: ${error.what}${error.advice === undefined ? "" : " Download it again."}`);
   }
 }
 

@@ -6,7 +6,7 @@
 import { abridge } from "../../base/text/abridge";
 import { lowerBound } from "../../base/lower-bound";
 import { brief } from "../../engine/trace/brief";
-import { EventDescriber, describeFaultEvent, isIdle } from "../../engine/trace/event-describer";
+import { EventDescriber, describeFaultEvent, describeStop, isIdle } from "../../engine/trace/event-describer";
 import { formatCall } from "../../engine/trace/operations";
 import { formatSeconds, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { RunAnimation, AnimatedGroup } from "./run-animation";
@@ -93,8 +93,7 @@ function describeChange(animation: RunAnimation, place: number): string | undefi
   const action = describeTesterAction(event, animation.name);
   if (action !== undefined || !("server" in event)) return action;
   const who = animation.name(event.server);
-  // The label starts with a symbol and a space, which a sentence doesn't need.
-  if (event.kind === "throw" || event.kind === "overrun") return `${who} ${describer.label(event)!.slice(2)}`;
+  if (event.kind === "throw" || event.kind === "overrun") return `${who} ${describeStop(event)}`;
   // Leave out a long command. It is usually a service's, and tells the reader little.
   if (event.kind === "apply" && event.command.length > COMMAND_MAX) return `${who} applies ${index} ${event.index}`;
   if (event.kind === "state") {

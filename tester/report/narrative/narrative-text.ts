@@ -3,7 +3,6 @@ import { alignRight, HANGING, line, shownLine, type Shown } from "../../base/tex
 import { fitToWidth, wrapHanging } from "../terminal/wrap";
 import { formatSeconds } from "../../engine/trace/event";
 import { STEP_HEADINGS } from "../cluster-view/captions";
-import { withoutStepsUpTo } from "./narrator";
 import type { NarrativeRow, NarrativeStep } from "./step";
 import type { Narrative } from "./narrative";
 
@@ -19,13 +18,13 @@ export function renderNarrativeLines({ lines, legend }: Narrative, width: number
 /**
  * Returns the numbered steps of a failure with their times, and the faults between them in parentheses.
  *
- * @param skipped the number of first steps to leave out. The others then don't refer to them.
+ * @param skipped the number of first steps to leave out.
  */
 export function renderStepLines(steps: readonly NarrativeStep[], width: number, skipped = 0): Shown[] {
   const timeWidth = formatSeconds(steps.at(-1)!.atUs).length;
   const row = (number: string, { atUs }: NarrativeRow, text: string): Shown => {
     const margin = line`${alignRight(shownLine(number), 6)} ${alignRight(formatSeconds(atUs), timeWidth)}  `;
-    return wrapHanging(line`${margin}${shownLine(withoutStepsUpTo(skipped, text))}`, width, margin.length);
+    return wrapHanging(line`${margin}${shownLine(text)}`, width, margin.length);
   };
   return steps
     .slice(skipped)

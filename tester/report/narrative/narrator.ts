@@ -56,11 +56,15 @@ export class Narrator {
   /** The number of the step that mentions each event. */
   private readonly stepNumbers = new Map<TraceEvent | undefined, number>();
 
-  /** @param keyEvents the events to describe in full, even if they are routine */
+  /**
+   * @param keyEvents the events to describe in full, even if they are routine
+   * @param skipped the number of first steps that the reader won't see
+   */
   constructor(
     private readonly run: NarratedRun,
     passages: readonly Passage[],
     private readonly keyEvents: ReadonlySet<TraceEvent> = new Set(),
+    private readonly skipped = 0,
   ) {
     for (const [i, { actions }] of passages.entries())
       for (const { cause, effects } of actions)
@@ -200,9 +204,10 @@ export class Narrator {
     return isCut ? "is killed, and what it sends is lost" : "is killed";
   }
 
-  /** Returns a phrase such as " from step 4", or "" if no step mentions the event. */
+  /** Returns a phrase such as " from step 4", or "" if no visible step mentions the event. */
   private stepReference(origin: TraceEvent | undefined): string {
-    return this.stepNumbers.has(origin) ? ` from step ${this.stepNumbers.get(origin)}` : "";
+    const step = this.stepNumbers.get(origin) ?? 0;
+    return step > this.skipped ? ` from step ${step}` : "";
   }
 
   /**
@@ -396,9 +401,4 @@ export class Narrator {
     const verb = leadersAtEnd(run.events.slice(0, n)).includes(rival) ? "leads" : "has led";
     return `, but ${run.name(rival.server)} ${verb} that ${run.numbers.term} too`;
   }
-}
-
-/** Removes the phrases of `stepReference` that name one of the first steps. */
-export function withoutStepsUpTo(last: number, text: string): string {
-  return text.replace(/ from step (\d+)/g, (phrase, step: string) => (Number(step) <= last ? "" : phrase));
 }

@@ -71,11 +71,11 @@ export class Outline {
 
   /**
    * Writes the steps. A step's text is the caller's override, or else the operation that it completes, or else the
-   * narrator's sentence, or else the description of a quiet turn.
+   * narrator's sentence, or else the description of a quiet turn. No text refers to the first `skipped` steps.
    */
-  steps(): NarrativeStep[] {
+  steps(skipped = 0): NarrativeStep[] {
     const { run, keyEvents } = this;
-    const narrator = new Narrator(run, this.passages, keyEvents);
+    const narrator = new Narrator(run, this.passages, keyEvents, skipped);
     return this.passages.map((part) => {
       const { event, actions } = part;
       const override = this.textOverrides

@@ -103,6 +103,16 @@ test("a story has the stall that a failure continues, and the snapshot that its 
   expect(tell(run).texts.join(" ")).toMatch(/snapshot up to index 4.*stalled at raft.go:7.*goroutine from step \d/);
 });
 
+test("a step doesn't refer to one that was left out", () => {
+  const run = new RunBuilder();
+  turn(run, 1, { kind: "stall", stall: 1, place: "raft.go:7" });
+  run.add({ kind: "unstall", server: 1, stall: 1 } as never, { kind: "state", server: 1, term: 1, isLeader: true });
+  const { texts, textsWithout } = tell(run);
+  const stallStep = 1 + texts.findIndex((text) => text.includes("stalled at"));
+  expect(textsWithout!(stallStep - 1).at(-1)).toContain(`the stalled goroutine from step ${stallStep}`);
+  expect(textsWithout!(stallStep).at(-1)).toContain("the stalled goroutine and");
+});
+
 test("an unmarked frame is no likely cause, but a step down after it is if no election comes", () => {
   const suspectFor = (demand: "leader" | "agreement", isUnmarked: boolean) => {
     const run = new RunBuilder();

@@ -31,6 +31,8 @@ export interface RunNarrative {
   operations?: ReturnType<typeof buildOperationBars>;
   /** For a counterexample, whose steps are the whole run: what they leave out. */
   legend?: string | undefined;
+  /** Tells the steps again for a reader who won't see the first `skipped`, so that no text refers to those. */
+  textsWithout?: ((skipped: number) => string[]) | undefined;
 }
 
 /** What an inspected replay and a counterexample add to a run. */
@@ -73,7 +75,11 @@ export function buildRunNarrative(
     const narrative = violation === undefined ? narratePassingRun(run) : narrateFailingRun(run, runReport, context);
     const kinds = new ClientKinds(run.servers, events);
     for (const step of narrative.steps) step.text = kinds.addKinds(step.text);
-    return narrative;
+    const { textsWithout } = narrative;
+    return {
+      ...narrative,
+      textsWithout: textsWithout && ((skipped) => textsWithout(skipped).map((text) => kinds.addKinds(text))),
+    };
   } catch (error) {
     if (shouldThrowHiddenErrors()) throw error;
     // The submission wrote the messages, so they can take any form. The failure must still be shown.
@@ -127,6 +133,7 @@ function narrateFailingRun(run: NarratedRun, runReport: RunReport, context: Cont
     steps: runNarrative.steps,
     lanes: runNarrative.lanes,
     legend: runNarrative.legend,
+    textsWithout: runNarrative.textsWithout,
     operations: buildOperationBars(run, violation),
   };
 }
@@ -213,7 +220,8 @@ function withFaults(run: NarratedRun, outline: Outline, faults: Faults): Indexed
   const lanes = chooseLanes(run, steps);
   for (const [i, step] of steps.entries())
     step.faults = faults.between(outline.startOf(i - 1), outline.startOf(i), lanes);
-  return { steps, lanes, indexOf: (event) => outline.indexOf(event) };
+  const textsWithout = (skipped: number): string[] => outline.steps(skipped).map(({ text }) => text);
+  return { steps, lanes, textsWithout, indexOf: (event) => outline.indexOf(event) };
 }
 
 function chooseLanes(run: NarratedRun, steps: readonly NarrativeStep[]): NodeId[] {

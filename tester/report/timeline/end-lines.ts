@@ -9,7 +9,7 @@
 import type { Site } from "../../explain/locate/site";
 import type { RunLines } from "../../explain/replay/lines-that-ran";
 import type { RecordedStep } from "../../explain/replay/probed";
-import { conditionNote } from "../../explain/replay/ran-line";
+import { briefConditionNote } from "../../explain/replay/ran-line";
 import type { Recording } from "../../explain/replay/recording";
 import { formatValues } from "../html-frame";
 import { explainMissingValues } from "./line-values";
@@ -52,7 +52,7 @@ export function collectEndLines(recording: Recording, end: MessageEnd, site: Sit
     const missing = part === "continuation" ? undefined : explainMissingValues(runLines, turn, ran, shown, pass?.until);
     const values = missing === undefined ? valuesIn(shown) : "";
     const varies = values !== "" && executions.some((each) => valuesIn(each) !== values);
-    const outcome = conditionNote(ran)?.replace("this was ", "");
+    const outcome = briefConditionNote(ran);
     const note = [varies && "the last of several passes", missing, outcome].filter(Boolean).join("; ");
     const isUnfinished = PRINT.test(text) && runLines.hasStoppedAt(turn, ran);
     return { file, line, text, within, part, values, note: isUnfinished ? UNFINISHED : note };
