@@ -1,10 +1,8 @@
 /**
  * Turns a submission's name into a folder name that is safe on every file system, for use in the grader's output
- * folder. It also finds folders under the names that version 0.1 gave them.
+ * folder.
  */
 import { sha256 } from "../../base/platform/sha256";
-import { existsSync } from "node:fs";
-import { join } from "node:path";
 
 /** The maximum length of a file name made from a submission's name. Some file systems allow only 255 bytes. */
 const NAME_MAX = 80;
@@ -12,7 +10,7 @@ const NAME_MAX = 80;
 /** File names that Windows reserves. */
 const RESERVED = /^(con|prn|aux|nul|com\d|lpt\d)(\.|$)/i;
 
-function withHash(sanitized: string, name: string): string {
+export function withHash(sanitized: string, name: string): string {
   return `${sanitized.replace(/^\.+|\.+$/g, "_").toLowerCase()}-${sha256([name]).slice(0, 8)}`;
 }
 
@@ -33,19 +31,4 @@ export function folderName(name: string): string {
     !RESERVED.test(name) &&
     name === name.toLowerCase();
   return isPlain ? name : withHash(sanitized, name);
-}
-
-/**
- * Returns a submission's folder name in version 0.1, which replaced all non-ASCII letters. ASCII names haven't changed.
- */
-export function olderFolderName(name: string): string {
-  if (/^[ -~]*$/.test(name)) return folderName(name);
-  return withHash(name.replace(/[^A-Za-z0-9._-]/g, "_").slice(0, 80), name);
-}
-
-/** Returns a submission's folder in `parent`, under its current or its old name, or undefined if there is none. */
-export function findSubmissionFolder(parent: string, submission: string): string | undefined {
-  return [folderName(submission), olderFolderName(submission)]
-    .map((name) => join(parent, name))
-    .find((folder) => existsSync(folder));
 }

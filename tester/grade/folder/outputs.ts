@@ -25,7 +25,8 @@ import { sha256 } from "../../base/platform/sha256";
 import { ignoreMachineErrors, withFile } from "../../base/machine-error";
 import { rename } from "../../base/platform/rename.cjs";
 import { MEMORY_FILE } from "./memory-file";
-import { folderName, olderFolderName } from "../candidate/folder-name";
+import { folderName } from "../candidate/folder-name";
+import { olderFolderName } from "./upgrade/older-names";
 import type { GradesFile } from "../result";
 
 const BACKUPS_FOLDER = "earlier";

@@ -8,7 +8,7 @@ import { findNearestName, UsageError } from "../../../base/usage-error";
 import { isLab } from "../../../course/registry";
 import { collectForLabs } from "../../../grade/candidate/for-labs";
 import { hashOf, shortHash } from "../../../grade/candidate/submission";
-import { findSubmissionFolder } from "../../../grade/candidate/folder-name";
+import { findSubmissionFolder } from "../../../grade/candidate/find-folder";
 import { whyOpen, type Grade } from "../../../grade/result";
 import { describeMismatch } from "../../../submission/compiler/checksum";
 import { showName } from "../../../submission/file-name";

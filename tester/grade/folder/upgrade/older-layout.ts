@@ -3,7 +3,8 @@ import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { isFile, listFolder } from "../../../base/disk";
 import { writeWholeFile } from "../../../base/whole-file";
-import { findSubmissionFolder, folderName, olderFolderName } from "../../candidate/folder-name";
+import { findSubmissionFolder } from "../../candidate/find-folder";
+import { folderName } from "../../candidate/folder-name";
 import { FORMAT_NAMES, formatOf } from "../../formats/formats";
 import type { Listener } from "../../listener";
 import { formatMissingNames } from "../../merge";
@@ -19,6 +20,7 @@ import {
   type IsOfSubmission,
   type WrittenHashes,
 } from "../outputs";
+import { olderFolderName } from "./older-names";
 
 /** Returns the files that raftlab wrote into a folder. */
 export function readWrittenOutputs(folder: string, before: GradesFile | undefined): WrittenHashes {
