@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 /** The `raftlab` command. It loads each subcommand's code on demand, so that `--version` stays fast. */
-import { defaultsLine } from "./load-course";
+import "./load-course";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { Command, Option } from "commander";
@@ -21,7 +21,6 @@ import type { SearchOptions } from "./cli/student/search";
 import type { TestOptions } from "./cli/student/test";
 import { exitWhenFlushed, reportError, watchOutput } from "./cli/ending";
 import { collect, exitsWith, jobsFlag, MEMORY, SANDBOX, type Flag } from "./cli/shared-options";
-import { checkDefaultsLine } from "./cli/defaults-line";
 import { printToStderr } from "./cli/say";
 import { optionsFromEnvironment, VARIABLES } from "./cli/make-variables";
 import { LANGUAGES } from "./submission/language-list";
@@ -636,7 +635,6 @@ export function program(): Command {
     .exitOverride();
 
   raftlab.hook("preAction", (_, command) => checkPaths(command));
-  raftlab.hook("preAction", (_, command) => checkDefaultsLine(defaultsLine, command));
   // A submission's language may select the scope, which must be set before any test is looked up.
   raftlab.hook("preAction", (_, command) => {
     const typedOptions = command.opts<Partial<SubmissionOptions>>();

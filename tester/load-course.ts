@@ -15,6 +15,3 @@ useCourse(() => {
   return { parts, raft, scope, continuations, tests, grading, playground, kit };
 });
 /* oxlint-enable typescript/no-require-imports */
-
-/** The value of the setting `defaults`, if the course still has that line. */
-export const defaultsLine: unknown = Reflect.get(settings, "defaults");

@@ -95,8 +95,6 @@ export interface Grading {
 
 /** The exports of raftlab.config.ts in a course folder. A setting that is left out has the kit's default. */
 export interface CourseSettings {
-  /** It has no effect. Delete this line, or pin the package that it names. */
-  defaults?: string;
   bounds: Partial<Bounds>;
   raft: RaftRules;
   scope?: Scope;

@@ -21,7 +21,6 @@ const NEVER_FOR_GO = new RegExp(
     "/(px|vr)[-/]",
     "^tester/(build|dev|released|playground|live|history|realm)/",
     "^tester/cli/(instructor|live|own|library)/",
-    "^tester/cli/defaults-line",
     "^tester/course/(added|course|lab-law|service)\\.ts",
     "^tester/engine/runtime/(inside|node-modules)/",
     "^tester/grade/(class/|commands/|folder/|formats/gradebook|listener|options|provenance|settings)",

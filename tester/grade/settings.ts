@@ -21,8 +21,6 @@ import { LAB_POINTS } from "../score/rules";
 export interface Settings {
   bounds: Bounds;
   raft: RaftRules;
-  /** It has no effect: see cli/defaults-line.ts. */
-  defaults?: string | undefined;
   scope?: Scope | undefined;
   continuations?: boolean | undefined;
   tests: Readonly<Record<string, TestSettings>>;
@@ -141,8 +139,7 @@ let cachedSettings: Settings | undefined;
 export function courseSettings(zone?: Zone): Settings {
   if (cachedSettings !== undefined) return cachedSettings;
   const built = join(kitRoot(), builtPath("settings.js"));
-  // Grades record the settings, and a line that has no effect must not make two gradings differ.
-  const { defaults, ...settings } = createRequire(built)(built) as Settings;
+  const settings = { ...(createRequire(built)(built) as Settings) };
   if (hasChanged(settings)) throw new UsageError(`${SETTINGS_FILE} has changed. Run make build to apply the change.`);
   // A bundle's settings were validated when it was built. Validating again could fail, as the hidden tests' points may
   // be missing.

@@ -29,6 +29,7 @@ import { sheetOf } from "../grade/sheet";
 import { resultsSchema, type Results } from "../report/results-schema";
 import { loadOwnTest } from "../run/own-scenarios/own-test";
 import { runOnce } from "../run/run-once";
+import { upgradeCourse } from "./upgrade-steps.fixture";
 
 const FAILURE = "2a/initial-election/1";
 
@@ -114,15 +115,13 @@ describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals, wal
   });
 
   test("a course's settings open, and its test still runs", async () => {
-    const course = folderWith(jsonOf<Record<string, string>>("course.json"));
+    const course = folderWith(upgradeCourse(jsonOf("course.json")));
     const settings = loadCourseSource(
       folderWith({ [SETTINGS_FILE]: generateCompleteSettings(kitRoot(), course) }),
       SETTINGS_FILE,
     );
     expect(objectionToShape(settings)).toBeUndefined();
     expect(settings).toMatchObject({ scope: "auto", continuations: true });
-    // Only courses up to 0.12 name their release.
-    if (Number(version.slice(2)) <= 12) expect(settings).toMatchObject({ defaults: version });
     const own = loadOwnTest("2a", "my-old", compileOwn(course, "labs/2a/scenarios/leader-away-twice.ts"));
     const { outcome } = await runOnce(new LoadedProgram(await toyOf("bob")), own, 3, "");
     expect(outcome.violation?.expected).toContain("leader");

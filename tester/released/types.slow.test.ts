@@ -25,6 +25,7 @@ import exported12 from "./files/0.12/my-tests.json";
 import course13 from "./files/0.13/course.json";
 import exported13 from "./files/0.13/my-tests.json";
 import { testIf } from "../dev/skip.fixture";
+import { upgradeCourse } from "./upgrade-steps.fixture";
 
 const COURSES = {
   "0.3": course3,
@@ -83,13 +84,10 @@ const AS_IN_THE_KIT = {
   compilerOptions: { ...AS_IN_A_COURSE.compilerOptions, target: "ES2023", types: ["node", "jest"] },
 };
 
-/** The changelog's step for the example test of 0.3 and 0.4. */
-const upgrade = (text: string) => text.replace("promises:", "faults:");
-
 test("the files of released courses", () => {
   for (const [version, files] of Object.entries(COURSES))
-    for (const [path, text] of Object.entries(files))
-      if (path.endsWith(".ts")) write(join(version, path), upgrade(text));
+    for (const [path, text] of Object.entries(upgradeCourse(files)))
+      if (path.endsWith(".ts")) write(join(version, path), text);
   expectToCompile(AS_IN_A_COURSE);
 });
 

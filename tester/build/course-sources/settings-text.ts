@@ -7,7 +7,6 @@ import type { Settings } from "../../grade/settings";
 const TYPES: Readonly<Record<keyof Settings, string>> = {
   bounds: "Bounds",
   raft: "RaftRules",
-  defaults: "string",
   scope: "Scope",
   continuations: "boolean",
   tests: "Record<string, TestSettings>",

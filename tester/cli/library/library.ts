@@ -1,5 +1,5 @@
 /** The code behind `run`, `checkHistory` and `gradeClass` of raftlab/kit. run/library.ts documents them. */
-import { defaultsLine } from "../../load-course";
+import "../../load-course";
 import { shownLine } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import {
@@ -29,7 +29,6 @@ import {
   TEXT,
   type FieldRule,
 } from "../../course/definition";
-import { requireTodaysDefaults } from "../defaults-line";
 import { parseTimeZone } from "../instructor/grade/options";
 import { checkHistoryQuietly } from "../student/check-history";
 import { runQueued } from "./one-run";
@@ -64,7 +63,6 @@ function gradeOptions(options: ClassOptions): GradeOptions {
 }
 
 async function gradeClass(submissions: string, options: ClassOptions): Promise<SubmissionGrade[]> {
-  requireTodaysDefaults(defaultsLine);
   checkDefinition("the options of gradeClass", options, CLASS_OPTIONS);
   const { onMessage, signal } = options;
   const report = (sentence: string): void => onMessage?.(shownLine(sentence));

@@ -21,8 +21,11 @@ export function upgradeFolder(folder: string, stored: GradesFile): GradesFile {
 
 /** Gradebooks got unscaled points up to version 0.5, and later in a course that kept the defaults of those versions. */
 function isFromBeforeScaling({ provenance }: GradesFile): boolean {
-  const defaults = z.object({ defaults: z.string() }).safeParse(provenance?.settings).data?.defaults;
-  return provenance === undefined || /^0\.[1-5](\.|$)/.test(defaults ?? provenance.kit.version);
+  if (provenance === undefined) return true;
+  const { settings, kit } = provenance;
+  const hadDefaults = /^0\.(\d|1[0-2])\b/.test(kit.version);
+  const defaults = hadDefaults ? z.object({ defaults: z.string() }).safeParse(settings).data?.defaults : undefined;
+  return /^0\.[1-5](\.|$)/.test(defaults ?? kit.version);
 }
 
 /** Versions 0.9 to 0.12 stored a table that they had inferred, and only its matches show that. */
