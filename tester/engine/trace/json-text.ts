@@ -50,6 +50,9 @@ function buildNestedPattern(levels: number): string {
 const USUAL = new RegExp(`^${buildNestedPattern(4)}$`);
 const USUAL_LENGTH_MAX = 20_000;
 
+/** Skips a stretch of a string, several times as fast as a loop. Its bound keeps the matcher's stack small. */
+const PLAIN = new RegExp(String.raw`[^"\\\x00-\x1f]*(?:\\["\\/bfnrt][^"\\\x00-\x1f]*){0,100}`, "y");
+
 /** The text being scanned, and the current position in it. */
 let text = "";
 let at = 0;
@@ -100,11 +103,12 @@ function scanEscape(): boolean {
 function scanString(): boolean {
   if (text.charCodeAt(at++) !== QUOTE) return false;
   for (;;) {
+    PLAIN.lastIndex = at;
+    PLAIN.test(text);
+    at = PLAIN.lastIndex;
     const unit = text.charCodeAt(at++);
     if (unit === QUOTE) return true;
-    // Past the end of the text, `unit` is NaN, so the comparison is false.
-    if (!(unit >= SPACE)) return false;
-    if (unit === BACKSLASH && !scanEscape()) return false;
+    if (unit !== BACKSLASH || !scanEscape()) return false;
   }
 }
 
