@@ -67,7 +67,6 @@ export async function handleRequest(
   const scenario = requestedTest(lab, name);
   watch?.begin();
   const states: Inspected[] | undefined = request.inspects && [];
-  const begins = (next: string): void => notify?.({ kind: "follow-up", edits: next });
   const baseOptions = optionsOf(request, watch, notify);
   // A guess is a list of steps that the shrinker tries. It needs only a brief outcome.
   if (guess) return playGuess(program, scenario, seed, edits, { ...baseOptions, guess });
@@ -76,6 +75,10 @@ export async function handleRequest(
   // A test's own run has no edits. It gets follow-ups even if it broke a law that the course's original tests don't
   // check. A run with edits must pass outright.
   const hasFollowUps = followUpPlan && (edits === "" ? passesCheckedLaws(run.outcome) : run.outcome.verdict === "pass");
+  const begins = (next: string): void => {
+    log?.releaseRealms();
+    notify?.({ kind: "follow-up", edits: next });
+  };
   const finalRun = hasFollowUps
     ? await runFollowUps(log ?? program, scenario, run, { ...baseOptions, ...followUpPlan, begins })
     : run;

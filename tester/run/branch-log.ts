@@ -42,8 +42,13 @@ export class BranchLog implements Bootable {
 
   /** Returns the coverage. Call this after the runs have finished. */
   times(): BranchTimes {
-    for (const realm of this.realms) realm.ended?.();
+    this.releaseRealms();
     return this.firstUs;
+  }
+
+  /** Collects the branches of the realms that outlived their runs. Call this between runs, or their memory adds up. */
+  releaseRealms(): void {
+    for (const realm of this.realms) realm.ended?.();
   }
 
   private collect(realm: Mailbox): void {
