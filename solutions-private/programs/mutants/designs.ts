@@ -143,9 +143,11 @@ export const inPieces: readonly Change[] = [
     const data = this.persister.readSnapshot()!;
     this.nextIndex[peer] = args.lastIncludedIndex + 1;
     let reply: InstallSnapshotReply | undefined;
-    for (let offset = 0; ; ) {
+    for (let offset = 0, losses = 0; ; ) {
       const piece = { ...args, data: data.slice(offset, offset + PIECE), offset, done: offset + PIECE >= data.length };
       reply = (await this.peers[peer].call("Raft.installSnapshot", piece)) as InstallSnapshotReply | undefined;
+      if (reply === undefined && offset > 0 && ++losses <= 8 && this.role === "leader" && this.currentTerm === args.term && !this.killed) continue;
+      losses = 0;
       if (reply === undefined || reply.term > args.term || this.role !== "leader" || this.currentTerm !== args.term || this.killed) break;
       if (piece.done && reply.next >= data.length) break;
       offset = reply.next;

@@ -1,5 +1,26 @@
-import type { Variant } from "../change";
+import type { Change, Variant } from "../change";
 import { refusesWithoutHint } from "./no-hint";
+
+/** A service on a Raft that saves late must look at the state's size again once the applied entries are on disk. */
+const measuresAfterSave: readonly Change[] = [
+  {
+    file: "server.ts",
+    find: `      this.apply(msg);\n`,
+    replace: `      this.apply(msg);
+      clearTimeout(secondLook);
+      if (this.maxRaftState === -1 || "snapshot" in msg) continue;
+      secondLook = setTimeout(() => {
+        if (this.killed || this.persister.raftStateSize() < this.maxRaftState) return;
+        this.raft.snapshot(msg.index, this.makeSnapshot());
+      }, 50);
+`,
+  },
+  {
+    file: "server.ts",
+    find: `    for await (const msg of this.applyCh) {\n`,
+    replace: `    let secondLook: ReturnType<typeof setTimeout> | undefined;\n    for await (const msg of this.applyCh) {\n`,
+  },
+];
 
 /** Correct Rafts with a different structure, timing or messages than the reference. */
 export const styles: readonly Variant[] = [
@@ -42,7 +63,7 @@ export const styles: readonly Variant[] = [
       "Entries are saved in the background while more are sent, with several messages in flight. Replies are separate " +
       "messages that report what is on disk.",
     folder: "variants/background-saves",
-    changes: [],
+    changes: measuresAfterSave,
   },
   {
     name: "sessions-and-pieces",

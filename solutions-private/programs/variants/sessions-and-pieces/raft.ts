@@ -52,6 +52,7 @@ const BEAT_MS = 90;
 const ELECTION_MS = [270, 540] as const;
 /** How long a loop waits for a reply before it retries. */
 const PATIENCE_MS = 120;
+const RETRY_PIECE_MS = 30;
 const PIECE_CHARS = 700;
 /** The number of entries kept before a snapshot, for followers that are almost up to date. */
 const KEPT_ENTRIES = 4;
@@ -282,6 +283,11 @@ export class Raft {
       const isLast = offset + text.length === whole.length;
       const piece: Piece = { term: reign.term, leaderId: this.me, covers, offset, text, isLast };
       const reply = await this.ask<PieceReply>(peer, "Raft.installPiece", piece);
+      // Starting over would take a newer snapshot, and on a lossy network no transfer would ever end.
+      if (reply === undefined && offset > 0) {
+        await sleep(RETRY_PIECE_MS);
+        continue;
+      }
       if (reply === undefined || this.reign !== reign || this.stepsDownFor(reply.term)) return false;
       if (reply.length < 0) {
         this.stored(peer, reign, covers.index);

@@ -3,6 +3,7 @@ import { ApplyChannel, sleep, type Peer, type Persister } from "raftlab";
 import { Raft, Signal } from "./raft";
 
 const PATIENCE_MS = 600;
+const SAVED_WITHIN_MS = 50;
 
 export type Write = { op: "put" | "append"; key: string; value: string; client: string; seq: number };
 export type Answer = { ok: boolean; value?: string };
@@ -16,6 +17,7 @@ export class KVServer {
   private applied = 0;
   private openedTerm = 0;
   private readonly progress = new Signal();
+  private secondLook: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
     servers: readonly Peer[],
@@ -45,6 +47,7 @@ export class KVServer {
   }
 
   kill(): void {
+    clearTimeout(this.secondLook);
     this.raft.kill();
   }
 
@@ -75,6 +78,7 @@ export class KVServer {
         if (msg.command !== null) this.execute(msg.command as Write);
         this.applied = msg.index;
         this.compact();
+        this.lookAgainAfterSave();
       }
       this.progress.raise();
     }
@@ -85,6 +89,13 @@ export class KVServer {
     const before = write.op === "append" ? (this.values.get(write.key) ?? "") : "";
     this.values.set(write.key, before + write.value);
     this.sessions.set(write.client, write.seq);
+  }
+
+  /** The entries that were just applied may not be on this server's disk yet. */
+  private lookAgainAfterSave(): void {
+    if (this.maxRaftState < 0) return;
+    clearTimeout(this.secondLook);
+    this.secondLook = setTimeout(() => this.compact(), SAVED_WITHIN_MS);
   }
 
   private compact(): void {
