@@ -6,9 +6,12 @@ import { UsageError } from "../base/usage-error";
 import { currentCourse } from "../course/course";
 import { labsIn, type ListedScenario } from "../course/choose-tests";
 import { testsOutsideScope, useScope } from "../course/registry";
+import { walkEventsOf } from "../course/scenario";
 import { languageOfFiles } from "../submission/languages";
 import { readSubmittedFiles } from "./course-numbers";
 import type { SubmissionOptions } from "./submission";
+
+const BEYOND_EXTRA_RUNS = "it demands progress only after the faults have ended.";
 
 /**
  * Sets the scope. Call it before choosing tests. A submission from `--grades` keeps the scope that it was graded with.
@@ -32,12 +35,15 @@ function useScopeOf(impl: string, setting: string): void {
 }
 
 /**
- * Returns the tests that go beyond the course, in the same lab parts as `tests`.
+ * Returns the tests that go beyond the course, in the same lab parts as `tests`. A test with walks is among them,
+ * because the scope leaves out its situations and its wider walks.
  *
  * @throws UsageError if there are none
  */
 export function findTestsBeyondCourse(tests: readonly ListedScenario[]): ListedScenario[] {
-  const beyond = labsIn(tests).flatMap(testsOutsideScope);
+  const narrowed = tests.filter((test) => walkEventsOf(test) > 0 && !test.abilities!.hasLoads);
+  const widened = narrowed.map((test) => ({ ...test, points: 0, beyond: BEYOND_EXTRA_RUNS }));
+  const beyond = [...labsIn(tests).flatMap(testsOutsideScope), ...widened];
   if (beyond.length === 0) throw new UsageError("These lab parts have no tests that go beyond your course.");
   return beyond;
 }

@@ -11,7 +11,7 @@
 import { cpuMs } from "../base/platform/cpu-clock";
 import type { Scenario } from "../course/scenario";
 import type { Bootable } from "../engine/runtime/mailbox";
-import type { TraceEvent } from "../engine/trace/event";
+import { serverOf, type TraceEvent } from "../engine/trace/event";
 import { classifyCheck } from "../laws/check-kinds";
 import type { Law } from "../laws/law";
 import type { Violation } from "../laws/violation";
@@ -25,12 +25,13 @@ import { withoutTimers } from "../engine/trace/timers";
 /** Two longer traces wouldn't fit in memory, so such a run counts as cut short at its violation. */
 const REPEATED_EVENTS_MAX = 350_000;
 
-/** Adds `harm` to a failed run's outcome, unless its violation is itself a wrong result. */
+/** Adds `harm` to a failed run's outcome, unless its violation is itself a wrong result, or no luck can explain it. */
 export async function assessHarm(loaded: Bootable, scenario: Scenario, run: Run, options: RunOptions): Promise<Run> {
   const { outcome } = run;
   const { verdict, violation, seed, edits } = outcome;
   const laws = lawsOf(protocolOf(loaded.program.protocol), scenario.laws);
-  if (verdict !== "fail" || classifyCheck(violation!.law, laws).kind === "wrong result") return run;
+  if (verdict !== "fail" || violation!.isBeyondLuck) return run;
+  if (classifyCheck(violation!.law, laws).kind === "wrong result") return run;
   if (withoutTimers(run.trace.events).length > REPEATED_EVENTS_MAX) {
     const harm = classifyHarm({ failure: undefined, isCutShort: true, trace: run.trace }, violation!, laws);
     return { ...run, outcome: { ...outcome, harm } };
@@ -62,7 +63,13 @@ function classifyHarm(
   if (failure !== undefined && failure.unknown === undefined) return isDeadline(failure) ? "stuck" : "wrong result";
   // A cluster that retries in vain may exceed a budget, and be cut short, before its extended deadline. It counts as
   // stuck if it had missed a deadline and has made no progress since.
-  return isCutShort && isDeadline(first) && !trace.events.slice(first.n).some(isProgress) ? "stuck" : "none";
+  const hasProgress = trace.events.slice(first.n).some((event) => isProgress(event) && concerns(first, event));
+  return isCutShort && isDeadline(first) && !hasProgress ? "stuck" : "none";
+}
+
+/** A server that fails to catch up stays stuck, whatever the others achieve. */
+function concerns({ law, servers }: Violation, event: TraceEvent): boolean {
+  return law !== "agreement" || servers.length === 0 || servers.includes(serverOf(event));
 }
 
 function isProgress(event: TraceEvent): boolean {

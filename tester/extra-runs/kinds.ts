@@ -6,13 +6,14 @@ import type { RunArguments } from "../run/run-options";
 import { Simulation } from "../run/simulation";
 import { planAudit, planRestart, planStalls } from "./audits/plan";
 import type { ExtraPlan, Kind } from "./kind";
+import { planMonitoring } from "./monitoring";
 import { planOvertime } from "./overtime";
 import { planSteps } from "./steps/plan";
 import { whyUnrepeatable } from "./versions";
 import { planWalk } from "./walks/plan";
 
 /** A run may be of several kinds, such as an audit of a walk. Each builds on the plan of those before it. */
-const KINDS: readonly Kind[] = [planSteps, planWalk, planAudit, planRestart, planStalls, planOvertime];
+const KINDS: readonly Kind[] = [planSteps, planWalk, planAudit, planRestart, planStalls, planOvertime, planMonitoring];
 
 /** A simulation that has ended. */
 export type Played = Simulation<ExtraPlan>;

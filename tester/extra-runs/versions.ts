@@ -12,6 +12,12 @@ export const WALK_VERSION = 13;
 /** The walks of this version demand only progress, in one shape of network, and are all small. */
 const NARROW_VERSION = 7;
 
+/** The minor version that last changed what any situation does. Its token is that of a walk, with an ending. */
+export const SITUATION_VERSION = 14;
+
+/** The monitor of progress judges the walks of this version and later ones. */
+export const MONITORED_VERSION = 13;
+
 /** The versions whose walks this one can repeat. */
 const WALK_VERSIONS = [NARROW_VERSION, 8, 9, 11, WALK_VERSION];
 
@@ -68,8 +74,8 @@ export function whyUnrepeatable(test: string, edits: readonly Edit[], token: str
   const [retired] = filterEdits(edits, "retired");
   if (retired !== undefined)
     return `This version of raftlab can't repeat this run, because an earlier shrinker wrote its edit "${retired.text}". Replay the token of the original failure, or use version 0.12.`;
-  const unsupportedWalks = filterEdits(edits, "walk").filter(
-    ({ version }) => version === undefined || !WALK_VERSIONS.includes(version),
+  const unsupportedWalks = filterEdits(edits, "walk").filter(({ version = 0, situation }) =>
+    situation ? version !== SITUATION_VERSION : !WALK_VERSIONS.includes(version),
   );
   const retiredStoryVersions = filterEdits(edits, "continuation").flatMap(({ names }) =>
     names.flatMap((name) => RETIRED.get(name) ?? []),

@@ -3,8 +3,9 @@
  * (engine/cluster/demands.ts). It also has the law that turns an unmet demand into a violation.
  */
 import { describeExpected } from "../engine/trace/event-describer";
-import type { DemandName, TrafficLimit } from "../engine/trace/event";
+import type { DemandName, EventOf, TrafficLimit } from "../engine/trace/event";
 import type { CheckKind, Law } from "./law";
+import type { Violation } from "./violation";
 
 /** A kind of demand, with the text that is printed when a cluster doesn't meet it. */
 interface Demand {
@@ -16,6 +17,8 @@ interface Demand {
   kind: CheckKind;
   /** See {@link Law.isSafety}. */
   isSafety: boolean;
+  /** See the violation's `isBeyondLuck`. */
+  isBeyondLuck?: true;
 }
 
 export const DEMANDS: Readonly<Record<DemandName, Demand>> = {
@@ -84,6 +87,7 @@ export const DEMANDS: Readonly<Record<DemandName, Demand>> = {
     what: "Raft's saved state is too large. Snapshots should keep it small.",
     kind: "other",
     isSafety: false,
+    isBeyondLuck: true,
   },
   "snapshot-size": {
     title: "A snapshot holds the state, not its history",
@@ -91,6 +95,7 @@ export const DEMANDS: Readonly<Record<DemandName, Demand>> = {
     what: "A snapshot is too large for the data that the service holds.",
     kind: "other",
     isSafety: false,
+    isBeyondLuck: true,
   },
   "no-snapshot": {
     title: "No snapshot if there is no size limit",
@@ -98,6 +103,7 @@ export const DEMANDS: Readonly<Record<DemandName, Demand>> = {
     what: "A server saved a snapshot although its maxRaftState says that there is no limit.",
     kind: "other",
     isSafety: false,
+    isBeyondLuck: true,
   },
   operation: {
     title: "A healthy majority answers its clients in time",
@@ -155,17 +161,35 @@ function describeTraffic({ bound, unit }: TrafficLimit): string {
   return `The servers send too ${bound === "upper" ? "many" : "few"} ${unit}.`;
 }
 
+/** Returns the violation that an `unmet` event reports. */
+export function violationOfUnmet(event: EventOf<"unmet">): Violation {
+  const { n, atUs, demand, servers, got, traffic, meanwhile } = event;
+  const { title, source, method, isBeyondLuck = event.isBeyondLuck } = DEMANDS[demand];
+  const what = traffic === undefined ? DEMANDS[demand].what : describeTraffic(traffic);
+  return {
+    law: demand,
+    title,
+    source,
+    often: "",
+    n,
+    atUs,
+    frames: [],
+    what,
+    servers,
+    expected: describeExpected(event),
+    got,
+    method,
+    traffic,
+    ...(meanwhile !== undefined && { meanwhile }),
+    ...(isBeyondLuck && { isBeyondLuck }),
+  };
+}
+
 /** Turns an `unmet` event of the trace into a violation. */
 export const demands: Law = {
   name: "demand",
   title: "",
   source: "",
   watches: ["unmet"],
-  fold: () => (event) => {
-    if (event.kind !== "unmet") return undefined;
-    const { demand, servers, got, traffic } = event;
-    const { title, source, method } = DEMANDS[demand];
-    const what = traffic === undefined ? DEMANDS[demand].what : describeTraffic(traffic);
-    return { law: demand, title, source, what, servers, expected: describeExpected(event), got, method, traffic };
-  },
+  fold: () => (event) => (event.kind === "unmet" ? violationOfUnmet(event) : undefined),
 };

@@ -31,6 +31,7 @@ export const killedIsSilent: Law = {
         what: `${nameOf(event.server, servers)} was killed, but it keeps running.`,
         expected: "no calls, saves or applied entries more than 1,000 ms after kill()",
         got: `${nameOf(event.server, servers)} ${did} ${Math.round((event.atUs - at) / 1000)} ms after kill()`,
+        isBeyondLuck: true,
       };
     };
   },

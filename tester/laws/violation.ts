@@ -59,6 +59,10 @@ export const violationSchema = z.object({
   error: errorSchema.optional(),
   /** Set if a limitation of raftlab may have caused the violation. */
   isInDoubt: z.literal(true).optional(),
+  /** Set if no random timeout or loss can explain the violation. It then costs points at once, even in an extra run. */
+  isBeyondLuck: z.literal(true).optional(),
+  /** Since when the servers owed what is expected, and which faults and work lasted meanwhile. */
+  meanwhile: text().optional(),
   /** Further lines of evidence, such as the operations of a history. */
   evidence: texts.optional(),
   /** The event number for each line of `evidence`. */

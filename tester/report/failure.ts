@@ -115,11 +115,12 @@ export function violationLines(
  * Returns the "expected" and "got" lines. Two values may differ only in a part that was cut off; they would then look
  * equal, so neither is shown.
  */
-function comparedLines({ expected, got }: Failure["violation"]): Shown[] {
+function comparedLines({ expected, got, meanwhile }: Failure["violation"]): Shown[] {
   if (expected === got) return [];
   return [
     ...(expected.length > 0 ? [line`    expected  ${expected}`] : []),
     ...(got.length > 0 ? [line`    got       ${got}`] : []),
+    ...(meanwhile === undefined ? [] : [line`  ${meanwhile}`]),
   ];
 }
 

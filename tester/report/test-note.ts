@@ -5,7 +5,7 @@ import { line, shownLine, type Shown } from "../base/text/shown";
 import { projectRoot } from "../base/kit-root";
 import { findScenario, labPart } from "../course/registry";
 import { isScenario, type Scenario } from "../course/scenario";
-import { filterEdits, parseEdits } from "../engine/trace/edit";
+import { filterEdits, findSituation, parseEdits } from "../engine/trace/edit";
 import type { RunOutcome } from "../run/outcome";
 import { DIMENSIONS } from "../engine/trace/dimensions";
 
@@ -42,6 +42,7 @@ export function describeTest(
 ): Shown | undefined {
   const kinds = parseEdits(edits).map(({ kind }) => kind);
   if (kinds.includes("moves")) return undefined;
+  if (findSituation(edits) !== undefined) return line`In this extra run, one fault lasts while work goes on.`;
   if (kinds.includes("list")) return line`This run is a counterexample: a list of steps replaces the test's script.`;
   // A walk with an `extent` also takes one dimension, such as the delay of messages, to a given size.
   const { extent } = filterEdits(parseEdits(edits), "walk").at(-1) ?? {};

@@ -33,6 +33,8 @@ export interface Plan {
   setting?: Partial<ClusterOptions>;
   /** The names of the laws and demands that aren't checked. */
   skippedChecks?: readonly string[];
+  /** Whether the monitor of progress judges the run. */
+  isMonitored?: boolean;
   /** Plays the run. By default, the scenario's own script does. */
   script?(stage: Stage): Promise<void>;
   /** Whether the script may throw. The run then ends, and its history is still checked. */

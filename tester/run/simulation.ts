@@ -2,12 +2,15 @@
  * One simulation of a run. It sets up a simulated cluster, plays a plan (plan.ts) on it, records the trace, and checks
  * each event against the laws. Each server's code runs in a realm, an isolated context.
  */
+import { utf8Bytes } from "../base/platform/utf8";
 import type { Scenario } from "../course/scenario";
 import { ClusterEngine } from "../engine/cluster/cluster";
 import type { Bootable, Mailbox, RunWarning } from "../engine/runtime/mailbox";
 import { isEndless, type EventOf, type EventData, type TraceEvent } from "../engine/trace/event";
 import { Trace } from "../engine/trace/trace";
+import { violationOfUnmet } from "../laws/demands";
 import type { Judgment } from "../laws/law";
+import { ProgressMonitor } from "../laws/progress/monitor";
 import type { LawResult } from "../laws/violation";
 import { judgeRun } from "../protocols/judge-run";
 import { protocolOf } from "../protocols/protocols";
@@ -16,6 +19,7 @@ import { buildFirstEvent } from "./first-event";
 import { InspectionLog } from "./inspection-log";
 import { EXTENSION_EVENTS, BYTES_PER_EVENT, unreachableMaxMs } from "./limits";
 import type { Plan, Stage } from "./plan";
+import { progressSettingOf } from "./progress-setting";
 import type { RunOptions } from "./run-options";
 
 /** The empty fields of a result that has only an `unknown` reason, for a run that can't be played. */
@@ -64,6 +68,7 @@ export class Simulation<P extends Plan = Plan> implements Stage {
   private readonly judgeEvent: (event: TraceEvent) => Judgment | undefined;
   /** The first warning of each kind that Node would have printed, by its text. */
   private readonly nodeWarnings = new Map<string, RunWarning>();
+  private readonly monitor: ProgressMonitor | undefined;
   /** The realms whose resources must be released when the run ends. */
   private readonly realmsToRelease: Mailbox[] = [];
   /** Set once a law is violated or a demand for progress is unmet. */
@@ -86,11 +91,14 @@ export class Simulation<P extends Plan = Plan> implements Stage {
     const first = this.trace.record(0, buildFirstEvent(scenario, { seed, edits, servers }, program)) as EventOf<"run">;
     const protocol = protocolOf(program.protocol);
     const unchecked = uncheckedLawsOf(scenario, program);
-    this.judgeEvent = judgeRun(protocol, laws, first, skippedChecks.concat(options.without ?? []), unchecked);
+    const without = skippedChecks.concat(options.without ?? []);
+    this.judgeEvent = judgeRun(protocol, laws, first, without, unchecked);
+    this.monitor = plan.isMonitored ? this.createMonitor(without) : undefined;
     const { events } = this.trace;
     for (const event of past) {
       events.push(event);
       this.check(event);
+      this.monitor?.recall(event);
     }
     const inspection = options.states && new InspectionLog(options.states);
     this.cluster = new ClusterEngine({
@@ -98,6 +106,7 @@ export class Simulation<P extends Plan = Plan> implements Stage {
       seed,
       role,
       events,
+      progress: this.monitor,
       edits: plan.edited,
       record: this.record,
       realm: () => this.newRealm(),
@@ -111,6 +120,18 @@ export class Simulation<P extends Plan = Plan> implements Stage {
       inspected: inspection && ((seen) => inspection.add({ n: events.length - 1, ...seen })),
       ...plan.setting,
     });
+  }
+
+  private createMonitor(without: readonly string[]): ProgressMonitor {
+    const { protocol, leniencies } = this.loaded.program;
+    const setting = {
+      ...progressSettingOf(this.plan.scenario, protocolOf(protocol)),
+      without,
+      mayResend: leniencies?.includes("resent-commands"),
+      overtimeFromUs: this.plan.setting?.overtimeFromUs,
+      sizeOf: (id: number, state: string) => (this.cluster.server(id).realm?.sizeOf ?? utf8Bytes)(state),
+    };
+    return new ProgressMonitor(setting, this.trace.events);
   }
 
   /** The violation to report. One that ended the run comes first, because only that can cost the test its points. */
@@ -144,7 +165,7 @@ export class Simulation<P extends Plan = Plan> implements Stage {
     const end = this.plan.end?.(data, this) ?? (this.isExcused(data) ? "cut short" : undefined);
     if (end !== undefined) return this.endEarly(end === "cut short");
     const event = this.trace.record(this.cluster.sim.nowUs, data);
-    this.violation = this.check(event);
+    this.violation = this.checkWithProgress(event);
     this.isOver = this.violation !== undefined || kind === "end";
     this.hasFailed ||= this.violation !== undefined || kind === "unmet";
     if (this.violation !== undefined) this.cluster.stop();
@@ -164,6 +185,21 @@ export class Simulation<P extends Plan = Plan> implements Stage {
     const { isUnchecked, ...violation } = judgment;
     if (!this.options.ignoresUnchecked) this.unchecked ??= violation;
     return undefined;
+  }
+
+  private checkWithProgress(event: TraceEvent): LawResult | undefined {
+    this.monitor?.see(event);
+    return this.check(event) ?? (event.kind === "end" ? this.endAtBreach() : undefined);
+  }
+
+  /** Takes a run that passed its own checks back to the first breach of a requirement of progress, if there was one. */
+  private endAtBreach(): LawResult | undefined {
+    const breach = this.monitor?.breach;
+    if (breach === undefined) return undefined;
+    const { states = [] } = this.options;
+    this.trace.events.splice(breach.n, Infinity, breach);
+    while ((states.at(-1)?.n ?? 0) >= breach.n) states.pop();
+    return violationOfUnmet(breach);
   }
 
   private isExcused(data: EventData): boolean {

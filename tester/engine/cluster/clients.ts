@@ -1,16 +1,9 @@
 import type { Json } from "../trace/json-value";
 import type { NodeId } from "../trace/event";
-import {
-  AGREE_UNDER_LOSS_WITHIN_MS,
-  AGREE_WITHIN_MS,
-  BACKUP_PER_ENTRY_MS,
-  CLERK_STUCK_MS,
-  LEADER_UNDER_LOSS_WITHIN_MS,
-  LEADER_WITHIN_MS,
-} from "./bounds";
 import type { Clerk } from "./clerk";
 import type { ClusterEngine } from "./cluster";
 import type { Demands } from "./demands";
+import { answerLimitMs } from "./time-limits";
 
 /**
  * Returns the time limit for an operation on `servers`, of which `members` are healthy. It allows for an election and
@@ -21,12 +14,8 @@ export function operationWithinMs(
   servers: readonly NodeId[],
   members: readonly NodeId[],
 ): number {
-  const stuckMs = (servers.length - members.length + 1) * CLERK_STUCK_MS;
-  const leaderMs = cluster.isLossy ? LEADER_UNDER_LOSS_WITHIN_MS : LEADER_WITHIN_MS;
-  const commitMs = cluster.isLossy ? AGREE_UNDER_LOSS_WITHIN_MS : AGREE_WITHIN_MS;
   const applied = Math.max(...servers.map((id) => cluster.server(id).applied));
-  const backupMs = cluster.countEntriesToRepair(applied, members) * BACKUP_PER_ENTRY_MS;
-  return stuckMs + cluster.patience * (leaderMs + commitMs + backupMs);
+  return answerLimitMs(cluster, servers.length - members.length, cluster.countEntriesToRepair(applied, members));
 }
 
 /**

@@ -21,7 +21,7 @@ import { nameOf } from "../trace/event";
 import { Majority, type Voting } from "../trace/majority";
 import { Voters } from "../trace/voters";
 import type { Recorder } from "../trace/trace";
-import { OVERTIME_FACTOR, REAL_BOOT_MS, REAL_PATIENCE, SLOW_LINKS_PATIENCE, UNAPPLIED_MAX } from "./bounds";
+import { REAL_BOOT_MS, REAL_PATIENCE, SLOW_LINKS_PATIENCE } from "./bounds";
 import type { BudgetName } from "./budget";
 import { Clerk } from "./clerk";
 import type { Differences } from "./protocol-differences";
@@ -36,6 +36,7 @@ import type { DurableState } from "./durable-state";
 import type { Server } from "./server";
 import { Snapshotter, type SnapshotterHost } from "./snapshotter";
 import type { Stalls } from "./stalls";
+import { countOutstanding, withOvertime } from "./time-limits";
 import type { Storm } from "./busy-server";
 import type { Capture, Cluster, Hold, Redelivery } from "./verbs";
 import { Waiting } from "./waiting";
@@ -82,6 +83,14 @@ interface RealWorld {
   host: (options: HostOptions) => Hosting;
 }
 
+/** What a script may ask the monitor of progress (laws/progress/monitor.ts). */
+export interface ProgressView {
+  /** Whether a requirement has been missed. */
+  readonly isBreached: boolean;
+  /** Returns a function that tells whether all that the servers owe right now is done, or no longer owed. */
+  watchDebts(): () => boolean;
+}
+
 export interface ClusterOptions extends ClusterSetting {
   seed: number;
   /** The trace so far. Absent on real processes. */
@@ -105,6 +114,8 @@ export interface ClusterOptions extends ClusterSetting {
   differences?: Differences | undefined;
   voting?: Voting | undefined;
   changesVoters?: true | undefined;
+  /** Absent if no monitor judges the run's progress. */
+  progress?: ProgressView | undefined;
   edits: Edits;
   record: Recorder;
   /** Creates a realm: the isolated context in which one server or clerk runs. */
@@ -262,14 +273,9 @@ export class ClusterEngine implements Cluster {
     return this.network.profile.isSlow ? SLOW_LINKS_PATIENCE : 1;
   }
 
-  /**
-   * Returns how long to wait for a deadline of `limitMs` that starts now. A deadline that expires at `overtimeFromUs`
-   * or later is extended, to see whether the cluster is stuck or only slow. Earlier ones keep their length, because a
-   * timeout may have led to another attempt, and the replay must take the same path.
-   */
+  /** Returns how long to wait for a deadline of `limitMs` that starts now. */
   deadlineMs(limitMs: number): number {
-    const { overtimeFromUs = Infinity } = this.options;
-    return Math.ceil(this.nowMs + limitMs) * 1_000 < overtimeFromUs ? limitMs : OVERTIME_FACTOR * limitMs;
+    return withOvertime(this.nowMs, limitMs, this.options.overtimeFromUs);
   }
 
   /** Notes how long a wait with a time limit took, if any time at all. @param what completes "ms until" */
@@ -349,6 +355,10 @@ export class ClusterEngine implements Cluster {
 
   get events(): readonly TraceEvent[] | undefined {
     return this.options.events;
+  }
+
+  get progress(): ProgressView | undefined {
+    return this.options.progress;
   }
 
   /** Waits for `ms`. */
@@ -560,8 +570,7 @@ export class ClusterEngine implements Cluster {
    * each.
    */
   countEntriesToRepair(length: number, members: readonly NodeId[]): number {
-    const settled = Math.min(...members.map((id) => this.server(id).applied));
-    return Math.min(length, Math.max(0, length - settled) + UNAPPLIED_MAX);
+    return countOutstanding(length, Math.min(...members.map((id) => this.server(id).applied)));
   }
 
   command(label: string, sizeBytes = 0): string {
@@ -757,7 +766,7 @@ export class ClusterEngine implements Cluster {
   become(profile: NetworkProfile): void {
     checkProfile("cluster.become", profile);
     this.network.profile = profile;
-    this.fault({ verb: "network", profile: profile.name });
+    this.fault({ verb: "network", profile: profile.name, network: profile });
   }
 
   hold(selector: Selector): Hold {

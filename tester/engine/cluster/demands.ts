@@ -9,19 +9,13 @@ import { brief } from "../trace/brief";
 import { canonical, canonicalOf } from "../trace/canonical";
 import type { DemandName, JsonText, NodeId, TrafficMeasure } from "../trace/event";
 import type { Voters } from "../trace/voters";
-import {
-  AGREE_UNDER_LOSS_WITHIN_MS,
-  AGREE_WITHIN_MS,
-  BACKUP_PER_ENTRY_MS,
-  LEADER_UNDER_LOSS_WITHIN_MS,
-  LEADER_WITHIN_MS,
-  SETTLE_MS,
-} from "./bounds";
+import { SETTLE_MS } from "./bounds";
 import type { ClusterEngine } from "./cluster";
 import { playFailovers } from "./failovers";
 import type { Started } from "./host";
 import { withSlack } from "./idle-limits";
 import type { LimitUse } from "./limit-uses";
+import { commitLimitMs, electionsNeeded, leaderLimitMs } from "./time-limits";
 
 /** The servers that must apply a command before it counts as agreed. */
 type Quorum =
@@ -527,21 +521,13 @@ export class Demands {
   }
 
   private agreeWithinMs(members: readonly NodeId[]): number {
-    const { accepted, isLossy, patience } = this.cluster;
-    const commitMs = isLossy ? AGREE_UNDER_LOSS_WITHIN_MS : AGREE_WITHIN_MS;
-    return (
-      this.leaderWithinMs() +
-      patience * (commitMs + this.cluster.countEntriesToRepair(accepted, members) * BACKUP_PER_ENTRY_MS)
-    );
+    const { cluster } = this;
+    return this.leaderWithinMs() + commitLimitMs(cluster, cluster.countEntriesToRepair(cluster.accepted, members));
   }
 
-  /**
-   * Returns the time limit for an election. With rotating leaders, it allows an extra try per server that may be down.
-   */
   private leaderWithinMs(): number {
-    const { isLossy, differences, size, majority, patience } = this.cluster;
-    const attempts = differences.takesTurns === undefined ? 1 : size - majority + 1;
-    return patience * attempts * (isLossy ? LEADER_UNDER_LOSS_WITHIN_MS : LEADER_WITHIN_MS);
+    const { differences, size, majority } = this.cluster;
+    return leaderLimitMs(this.cluster, electionsNeeded(differences, size, majority));
   }
 
   /**

@@ -6,11 +6,19 @@ import type { Server } from "./server";
 /**
  * Returns the servers that must make progress now, or undefined if there are none
  * (docs/internals/determinism.md#verdicts). They must form a majority with all links between them open in both
- * directions. Every other server must be down, paused, or cut off from all of them in both directions.
+ * directions. Every other server must be down, paused, or cut off from all of them.
+ *
+ * @param others whether a server that is cut off may still hear the majority
  */
-export function healthyMajority(servers: readonly Server[], links: Links, majority: Quorum): NodeId[] | undefined {
+export function healthyMajority(
+  servers: readonly Pick<Server, "id" | "isRunning">[],
+  links: Links,
+  majority: Quorum,
+  others: "hear nothing" | "may listen" = "hear nothing",
+): NodeId[] | undefined {
   const running = servers.filter((server) => server.isRunning).map(({ id }) => id);
-  const touches = (a: NodeId, b: NodeId): boolean => links.isOpen(a, b) || links.isOpen(b, a);
+  const touches = (a: NodeId, b: NodeId): boolean =>
+    links.isOpen(a, b) || (others === "hear nothing" && links.isOpen(b, a));
   const reaches = (a: NodeId, b: NodeId): boolean => links.isOpen(a, b) && links.isOpen(b, a);
   for (const server of running) {
     const members = running.filter((other) => reaches(server, other));

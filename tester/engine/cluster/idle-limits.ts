@@ -19,6 +19,12 @@ const COMMAND_BYTES = 60;
 /** After this long without an operation, every server has applied all entries and has had time to take a snapshot. */
 export const SERVICE_IDLE_MS = 2_500;
 
+/** The length of a count of requests that may fail a run. */
+export const COUNTED_SECONDS = 3;
+
+/** How often a request may repeat the last command during such a count, once all servers have applied it. */
+export const COPIES_MAX = 3;
+
 /** Returns the limit on the requests on one link. It has one extra, because counting may start just before one. */
 export function heartbeatLimit(seconds: number): IdleLimit {
   return {

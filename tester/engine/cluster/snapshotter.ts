@@ -31,6 +31,8 @@ export class Snapshotter {
   private readonly log: JsonText[] = [];
   /** Maps each snapshot to the last index that it covers. */
   private readonly indices = new Map<string, number>();
+  /** The latest snapshot, which the other servers usually need next. */
+  private latest: { index: number; text: string } | undefined;
   /** A digest of each prefix of the log. */
   private readonly digests: string[] = [""];
   /** For each server with a slow service, the time at which its latest delayed snapshot is due. */
@@ -112,11 +114,13 @@ export class Snapshotter {
   }
 
   snapshotText(index: number): string {
+    if (this.latest?.index === index) return this.latest.text;
     for (let i = this.digests.length; i <= index; i++) {
       this.digests.push(digestOf(`${this.digests[i - 1]} ${this.log[i - 1]}`));
     }
     const text = padWithCopies(`entries 1 to ${index}: ${this.digests[index]}`, this.bytes + this.growthUpTo(index));
     this.indices.set(text, index);
+    this.latest = { index, text };
     return text;
   }
 

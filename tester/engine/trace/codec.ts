@@ -19,7 +19,14 @@ export function encode(event: TraceEvent): string {
 function withoutTransientFields(event: TraceEvent): TraceEvent {
   switch (event.kind) {
     case "unmet":
-      return { ...event, law: undefined, withinMs: undefined, traffic: undefined };
+      return {
+        ...event,
+        law: undefined,
+        withinMs: undefined,
+        traffic: undefined,
+        isBeyondLuck: undefined,
+        meanwhile: undefined,
+      };
     case "throw":
       return { ...event, error: { ...event.error, halt: undefined } };
     case "stall":

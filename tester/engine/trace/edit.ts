@@ -18,8 +18,9 @@
 import type { NodeId } from "./event";
 import { parseMoves, formatMoves, type Move } from "./moves";
 import { parseStepList, formatStepList } from "./step-text";
-import type { StepList } from "./steps";
+import { situationOf, type StepList } from "./steps";
 import { DIMENSIONS, type Extent } from "./dimensions";
+import { formatSituation, parseSituation, SITUATION_PATTERN, type Situation, type SituationText } from "./situations";
 
 const EDITS_FORM = [
   "l0-1.17      lose message 17 (h delays it, and d duplicates it)",
@@ -29,6 +30,7 @@ const EDITS_FORM = [
   "r5.7         switch to sequence 7 at the fifth random fault",
   "g3.17v13     play extra run 17 on three servers instead",
   "g3.17v13.log90  the same, but large in one dimension, within its range",
+  "g3.17v14.lasting0201001  play a situation, with a digit for each aspect",
   "a412.2-0     crash all servers after event 412, and restart S2, S0",
   "i412.2-0     let only S2 and S0 continue after event 412",
   "q412.7.loss  run version 7 of the named stories after event 412",
@@ -101,9 +103,16 @@ export type Edit =
   | { kind: "redraw"; fault: number; draw: number }
   /**
    * Replaces the test's fault schedule with a walk: random faults from the start, seeded by `draw`. `version` names the
-   * generator.
+   * generator. With a `situation`, the faults are planned, and `draw` seeds only their targets and timing.
    */
-  | { kind: "walk"; servers: number; draw: number; version?: number | undefined; extent?: Extent | undefined }
+  | {
+      kind: "walk";
+      servers: number;
+      draw: number;
+      version?: number | undefined;
+      extent?: Extent | undefined;
+      situation?: Situation | undefined;
+    }
   /** Manual moves from the playground. Only the scenario in course/by-hand.ts performs them. */
   | { kind: "moves"; moves: readonly Move[] }
   /** Replaces the test's steps with these. A token with a list has no other edit. */
@@ -123,7 +132,7 @@ const FORMS: Readonly<Record<Edit["kind"], string>> = {
   expire: "e{server}.{number}",
   priorities: "p{draw}.{depth}.{within}",
   redraw: "r{fault}.{draw}",
-  walk: "g{servers}.{draw}{version}{extent}",
+  walk: "g{servers}.{draw}{version}{extent}{situation}",
   moves: "u{moves}",
   list: "y{list}",
   powerCut: "a{n}.{members}",
@@ -167,6 +176,11 @@ const FIELDS: Readonly<Record<string, EditField | undefined>> = {
       text === "" ? undefined : { dimension: text.replace(/[^a-z]/g, ""), size: Number(text.replace(/\D/g, "")) },
     write: (extent: Extent | undefined) => (extent === undefined ? "" : `.${extent.dimension}${extent.size}`),
   },
+  situation: {
+    pattern: new RegExp(`(?:\\.${SITUATION_PATTERN})?`),
+    read: (text) => (text === "" ? undefined : parseSituation(text.slice(1) as SituationText)),
+    write: (situation: Situation | undefined) => (situation === undefined ? "" : `.${formatSituation(situation)}`),
+  },
   moves: { pattern: /[^]*/, read: readMoves, write: formatMoves },
   list: { pattern: /[^]*/, read: parseStepList, write: formatStepList },
 };
@@ -201,6 +215,12 @@ export function findStepList(edits: string): StepList | undefined {
   return filterEdits(parseEdits(edits), "list").at(0)?.list;
 }
 
+/** Returns the situation that a run plays, as an extra run or as a counterexample. */
+export function findSituation(edits: string): Situation | undefined {
+  const list = findStepList(edits);
+  return list ? situationOf(list) : filterEdits(parseEdits(edits), "walk").at(-1)?.situation;
+}
+
 export function printStepListEdit(list: StepList): string {
   return printEdits([{ kind: "list", list }]);
 }
@@ -222,6 +242,7 @@ function parseEdit(text: string): Edit {
 function describeBadWalkEnding(text: string): string | undefined {
   const [, name, size] = /^g\d+\.\d+(?:v\d+)?\.([a-zA-Z]*)(.*)$/.exec(text) ?? [];
   if (name === undefined) return undefined;
+  if (name === "lasting") return "its situation is damaged, so copy the whole token again";
   if (!Object.hasOwn(DIMENSIONS, name)) {
     const endings = Object.keys(DIMENSIONS).map((each) => `.${each}`);
     return `an extra run can end only in one of ${endings.join(", ")}, followed by a number`;
@@ -245,6 +266,7 @@ function isWithinBounds(edit: Edit): boolean {
   )
     return false;
   if (edit.kind === "walk" && edit.extent && edit.extent.size > DIMENSIONS[edit.extent.dimension].end) return false;
+  if (edit.kind === "walk" && edit.extent && edit.situation) return false;
   if (edit.kind === "priorities") return edit.depth >= 1 && edit.depth <= DEPTH_MAX && edit.within >= 1;
   return !("servers" in edit) || (edit.servers >= 1 && edit.servers <= SERVERS_MAX);
 }

@@ -6,6 +6,7 @@
  */
 
 import { formatFixed, line, type Shown } from "../../base/text/shown";
+import type { NetworkProfile } from "../net/profile";
 import type { MethodCalled } from "./replica-methods";
 
 /** The format version, which is stored in the first event of every trace. trace.ts also reads format 1. */
@@ -134,7 +135,8 @@ export type Fault =
   | { verb: "cut" | "mend"; link: readonly [from: NodeId, to: NodeId] }
   | { verb: "partition"; sides: readonly (readonly NodeId[])[] }
   | { verb: "heal" }
-  | { verb: "network"; profile: string }
+  /** `network` is the profile of that name. A stored trace omits it. */
+  | { verb: "network"; profile: string; network?: NetworkProfile | undefined }
   | { verb: "hold"; messages: string }
   /** `isAbandoned` is true if an audit canceled the scenario's hold, which drops the held messages. */
   | { verb: "release"; count: number; messages: string; isAbandoned: boolean }
@@ -311,6 +313,10 @@ export type EventData =
       withinMs?: number | undefined;
       /** The limit of a `traffic` demand. A stored trace omits it. */
       traffic?: TrafficLimit | undefined;
+      /** Set if no random timeout or loss can explain the miss. A stored trace omits it. */
+      isBeyondLuck?: true | undefined;
+      /** What lasted while the servers owed this, if the monitor of progress found it. A stored trace omits it. */
+      meanwhile?: string | undefined;
     }
   /** The last event of a scenario that ran to completion. */
   | { kind: "end" };

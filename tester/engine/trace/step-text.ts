@@ -6,6 +6,7 @@
 import { sumBy } from "../../base/sum";
 import type { Json } from "./json-value";
 import { encodeValue, decodeValue } from "./moves";
+import { isSituationText } from "./situations";
 import { FINAL_DEMANDS, TIMER_EFFECTS, type Step, type StepList } from "./steps";
 
 /** The limits of a list. `bytes` counts the padding of all its commands. */
@@ -67,6 +68,10 @@ const NUMBER = numberUpTo(2 ** 32);
 const MS = numberUpTo(60_000);
 const NAME = jsonField((value) => typeof value === "string");
 const FLAG: Field = { read: (text) => oneOf(["0", "1"]).read(text) === "1", write: (value) => (value ? "1" : "0") };
+const DEMAND: Field = {
+  read: (text) => (isSituationText(text) ? text : oneOf(FINAL_DEMANDS).read(text)),
+  write: String,
+};
 const NUMBERS: Field = {
   read: (text) => (text === "" ? [] : text.split("-").map((each) => NUMBER.read(each))),
   write: (all: number[]) => all.join("-"),
@@ -104,7 +109,7 @@ const FORMS: Readonly<Record<Step["kind"], { letter: string; fields: Fields }>> 
   hasty: { letter: "u", fields: { node: NUMBER } },
   stall: { letter: "h", fields: { node: NUMBER, segment: NUMBER, nth: NUMBER } },
   unstall: { letter: "f", fields: { node: NUMBER, step: NUMBER } },
-  check: { letter: "e", fields: { demand: oneOf(FINAL_DEMANDS), nodes: NUMBERS, apart: NUMBERS } },
+  check: { letter: "e", fields: { demand: DEMAND, nodes: NUMBERS, apart: NUMBERS } },
 };
 
 const KINDS = new Map(Object.entries(FORMS).map(([kind, { letter }]) => [letter, kind as Step["kind"]]));

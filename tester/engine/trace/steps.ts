@@ -13,6 +13,7 @@
  */
 import type { NodeId } from "./event";
 import type { Json } from "./json-value";
+import { isSituationText, parseSituation, type Situation, type SituationText } from "./situations";
 
 /** The effects that a timer step can wait for. If a turn has several, the first in this list describes it. */
 export const TIMER_EFFECTS = ["send", "answer", "state", "apply", "save", "ok", "stall", "error"] as const;
@@ -31,6 +32,8 @@ export const FINAL_DEMANDS = [
   "retries",
   "burst",
 ] as const;
+
+export type FinalDemand = (typeof FINAL_DEMANDS)[number];
 
 /** The text of the trace's `step` event that marks the start of that final check. */
 export const FINAL_CHECK = "the faults end";
@@ -88,9 +91,9 @@ export type Step =
   | { kind: "unstall"; node: NodeId; step: number }
   /**
    * Ends the list: the faults among `nodes` end, and they get their whole time limit. The servers in `apart` run too,
-   * but only clerks reach them.
+   * but only clerks reach them. A list whose only step this is may play a situation in place of a demand.
    */
-  | { kind: "check"; demand: (typeof FINAL_DEMANDS)[number]; nodes: readonly NodeId[]; apart: readonly NodeId[] };
+  | { kind: "check"; demand: FinalDemand | SituationText; nodes: readonly NodeId[]; apart: readonly NodeId[] };
 
 export type StepOf<Kind extends Step["kind"]> = Step & { kind: Kind };
 
@@ -99,6 +102,14 @@ export interface StepList {
   servers: number;
   snapshotBytes: number;
   steps: readonly Step[];
+}
+
+/** Returns the situation that a list plays, if it does. */
+export function situationOf({ steps }: Pick<StepList, "steps">): Situation | undefined {
+  const [step] = steps;
+  return steps.length === 1 && step.kind === "check" && isSituationText(step.demand)
+    ? parseSituation(step.demand)
+    : undefined;
 }
 
 /** Whether a request or a reply arrives in this step. */

@@ -10,7 +10,8 @@
 import { LEADER_WITHIN_MS } from "../../engine/cluster/bounds";
 import { regroup } from "../../engine/faults/regroup";
 import type { NodeId } from "../../engine/trace/event";
-import type { StepOf } from "../../engine/trace/steps";
+import { isSituationText } from "../../engine/trace/situations";
+import type { FinalDemand, StepOf } from "../../engine/trace/steps";
 import { demandPendingWork } from "../scripting/checks/silence";
 import type { ScriptContext } from "../scripting/script-context";
 import { ROUND_TRIP_MS } from "../scripting/times";
@@ -67,6 +68,7 @@ async function resume(context: ScriptContext, members: readonly NodeId[]): Promi
 /** Makes the check's demand. Returns false if it doesn't apply to the servers in their present state. */
 export async function makeFinalDemand(context: ScriptContext, check: Check, rules: StepRules): Promise<boolean> {
   const { cluster } = context;
+  if (isSituationText(check.demand)) return false;
   const slowUs = Math.max(0, ...cluster.servers.map((id) => cluster.server(id).slowUntilUs - cluster.nowUs));
   await cluster.sleep(ROUND_TRIP_MS + slowUs / 1_000);
   if (context.voters.haveChanged) await regroup(cluster);
@@ -90,7 +92,7 @@ async function demandNewWork({ workload }: ScriptContext): Promise<true> {
  * The demand of each kind of check. Each returns false if the test doesn't allow it. `isWide` means that the lab part's
  * walks have slow links and check all its requirements, so a list may too.
  */
-const FINAL_CHECKS: Record<Check["demand"], (context: ScriptContext, rules: StepRules) => Promise<boolean>> = {
+const FINAL_CHECKS: Record<FinalDemand, (context: ScriptContext, rules: StepRules) => Promise<boolean>> = {
   progress: demandAllWork,
   "new-work": demandNewWork,
   heartbeats: async (context, { isWide }) => isWide && demand("heartbeats", context),

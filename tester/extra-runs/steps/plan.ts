@@ -7,13 +7,17 @@ import { engineOf } from "../../engine/cluster/cluster";
 import { buildGroups } from "../../engine/cluster/layout";
 import { reliable } from "../../engine/net/profile";
 import { RUN_BUDGETS } from "../../engine/cluster/budget";
-import { withBursts, withExcuse, withLongOutages, type Kind } from "../kind";
+import { withBursts, withExcuse, withLongOutages, type ExtraPlan, type Kind } from "../kind";
 import { Playback } from "./playback";
 import { Player } from "./player";
 import type { StepRules } from "./rules";
 import { faultsOf, type Scenario } from "../../course/scenario";
 import { traitsOf } from "../../course/test-traits";
-import { isWalkable, walkDimensionsOf, WITH_CLERKS } from "../walks/plan";
+import { isWalkable, walkDimensionsOf, WITH_CLERKS, withPlannedWalk } from "../walks/plan";
+import type { Situation } from "../../engine/trace/situations";
+import { situationOf } from "../../engine/trace/steps";
+import type { RunOptions } from "../../run/run-options";
+import { SITUATION_VERSION } from "../versions";
 import { SERVERS_MAX } from "../../engine/trace/edit";
 
 /**
@@ -68,10 +72,26 @@ function withStepList(test: Scenario, playback: Playback): Scenario {
   };
 }
 
-export const planSteps: Kind = (plan, { guess }) => {
+/** A failure that needs a lasting fault has too many steps to list. Its counterexample is the mildest situation. */
+function planListedSituation(
+  plan: ExtraPlan,
+  playback: Playback,
+  situation: Situation,
+  options: RunOptions,
+): ExtraPlan {
+  const { list } = playback;
+  const walk = { kind: "walk", servers: list.servers, draw: 1, version: SITUATION_VERSION, situation } as const;
+  const planned = withPlannedWalk(plan, walk, options);
+  playback.begin(list.steps[0]);
+  return { ...planned, scenario: { ...planned.scenario, list }, playback };
+}
+
+export const planSteps: Kind = (plan, options) => {
   const list = plan.edited.last("list")?.list ?? plan.scenario.list;
   if (list === undefined) return plan;
-  const playback = new Playback(list, guess);
+  const playback = new Playback(list, options.guess);
+  const situation = situationOf(list);
+  if (situation !== undefined) return planListedSituation(plan, playback, situation, options);
   const scenario = withStepList(plan.scenario, playback);
   const steps = withLongOutages(withBursts({ ...plan, scenario, playback, onEarlyEnd: () => playback.cutShort() }));
   // With another cluster size, the steps prove nothing.

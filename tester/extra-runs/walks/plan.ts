@@ -8,7 +8,7 @@
 import { counted } from "../../base/text/counted";
 import { engineOf } from "../../engine/cluster/cluster";
 import { reliable } from "../../engine/net/profile";
-import type { EditOf } from "../../engine/trace/edit";
+import { SERVERS_MAX, type EditOf } from "../../engine/trace/edit";
 import { endWalk, playWalk } from "./generator";
 import { restThenDemandShortLog } from "./requirements/short-log";
 import { ScriptContext } from "../scripting/script-context";
@@ -19,8 +19,14 @@ import { DIMENSIONS, type DimensionName } from "../../engine/trace/dimensions";
 import type { TestTraits } from "../../course/traits";
 import { SERVERS_MIN } from "../audits/stories/story";
 import { featuresOf } from "../versions";
-import { withBursts, withHeavyLoad, withLongOutages, type Kind } from "../kind";
+import { withBursts, withHeavyLoad, withLongOutages, type ExtraPlan, type Kind } from "../kind";
 import type { WalkState } from "./moves";
+import type { Situation } from "../../engine/trace/situations";
+import type { RunOptions } from "../../run/run-options";
+import { withVolumeLimit } from "../situations/volume-limit";
+import { canBeMonitored } from "../monitoring";
+import { allowsSituation, allowsSize } from "../situations/planner";
+import { playSituation, snapshotBytesOf } from "../situations/situation";
 
 /**
  * The traits that every walk of a service has, whatever the test's own: servers may crash, and clerks (clients) must
@@ -39,7 +45,7 @@ export function isWalkable({ walkable, groups, aroundWalk }: Scenario): boolean 
   return groups === undefined ? walkable?.hasWalks === true : aroundWalk !== undefined;
 }
 
-function walkTraitsOf(test: Scenario, servers: number): TestTraits {
+export function walkTraitsOf(test: Scenario, servers: number): TestTraits {
   return { ...traitsOf({ ...test, ...test.walkable, servers, faults: [] }), ...(test.service && WITH_CLERKS) };
 }
 
@@ -60,12 +66,31 @@ export function dimensionsWalkedToEnd(test: Scenario): DimensionName[] {
   );
 }
 
+/** Whether situations can replace this test's script. */
+export function hasSituations(test: Scenario): boolean {
+  return isWalkable(test) && canBeMonitored(test);
+}
+
+function fitsSituation(test: Scenario, servers: number, situation: Situation): boolean {
+  if (!hasSituations(test) || servers > SERVERS_MAX) return false;
+  return allowsSituation(walkTraitsOf(test, servers), situation) && allowsSize(servers, situation);
+}
+
 export const planWalk: Kind = (plan, options) => {
   const edit = plan.edited.last("walk");
-  if (edit === undefined) return plan;
+  return edit === undefined ? plan : withPlannedWalk(plan, edit, options);
+};
+
+/** Returns the plan of a walk, with the budgets that it excuses. */
+export function withPlannedWalk(plan: ExtraPlan, edit: EditOf<"walk">, options: RunOptions): ExtraPlan {
   // A list of steps has already replaced the test's script.
   const scenario = plan.playback ? plan.scenario : withWalk(plan.scenario, edit);
   const walk = withLongOutages(withBursts({ ...plan, scenario }));
+  if (edit.situation !== undefined) {
+    if (!fitsSituation(scenario, edit.servers, edit.situation))
+      walk.refusal ??= "This test can't have that situation: copy the whole token again.";
+    return withVolumeLimit(withHeavyLoad(walk, options), options);
+  }
   // Only a large walk has an `extent`: its dimension and its size.
   if (edit.extent === undefined) return walk;
   const { dimension } = edit.extent;
@@ -73,18 +98,20 @@ export const planWalk: Kind = (plan, options) => {
   if (!featuresOf(edit, traits).isWide || !dimensionsOf(traits).includes(dimension))
     walk.refusal ??= `This extra run can't have "${dimension}": copy the whole token again.`;
   return DIMENSIONS[dimension].isHeavy ? withHeavyLoad(walk, options) : walk;
-};
+}
 
 /** Returns the test as a walk. It is unchanged if there is no edit, or if it allows no walks. */
 export function withWalk(test: Scenario, edit: EditOf<"walk"> | undefined): Scenario {
   if (edit === undefined || !isWalkable(test)) return test;
   const { aroundWalk = walkAlone } = test;
+  const { situation } = edit;
   const servers = test.groups === undefined ? edit.servers : test.servers;
   const traits = walkTraitsOf(test, servers);
   const body: Scenario["body"] = async (context) => {
     const cluster = engineOf(context.cluster);
     const past = { events: cluster.events!, requests: () => [], label: "set id" };
     cluster.rng.restart(0, edit.draw);
+    if (situation) return playSituation(new ScriptContext(cluster, cluster.servers, traits, past), situation);
     let walkState: WalkState | undefined;
     await aroundWalk(context, async (group) => {
       walkState = await playWalk(new ScriptContext(cluster, group, traits, past), edit);
@@ -99,11 +126,12 @@ export function withWalk(test: Scenario, edit: EditOf<"walk"> | undefined): Scen
   return {
     ...test,
     asksOnce,
-    snapshotBytes,
+    snapshotBytes: situation ? snapshotBytesOf(situation) : snapshotBytes,
     title: `random faults on ${counted(servers, "server")}`,
     servers,
     network: reliable,
-    shows: ["election"],
+    // A situation ends at its first breach, which may be that no leader was elected.
+    shows: situation ? [] : ["election"],
     body,
   };
 }

@@ -16,14 +16,16 @@ import { percent, randomnessOf, type Stream } from "../../engine/sim/random";
 import { printEdits, type EditOf } from "../../engine/trace/edit";
 import type { TraceEvent } from "../../engine/trace/event";
 import { withoutTimers } from "../../engine/trace/timers";
-import { walkVersionOf } from "../versions";
+import { SITUATION_VERSION, walkVersionOf } from "../versions";
 import { languageOf } from "../../submission/languages";
 import { Auditor, type AuditorOptions } from "../audits/auditor";
 import { zeroOrOne, type Phase } from "../phase";
 import { simulate, type Played } from "../kinds";
 import type { FollowUpPlan } from "../../run/child/child-messages";
 import type { Run } from "../../run/run-once";
-import { walkDimensionsOf, dimensionsWalkedToEnd } from "./plan";
+import { walkDimensionsOf, dimensionsWalkedToEnd, hasSituations, walkTraitsOf } from "./plan";
+import { planSituations } from "../situations/planner";
+import { SERVERS_MIN } from "../audits/stories/story";
 import { DIMENSIONS, type DimensionName, type Extent } from "../../engine/trace/dimensions";
 import { STORIES } from "../audits/stories/library";
 
@@ -56,6 +58,9 @@ const FACTOR_RESERVED_FOR_ENDS = 2;
  */
 const LARGE_PPM = percent(10);
 const HALVINGS_MAX = 4;
+
+/** How many of a grade's situations the quick tier plays. */
+const QUICK_SITUATIONS = 2;
 
 /** The largest `draw`, which is the seed of a walk's random choices. */
 const DRAW_MAX = 999_999;
@@ -94,6 +99,18 @@ function largestWalks(test: Scenario, rng: Stream, tier: WalkOptions["walks"]): 
   return all.filter(({ extent }) => tier === "grade" || quickDimensions.includes(extent.dimension));
 }
 
+/** Returns a grade's situations, or the first few of them. */
+export function situationsOf(test: Scenario, seed: number, tier: WalkOptions["walks"]): EditOf<"walk">[] {
+  if (!test.abilities?.hasWideWalks || !hasSituations(test)) return [];
+  const rng = randomnessOf(seed).stream("search").restart(0, 2);
+  const edits: EditOf<"walk">[] = [];
+  for (const planned of planSituations(walkTraitsOf(test, SERVERS_MIN), rng, test.abilities.servers)) {
+    edits.push({ kind: "walk", ...planned, draw: rng.int(1, DRAW_MAX), version: SITUATION_VERSION });
+    if (tier === "quick" && edits.length === QUICK_SITUATIONS) break;
+  }
+  return edits;
+}
+
 function budgetOf(test: Scenario, tier: WalkOptions["walks"]): number {
   if (tier !== "grade") return walkEventsOf(test);
   return (
@@ -128,7 +145,10 @@ export const walks: Phase = {
   applies: ({ scenario, passed }) => passed.edited.all.length === 0 && walkEventsOf(scenario) > 0,
   followsFailures: true,
   async play({ loaded, scenario, passed, options }) {
-    const walked = await searchByWalks(loaded, scenario, passed.outcome.seed, options);
+    const test = options.goesBeyond
+      ? { ...scenario, abilities: { ...scenario.abilities!, hasWideWalks: true } }
+      : scenario;
+    const walked = await searchByWalks(loaded, test, passed.outcome.seed, options);
     return { ...walked, failed: zeroOrOne(walked.failed) };
   },
 };
@@ -160,7 +180,8 @@ export async function searchByWalks(
     const auditsBefore = auditor.count;
     auditor.recordIfCutShort(walk, edits);
     if (walk.failure !== undefined) failed = await suspicions.suspect(edits, walk);
-    else if (test.abilities?.isAudited) failed = await auditor.findFirstFailure(walk.trace.events, [edit]);
+    else if (test.abilities?.isAudited && !edit.situation)
+      failed = await auditor.findFirstFailure(walk.trace.events, [edit]);
     // An audit costs about half a walk.
     costs.set(edits, cost * (1 + (auditor.count - auditsBefore) / 2));
     return costs.get(edits)!;
@@ -172,6 +193,8 @@ export async function searchByWalks(
     for (const size of extremeSizes(test))
       if (failed === undefined) await tryWalk(drawSmallWalk(test, rng.restart(size), [size]));
     for (const edit of largestWalks(test, rng.restart(0, 1), tier)) if (failed === undefined) await tryWalk(edit);
+    for (const edit of failed === undefined ? situationsOf(test, seed, tier) : [])
+      if (failed === undefined) await tryWalk(edit);
   };
   await search(options.walks);
   // A walk or an audit broke a law without harm. Play the grade's larger budget, to see whether that would cost points.

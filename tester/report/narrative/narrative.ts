@@ -7,7 +7,8 @@
  * becomes one line. After the counterexample's own steps comes the final check, in which the tester ends all faults and
  * waits for progress.
  */
-import type { TraceEvent } from "../../engine/trace/event";
+import { findSituation } from "../../engine/trace/edit";
+import { formatSeconds, type EventOf, type TraceEvent } from "../../engine/trace/event";
 import { FINAL_CHECK } from "../../engine/trace/steps";
 import { messagePhrasesIn } from "../../explain/wording/story/message-phrases";
 import { collectActions } from "./actions";
@@ -40,6 +41,7 @@ export function buildNarrativeTexts(events: readonly TraceEvent[], mistakeAt?: n
  */
 export function buildNarrative(events: readonly TraceEvent[], mistakeAt?: number): Narrative {
   const run = new NarratedRun(messagePhrasesIn(events));
+  if (findSituation((events[0] as EventOf<"run">).edits)) return { run, lines: listSteps(events), legend: "" };
   const finalCheck = events.find((event) => event.kind === "step" && event.text === FINAL_CHECK);
   const stepPassages = shortenPassages(
     groupIntoPassages(run, collectActions(run, 0, finalCheck?.n ?? Infinity)),
@@ -51,6 +53,13 @@ export function buildNarrative(events: readonly TraceEvent[], mistakeAt?: number
     lines: buildLines(run, stepPassages, finalCheck, mistakeAt),
     legend: describeOmissions(events, stepPassages, finalCheck),
   };
+}
+
+/** A situation has thousands of messages, so its narrative is the steps that its script names. */
+function listSteps(events: readonly TraceEvent[]): NarrativeLine[] {
+  const steps = events.filter((event) => event.kind === "step");
+  const texts = steps.map(({ atUs, text }) => `From ${formatSeconds(atUs)}: ${text}.`);
+  return ["The servers start.", ...texts].map((text) => ({ text, actions: [] }));
 }
 
 function buildLines(

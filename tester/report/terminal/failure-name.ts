@@ -3,14 +3,18 @@
  * that the tester added) is named as such, because the test itself may have passed.
  */
 import { line, shownLine, type Shown } from "../../base/text/shown";
-import { parseEdits } from "../../engine/trace/edit";
+import { findSituation, parseEdits } from "../../engine/trace/edit";
 import type { RunOutcome } from "../../run/outcome";
 import { describeAudit } from "../audit-note";
+
+export function walkName(edits: string): Shown {
+  return findSituation(edits) ? line`an extra run with a lasting fault` : line`an extra run with random faults`;
+}
 
 /** A walk and a counterexample (a list of steps) replace the test's script, so the title says nothing about them. */
 export function failureName(title: string, run: RunOutcome): Shown {
   const kinds = parseEdits(run.edits).map(({ kind }) => kind);
   if (kinds.includes("list")) return line`a counterexample`;
-  if (kinds.includes("walk")) return line`an extra run with random faults`;
+  if (kinds.includes("walk")) return walkName(run.edits);
   return describeAudit(run) === undefined ? shownLine(title) : line`an extra run after "${shownLine(title)}"`;
 }

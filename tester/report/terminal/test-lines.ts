@@ -21,6 +21,7 @@ import { WIDTH } from "./width";
 import type { ExplainedResult } from "../../explain/explain";
 import { describeSkippedSteps } from "../narrative/listed-run";
 import { parseFrame } from "../../engine/trace/stack-frame";
+import { walkName } from "./failure-name";
 
 /** Test titles in the table are truncated to this width, so that a line fits in 80 columns. */
 const TITLE_WIDTH = 41;
@@ -56,7 +57,7 @@ export function passedLine({ title, runs }: ScenarioResult, paint: Paint): Shown
   const values = [line`${formatFixed(virtualUs / 1_000_000, 1)} s`, rpcs, bytes, commits];
   const numbers = values.map((value, i) => alignRight(value, COLUMNS[i][1]));
   const isWalk = filterEdits(parseEdits(runs[0].edits), "walk").length > 0;
-  const subject = isWalk ? line`an extra run with random faults` : shownLine(title);
+  const subject = isWalk ? walkName(runs[0].edits) : shownLine(title);
   const name = padded(cutShown(subject, TITLE_WIDTH), TITLE_WIDTH);
   return line`${paint.good(line`Passed`)}  ${name}${joinShown(numbers, "")}`;
 }

@@ -93,6 +93,7 @@ function buildHeading(drawnRun: DrawnRun, kinds: ClientKinds): Heading {
     ...findings,
     ...collectFacts(failure, { codeContext }),
     layer,
+    violation.meanwhile,
     storm?.what,
     often,
     earlierLab,

@@ -27,6 +27,8 @@ export interface FollowUpPlan {
   walks: "quick" | "grade";
   /** Whether a grade's walks follow after a warning, to tell the student whether it would cost points. */
   checksWarnings?: boolean | undefined;
+  /** Whether the walks and situations are played even if they go beyond the course's scope. */
+  goesBeyond?: boolean | undefined;
   /** The number of the first follow-up that isn't run, counted from 1. */
   stopsBefore?: number | undefined;
 }

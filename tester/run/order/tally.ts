@@ -36,6 +36,8 @@ export interface PlannedScenario extends SeedCounts {
   title: string;
   lab: string;
   points: number;
+  /** Set if it runs on request, beyond the course's scope. */
+  beyond?: string | undefined;
 }
 
 interface TallyOptions {

@@ -133,6 +133,7 @@ export class SeedRuns {
       audits: takesSpares ? "all" : "until one fails",
       walks: isGrade && tally.hasLargerWalkBudget(seed) ? "grade" : "quick",
       checksWarnings: !isGrade,
+      ...(tally.scenario.beyond !== undefined && { goesBeyond: true }),
     };
   }
 

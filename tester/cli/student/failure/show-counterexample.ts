@@ -17,6 +17,7 @@ import { failureFiles } from "../../output";
 import { paintOfOutput, say, sayWrapped, widthOfOutput } from "../../say";
 import type { CounterexampleSearch } from "./find-counterexample";
 import { saveLastShown } from "./last-shown";
+import { situationOf } from "../../../engine/trace/steps";
 
 export interface DiagnosedCounterexample {
   result: ExplainedResult;
@@ -81,9 +82,10 @@ async function originalIfBetter(
 
 export function describeCounterexampleSize({ counterexample, isComplete, isInterrupted }: CounterexampleSearch): Shown {
   const { reply, messages, list } = counterexample!;
-  const size = line`${counted(reply.runSize!.servers, "server")} and ${counted(messages, "message")}`;
+  const isLasting = situationOf(list) !== undefined;
+  const size = line`${counted(reply.runSize!.servers, "server")} and ${isLasting ? "one lasting fault" : counted(messages, "message")}`;
   // A final "check" step ends the faults, and then requires the cluster to make progress.
-  const until = list.steps.at(-1)?.kind === "check" ? " before the faults end" : "";
+  const until = list.steps.at(-1)?.kind === "check" && !isLasting ? " before the faults end" : "";
   const why = isInterrupted ? "The search was interrupted" : "The budget ran out";
   return line`This counterexample has ${size}${until}.${isComplete ? "" : line` ${why}, so there may be a shorter one.`}`;
 }

@@ -9,7 +9,8 @@ import { filterSteps, type Step, type StepOf } from "../../../engine/trace/steps
 import type { Violation } from "../../../laws/violation";
 import { CHANGES_ARE_MADE } from "../../walks/requirements/change";
 import { recordSteps, type Pacing, type Recording } from "./recorder";
-import { findStepList, filterEdits, parseEdits } from "../../../engine/trace/edit";
+import { formatSituation } from "../../../engine/trace/situations";
+import { findSituation, findStepList, filterEdits, parseEdits } from "../../../engine/trace/edit";
 
 type Check = StepOf<"check">;
 
@@ -39,6 +40,9 @@ const ACTIONS: readonly TraceEvent["kind"][] = ["fault", "boot", "crash", "pause
 /** How many messages of that wait a list may include. A server often gets stuck only after the wait has begun. */
 const WAITED_MESSAGES = [30, 0, 300];
 
+/** Single steps say more than a situation's name, but trying those of a longer one would use up the budget. */
+const SHORT_SITUATION_EVENTS = 4_000;
+
 /** A gap of this length between two arrivals means that no message is in transit. */
 const QUIET_US = 3_000;
 
@@ -53,7 +57,14 @@ const THREADS = 4;
  * that can stand for that demand.
  */
 export function isListable(run: FailedRun): boolean {
-  return run.events.at(-1)!.kind !== "unmet" || finalChecksFor(run).length > 0;
+  return run.events.at(-1)!.kind !== "unmet" || finalChecksFor(run).length > 0 || situationListsOf(run).length > 0;
+}
+
+/** Returns the list that plays the run's situation, if it had one and missed a requirement in it. */
+function situationListsOf({ events }: FailedRun): Step[][] {
+  const situation = findSituation((events[0] as EventOf<"run">).edits);
+  const isMissed = events.at(-1)!.kind === "unmet" || events.some(({ kind }) => kind === "kill");
+  return situation && isMissed ? [[{ kind: "check", demand: formatSituation(situation), nodes: [], apart: [] }]] : [];
 }
 
 /** Whether a run ends in a lack of progress, and not at a law or a bound on size. */
@@ -68,8 +79,10 @@ export function isStuck(events: readonly TraceEvent[]): boolean {
  */
 export function* proposeLists(run: FailedRun, pacing: Pacing): Generator<Step[]> {
   const { events } = run;
+  const lasting = situationListsOf(run);
   // A run that exceeds a budget is huge, so its shorter lists come first.
-  yield* listsWithCheck(run, pacing);
+  if (lasting.length === 0 || events.length <= SHORT_SITUATION_EVENTS) yield* listsWithCheck(run, pacing);
+  yield* lasting;
   if (events.at(-1)!.kind !== "unmet") yield* variantsOf(recordSteps(events, pacing));
 }
 

@@ -2,6 +2,7 @@
 import { isVoterChange } from "../../../api";
 import { sumBy } from "../../../base/sum";
 import type { NodeId } from "../../../engine/trace/event";
+import { formatSituation, isSituationText, milderThan, parseSituation } from "../../../engine/trace/situations";
 import { isDelivery, filterSteps, type Step, type StepList } from "../../../engine/trace/steps";
 
 /** Proposes smaller lists. Each is built only if it is tried. */
@@ -25,7 +26,9 @@ function sizeOf(step: Step): number {
   if (step.kind === "commands") return step.count + step.bytes;
   if (step.kind === "ask") return JSON.stringify(step.args).length;
   if (step.kind === "wait") return Number(hasExactTime(step));
-  return step.kind === "check" ? step.apart.length + 1 / (1 + step.nodes.length) : 0;
+  if (step.kind !== "check") return 0;
+  if (isSituationText(step.demand)) return milderThan(parseSituation(step.demand)).length;
+  return step.apart.length + 1 / (1 + step.nodes.length);
 }
 
 function rounded(us: number, digits: number): number {
@@ -209,6 +212,8 @@ function simplerThan(step: Step, { servers }: StepList): Step[] {
     case "ask":
       return [{ ...step, args: step.args.map((arg) => (typeof arg === "string" ? arg.replace(/\.{4,}/, "") : arg)) }];
     case "check":
+      if (isSituationText(step.demand))
+        return milderThan(parseSituation(step.demand)).map((each) => ({ ...step, demand: formatSituation(each) }));
       return [
         { ...step, nodes: range(servers), apart: [] },
         { ...step, apart: [] },

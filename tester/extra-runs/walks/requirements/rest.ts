@@ -8,12 +8,13 @@
  */
 import { BACK_OFF_MAX_MS, SETTLE_MS } from "../../../engine/cluster/bounds";
 import { Demands } from "../../../engine/cluster/demands";
+import { COUNTED_SECONDS } from "../../../engine/cluster/idle-limits";
 import { CALL_DEADLINE_MS } from "../../../engine/net/calls";
 import type { NetworkProfile } from "../../../engine/net/profile";
 import { ALL_PPM } from "../../../engine/sim/random";
 import { HEARTBEAT_MS, type NodeId, type ScriptContext } from "../../scripting/kit";
 import { demandShortLog } from "./short-log";
-import { COUNTED_SECONDS, countTraffic, demandIdleTraffic, describeTraffic, type Traffic } from "./traffic";
+import { countTraffic, demandIdleTraffic, describeTraffic, type Traffic } from "./traffic";
 
 /** The lengths of the short looks. The first may still see the retries that the faults have caused. */
 const GLANCES_SECONDS = [HEARTBEAT_MS / 1_000, (2 * HEARTBEAT_MS) / 1_000];

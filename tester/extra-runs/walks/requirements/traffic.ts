@@ -1,6 +1,6 @@
 /** Counts the requests that healthy servers send while they get no work. */
 import { Demands, type Counted } from "../../../engine/cluster/demands";
-import { heartbeatLimit } from "../../../engine/cluster/idle-limits";
+import { COPIES_MAX, COUNTED_SECONDS, heartbeatLimit } from "../../../engine/cluster/idle-limits";
 import type { Message } from "../../../engine/net/message";
 import type { NodeId, ScriptContext } from "../../scripting/kit";
 
@@ -14,11 +14,6 @@ export interface Traffic {
   least: number;
   most: number;
 }
-
-/** The length of a look that may fail the run. */
-export const COUNTED_SECONDS = 3;
-
-const COPIES_MAX = 3;
 
 /** Returns a function that tells whether a healthy server's term or role has changed since this call. */
 export function watchTerms({ cluster }: ScriptContext): () => boolean {

@@ -1,0 +1,89 @@
+/** What happens to a cluster before its situation begins. */
+import type { Situation } from "../../engine/trace/situations";
+import { ELECTION_MS, EVENLY, HEARTBEAT_MS, SOMETIMES, type NodeId } from "../scripting/kit";
+import type { Stage } from "./stage";
+
+/** Plays a past, and returns the minority of this size that it leaves. */
+type Past = (stage: Stage, leader: NodeId, size: number) => Promise<NodeId[]>;
+
+/** Picks a minority that begins with these servers, and otherwise has followers. */
+function minorityWith({ context }: Stage, first: readonly NodeId[], leader: NodeId, size: number): NodeId[] {
+  return [...first, ...context.rng.shuffle(context.except(leader, ...first))].slice(0, size);
+}
+
+/** Returns a minority that sometimes includes the leader. */
+async function anyMinority(stage: Stage, size: number): Promise<NodeId[]> {
+  const leader = await stage.finish();
+  const mayLead = stage.situation.minority !== "flapping" && stage.context.rng.chance(SOMETIMES);
+  return minorityWith(stage, mayLead ? [leader] : [], leader, size);
+}
+
+const elections: Past = async (stage, first, size) => {
+  const { cluster, rng } = stage.context;
+  stage.step("the leader is cut off and comes back, several times");
+  for (let left = rng.int(2, 5), leader = first; left > 0; left--) {
+    stage.context.split(stage.context.except(leader));
+    await stage.finish();
+    await stage.commit(1);
+    cluster.heal();
+    leader = await stage.finish();
+  }
+  return anyMinority(stage, size);
+};
+
+const restarts: Past = async (stage, _, size) => {
+  const { cluster, rng, servers } = stage.context;
+  stage.step("servers crash and restart, several times");
+  for (let left = rng.int(2, 3); left > 0; left--) {
+    await stage.commit(rng.int(1, 4));
+    for (const id of rng.sample(servers, rng.pick([servers.length, rng.int(1, servers.length)]))) cluster.crash(id);
+    await cluster.restart(...servers);
+    await stage.finish();
+  }
+  return anyMinority(stage, size);
+};
+
+const backlog: Past = async (stage, leader, size) => {
+  const { cluster, rng } = stage.context;
+  const minority = minorityWith(stage, [], leader, size);
+  stage.step(`many entries are committed without ${cluster.name(...minority)}`);
+  stage.context.keepOnly(stage.context.except(...minority));
+  await stage.commit(cluster.hasService ? 20 : rng.pick([40, 130]), 0);
+  return minority;
+};
+
+const conflict: Past = async (stage, leader, size) => {
+  const { cluster, rng, workload } = stage.context;
+  const minority = minorityWith(stage, [leader], leader, size);
+  stage.step(`${cluster.name(leader)} is cut off with entries that it can't commit, and the others go on`);
+  stage.context.split(minority, stage.context.except(...minority));
+  await workload.offer(leader, rng.int(3, 30));
+  await stage.finish();
+  await stage.commit(cluster.hasService ? 4 : rng.int(3, 30), 0);
+  return minority;
+};
+
+const lateMessages: Past = async (stage, leader, size) => {
+  const { cluster, rng, servers } = stage.context;
+  stage.step("some messages arrive late, and out of order");
+  const ends = rng.pick([
+    { from: servers, to: leader },
+    { from: leader, to: servers },
+  ]);
+  const late = cluster.hold({ ...ends, where: () => rng.chance(EVENLY) });
+  for (let left = 4, forMs = rng.pick([HEARTBEAT_MS, ELECTION_MS]); left > 0; left--) {
+    await stage.write(2, 0);
+    await cluster.sleep(forMs / 4);
+  }
+  cluster.release(late, (caught) => rng.shuffle(caught));
+  return anyMinority(stage, size);
+};
+
+export const PASTS: Readonly<Record<Situation["past"], Past>> = {
+  fresh: (stage, _, size) => anyMinority(stage, size),
+  elections,
+  restarts,
+  backlog,
+  conflict,
+  "late messages": lateMessages,
+};

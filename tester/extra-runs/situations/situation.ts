@@ -1,0 +1,96 @@
+/**
+ * Plays a situation (docs/internals/search.md#situations): a past, a fault that lasts while work goes on, the return of
+ * the minority, and an end. The script names no bug, reads no message, and demands nothing. It waits until the servers
+ * have done what the monitor of progress says they owe. A change to what it does needs a new version (versions.ts).
+ */
+import { CALL_DEADLINE_MS } from "../../engine/net/calls";
+import type { Situation } from "../../engine/trace/situations";
+import { HEARTBEAT_MS, SOMETIMES, type NodeId, type ScriptContext } from "../scripting/kit";
+import { ENDS } from "./ends";
+import { bringBack, drawNetwork, failHangingCalls, flap, takeAway } from "./faults";
+import { underLoad } from "./loads";
+import { PASTS } from "./pasts";
+import { COMMAND_BYTES_MAX, SNAPSHOT_BYTES_MAX, Stage } from "./stage";
+import { describeFault, describeReturn } from "./step-texts";
+
+/** Longer than a call may hang. */
+const LASTS_MS = CALL_DEADLINE_MS + 3 * HEARTBEAT_MS;
+
+/** More entries than a short log may keep, or than fit into the state of a service. */
+const ENTRIES_MISSED = { log: 30, service: 8 };
+
+/** The room that a service's snapshot keeps for the situation's other writes. */
+const WRITES_BYTES = 70_000;
+
+/** Returns the least size of the snapshots. A large command adds to it. */
+export function snapshotBytesOf({ snapshot, commands }: Situation): number {
+  return snapshot === "small" ? 0 : SNAPSHOT_BYTES_MAX - (commands === "large" ? COMMAND_BYTES_MAX : 0);
+}
+
+/** Plays a situation on healthy servers. It ends at the first breach. */
+export async function playSituation(context: ScriptContext, situation: Situation): Promise<void> {
+  const { cluster } = context;
+  const stage = new Stage(context, situation);
+  if (context.traits.subject === "log") void stage.serveNewLeaders();
+  await Promise.race([playSteps(stage), cluster.waitUpTo(3_600_000, () => cluster.progress!.isBreached)]);
+}
+
+async function playSteps(stage: Stage): Promise<void> {
+  const { context, situation } = stage;
+  const { cluster } = context;
+  await stage.finish();
+  await stage.commit(1, 0);
+  const spare = cluster.size - cluster.majority;
+  // Under loss, the limits assume one server more than a bare majority.
+  const size = situation.network === "lossy" && spare > 1 ? spare - 1 : spare;
+  const minority = await PASTS[situation.past](stage, await stage.finish(), size);
+  if (cluster.hasService) await fillStore(stage);
+  await letFaultLast(stage, minority);
+  if (minority.length > 0) await letMinorityReturn(stage, minority);
+  await ENDS[situation.end](stage, minority);
+}
+
+/** A service makes its own snapshots, so it needs large values for a large one. */
+async function fillStore(stage: Stage): Promise<void> {
+  for (let left = snapshotBytesOf(stage.situation) - WRITES_BYTES; left > 0; left -= COMMAND_BYTES_MAX)
+    await stage.commit(1, Math.min(left, COMMAND_BYTES_MAX));
+}
+
+async function letFaultLast(stage: Stage, minority: readonly NodeId[]): Promise<void> {
+  const { context, situation } = stage;
+  const { cluster, traits } = context;
+  stage.step(describeFault(situation, cluster.name(...minority), traits.writes));
+  if (situation.network !== "ordinary") cluster.become(drawNetwork(context, situation.network));
+  failHangingCalls(context);
+  takeAway(context, minority, situation.minority);
+  await stage.finish();
+  if (situation.commands === "large") await stage.commit(1, COMMAND_BYTES_MAX);
+  // Whatever the load, the minority then needs a snapshot.
+  if (traits.compacts) await stage.commit(ENTRIES_MISSED[cluster.hasService ? "service" : "log"]);
+  await underLoad(stage, async () => {
+    const flaps = situation.minority === "flapping" && minority.length > 0;
+    await (flaps ? flap(context, minority, LASTS_MS) : cluster.sleep(LASTS_MS));
+    await stage.settle();
+  });
+  if (situation.load === "idle") await stage.commit(1);
+  await stage.rest();
+}
+
+/** The load goes on until the minority has caught up. Sometimes its repair is interrupted once. */
+async function letMinorityReturn(stage: Stage, minority: readonly NodeId[]): Promise<void> {
+  const { context } = stage;
+  const { cluster, rng, traits } = context;
+  const isInterrupted = rng.chance(SOMETIMES);
+  stage.step(describeReturn(cluster.name(...minority), isInterrupted));
+  await underLoad(stage, async () => {
+    await bringBack(context, minority);
+    if (isInterrupted) {
+      await cluster.sleep(rng.int(1, 3 * HEARTBEAT_MS));
+      takeAway(context, minority, traits.survivesCrashes ? "down" : "alone");
+      await cluster.sleep(HEARTBEAT_MS);
+      await bringBack(context, minority);
+    }
+    await stage.finish();
+  });
+  await stage.finish();
+}

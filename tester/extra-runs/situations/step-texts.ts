@@ -1,0 +1,52 @@
+/** Words the steps of a situation that depend on its values. */
+import type { Situation } from "../../engine/trace/situations";
+
+const FATES: Readonly<Record<Situation["minority"], string>> = {
+  alone: "cut off",
+  down: "down",
+  paused: "paused",
+  apart: "cut off from the other servers",
+  unheard: "able to hear the others, but not to reply",
+  flapping: "cut off again and again",
+};
+
+const NETWORKS: Readonly<Record<Situation["network"], string[]>> = {
+  ordinary: [],
+  lossy: ["one message in ten is lost"],
+  slow: ["messages take up to 60 ms"],
+};
+
+const LOADS: Readonly<Record<Situation["load"], string>> = {
+  idle: "little work arrives",
+  trickle: "work trickles in",
+  steady: "work arrives steadily",
+  bursts: "work arrives in bursts",
+  reads: "clerks keep reading",
+};
+
+const SIZES: Readonly<Record<Situation["commands"], string[]>> = {
+  small: [],
+  medium: ["commands have 1 KB"],
+  large: ["one command has 100 KB"],
+};
+
+/** "for several seconds, S1, S3 are paused, work arrives steadily, and commands have 1 KB" */
+export function describeFault(
+  { minority, network, load, commands, snapshot }: Situation,
+  names: string,
+  hasWork: boolean,
+): string {
+  const facts = [
+    ...(names === "" ? [] : [`${names} ${names.includes(",") ? "are" : "is"} ${FATES[minority]}`]),
+    ...NETWORKS[network],
+    ...(hasWork ? [LOADS[load], ...SIZES[commands]] : []),
+    ...(snapshot === "large" ? ["snapshots have up to 250 KB"] : []),
+  ];
+  const last = facts.pop() ?? "nothing goes wrong";
+  return `for several seconds, ${facts.map((fact) => `${fact}, `).join("")}${facts.length > 0 ? "and " : ""}${last}`;
+}
+
+/** "the fault of S1 ends, strikes once more during the repair, and ends again" */
+export function describeReturn(names: string, isInterrupted: boolean): string {
+  return `the fault of ${names} ends${isInterrupted ? ", another strikes during the repair, and that ends too" : ""}`;
+}

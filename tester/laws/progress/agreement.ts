@@ -1,0 +1,149 @@
+/** The requirements on the log: the healthy servers catch up and agree, and sooner while their leader is steady. */
+import { commitLimitMs, countOutstanding, transferLimitMs } from "../../engine/cluster/time-limits";
+import type { NodeId } from "../../engine/trace/event";
+import { electionLimitMs } from "./leadership";
+import type { Period, Reign } from "./premise";
+import { NEVER, type Breach, type MonitoredRun, type Requirement } from "./requirement";
+
+/**
+ * A new leader starts a lagging server's repair anew, so it restarts that server's clock. Without snapshots, it may
+ * have to step back over all that the load has added, however often that happens, so the debt then lapses.
+ */
+const RESTARTS_MAX = 3;
+
+/** Adds the time that a server may need to get the snapshot, which may have grown since the clock started. */
+export function withTransferMs({ standing, premise }: MonitoredRun, limitMs: number): number {
+  return limitMs + transferLimitMs(standing.largestSnapshotBytes, 2 * premise.period!.quality.delayMs);
+}
+
+interface Debt {
+  period: Period;
+  /** The leader that has the entry. */
+  reign: Reign;
+  index: number;
+  sinceUs: number;
+  limitMs: number;
+  elections: number;
+  /** The highest index that anybody had applied when the clock started. */
+  appliedThen: number;
+  /** A later leader, which has yet to get a command. */
+  successor?: Reign | undefined;
+}
+
+/**
+ * Every healthy server applies what the leader has applied or accepted, even if no command follows. A later leader may
+ * need an entry of its own term for that (Raft §5.4.2). So it takes over the debt only if it gets a command at once.
+ */
+export class Agreement implements Requirement {
+  owedSinceUs: number | undefined;
+  private debt: Debt | undefined;
+
+  constructor(private readonly run: MonitoredRun) {}
+
+  review(): number {
+    if (this.debt !== undefined && !this.stillHolds(this.debt)) this.debt = this.owedSinceUs = undefined;
+    this.debt ??= this.open();
+    if (this.debt === undefined) return NEVER;
+    this.owedSinceUs ??= this.debt.sinceUs;
+    return this.run.dueUs(this.debt.sinceUs, withTransferMs(this.run, this.debt.limitMs));
+  }
+
+  judge(): Breach | undefined {
+    if (!this.stillHolds(this.debt!)) return (this.debt = this.owedSinceUs = undefined);
+    const { period, reign, index, sinceUs, elections } = this.debt!;
+    const limitMs = withTransferMs(this.run, this.debt!.limitMs);
+    const isBeyondLuck = elections === 0 && reign === this.run.premise.reign && !period.quality.isLossy;
+    const servers = this.lacking(period, index);
+    return { demand: "agreement", index, limitMs, isSteady: false, servers, sinceUs, isBeyondLuck };
+  }
+
+  private lacking({ members }: Period, index: number): NodeId[] {
+    return members.filter((id) => !this.run.standing.servers[id].mayHaveApplied(index));
+  }
+
+  private open(): Debt | undefined {
+    const { premise, standing } = this.run;
+    const { period, reign } = premise;
+    if (period === undefined || reign === undefined) return undefined;
+    const index = Math.max(standing.servers[reign.leader].lastEntry, premise.commandOf(reign, "last")?.index ?? 0);
+    if (this.lacking(period, index).length === 0) return undefined;
+    return { period, reign, index, elections: 0, ...this.startClock(period) };
+  }
+
+  private startClock(period: Period): Pick<Debt, "sinceUs" | "limitMs" | "appliedThen"> {
+    const { run } = this;
+    const outstanding = countOutstanding(run.standing.logLength, run.standing.leastApplied(period.members));
+    const limitMs = electionLimitMs(run, period) + commitLimitMs(period.quality, outstanding);
+    return { sinceUs: run.nowUs, limitMs, appliedThen: run.standing.highestApplied };
+  }
+
+  /** Returns false if the debt is paid or lifted. */
+  private stillHolds(debt: Debt): boolean {
+    const { premise, standing, nowUs } = this.run;
+    if (debt.period !== premise.period || this.lacking(debt.period, debt.index).length === 0) return false;
+    if (premise.reign === debt.reign) return true;
+    if (standing.accepted.length === 0 || (debt.successor !== undefined && nowUs > debt.successor.sinceUs))
+      return false;
+    debt.successor = premise.reign;
+    const command = premise.reign && premise.commandOf(premise.reign, "first");
+    return command === undefined || this.handOver(debt, command.index);
+  }
+
+  /** Lets the successor owe its first command in place of the debt. Returns false if the debt lapses. */
+  private handOver(debt: Debt, index: number): boolean {
+    const { setting, standing } = this.run;
+    const lacking = this.lacking(debt.period, debt.index);
+    const isPaidByMajority = setting.majority.isMadeBy(debt.period.members.filter((id) => !lacking.includes(id)));
+    const onlyLags = isPaidByMajority || standing.highestApplied > debt.appliedThen;
+    const mayRestart = ++debt.elections <= RESTARTS_MAX;
+    Object.assign(debt, { reign: debt.successor, successor: undefined, index });
+    if (onlyLags && mayRestart) Object.assign(debt, this.startClock(debt.period));
+    return mayRestart || !onlyLags || setting.snapshotEvery !== undefined;
+  }
+}
+
+/** While a majority is in step with its leader, a majority applies each command in time, whatever the others do. */
+export class SteadyAgreement implements Requirement {
+  owedSinceUs: number | undefined;
+  private inStep: readonly NodeId[] = [];
+  /** The commands that were accepted while the premise held, and that no majority has applied, oldest first. */
+  private debts: { index: number; sinceUs: number; limitMs: number }[] = [];
+  private seenCommands = 0;
+
+  constructor(private readonly run: MonitoredRun) {}
+
+  review(): number {
+    const { inStep } = this.run.premise;
+    if (inStep !== this.inStep && this.inStep.some((id) => !inStep.includes(id))) this.debts = [];
+    this.inStep = inStep;
+    while (this.seenCommands < this.run.standing.accepted.length) this.owe(this.seenCommands++);
+    while (this.debts.length > 0 && this.isPaid(this.debts[0].index)) this.debts.shift();
+    const oldest = this.debts.at(0);
+    this.owedSinceUs = oldest?.sinceUs;
+    return oldest === undefined ? NEVER : this.run.dueUs(oldest.sinceUs, withTransferMs(this.run, oldest.limitMs));
+  }
+
+  judge(): Breach {
+    const [{ index, sinceUs }] = this.debts;
+    const limitMs = withTransferMs(this.run, this.debts[0].limitMs);
+    const servers = this.inStep.filter((id) => this.run.standing.servers[id].applied < index);
+    const isBeyondLuck = !this.run.premise.period!.quality.isLossy;
+    return { demand: "agreement", index, limitMs, isSteady: true, servers, sinceUs, isBeyondLuck };
+  }
+
+  private isPaid(index: number): boolean {
+    const { setting, standing } = this.run;
+    return setting.majority.isMadeBy(standing.servers.filter(({ applied }) => applied >= index).map(({ id }) => id));
+  }
+
+  private owe(position: number): void {
+    const { premise, standing } = this.run;
+    const { period, reign } = premise;
+    const { server, term, index, atUs } = standing.accepted[position];
+    if (period === undefined || server !== reign?.leader || term !== reign.term) return;
+    if (!this.inStep.includes(server) || !premise.isEnough(this.inStep)) return;
+    const earlier = Math.max(0, index - 1 - standing.leastApplied(this.inStep));
+    const limitMs = commitLimitMs(period.quality, earlier);
+    this.debts.push({ index, sinceUs: atUs, limitMs });
+  }
+}

@@ -1,0 +1,37 @@
+/** Says which of the networks in docs/students/limits.md a profile amounts to. The limits hold on no other. */
+import { SLOW_LINKS_PATIENCE } from "../../engine/cluster/bounds";
+import type { Conditions } from "../../engine/cluster/time-limits";
+import { slow, unreliable, type NetworkProfile } from "../../engine/net/profile";
+import { DIMENSIONS } from "../../engine/trace/dimensions";
+
+export interface LinkQuality extends Conditions {
+  /** Whether messages are neither lost nor slow, so that nothing is a reason for an election. */
+  isOrdinary: boolean;
+  /** Whether requests may arrive twice. */
+  duplicates: boolean;
+  /** The longest delay of a message. */
+  delayMs: number;
+}
+
+function profilesIn(profile: NetworkProfile): NetworkProfile[] {
+  const overrides = [...Object.values(profile.links ?? {}), ...(profile.answers ? [profile.answers] : [])];
+  return [profile, ...overrides.flatMap(profilesIn)];
+}
+
+/** Judges a network by its worst link. Returns undefined if no limit holds on it. */
+export function qualityOf(profile: NetworkProfile): LinkQuality | undefined {
+  const profiles = profilesIn(profile);
+  const worst = (field: "maxUs" | "losePpm" | "longPpm" | "duplicatePpm"): number =>
+    Math.max(...profiles.map((each) => each[field]));
+  const isLossy = worst("losePpm") > 0;
+  const delayMaxUs = isLossy ? unreliable.maxUs : DIMENSIONS.delay.end * 1_000;
+  if (worst("longPpm") > 0 || worst("losePpm") > unreliable.losePpm || worst("maxUs") > delayMaxUs) return undefined;
+  const isSlow = profile.isSlow === true || (!isLossy && worst("maxUs") > slow.maxUs);
+  return {
+    isLossy,
+    patience: isSlow ? SLOW_LINKS_PATIENCE : 1,
+    isOrdinary: !isLossy && !isSlow,
+    duplicates: worst("duplicatePpm") > 0,
+    delayMs: Math.ceil(worst("maxUs") / 1_000),
+  };
+}

@@ -1,0 +1,145 @@
+/**
+ * The monitor of progress. It states the requirements of docs/students/limits.md once, and judges each wherever its
+ * premise holds, in any run of one group with fixed voters. It reads the trace, and changes nothing in the run.
+ *
+ * Each requirement is a class with a clock, which premise.ts starts and stops. Silence after `kill()` needs no premise,
+ * so it is an ordinary law (killed-is-silent.ts).
+ *
+ * The monitor keeps the first breach, and the run goes on. A script's own demand or a broken law says more about the
+ * mistake, so either takes its place. That also keeps the failure of a stored token as it was.
+ */
+import type { ProgressView } from "../../engine/cluster/cluster";
+import { withOvertime } from "../../engine/cluster/time-limits";
+import type { EventOf, TraceEvent } from "../../engine/trace/event";
+import { Agreement, SteadyAgreement } from "./agreement";
+import { Answers } from "./answers";
+import { describeBreach } from "./describe-breach";
+import { LeaderInTime, NoNeedlessElection, SameTerm } from "./leadership";
+import { Premise } from "./premise";
+import { NEVER, type MonitoredRun, type Requirement } from "./requirement";
+import type { ProgressSetting } from "./setting";
+import { ShortLog } from "./short-log";
+import { Standing } from "./standing";
+import { Traffic } from "./traffic";
+
+/** Returns the requirements that a lab part states, each with the demand that reports it. */
+function requirementsOf(run: MonitoredRun, traffic: Traffic): Requirement[] {
+  const { requires, differences, plainOperations, snapshotEvery, maxRaftState, without = [] } = run.setting;
+  const hasOneTerm = differences.ownTerms === undefined;
+  // The trace doesn't show what a service proposes, so the undecided entries that Paxos keeps can't be counted there.
+  const hasLogLimit = snapshotEvery !== undefined || (maxRaftState !== undefined && hasOneTerm);
+  const all: [demand: string, isStated: boolean, Requirement][] = [
+    ["leader", true, new LeaderInTime(run)],
+    ["calm", requires.includes("calm"), new NoNeedlessElection(run)],
+    ["same-term", requires.includes("calm") && hasOneTerm, new SameTerm(run)],
+    ["agreement", plainOperations === undefined, new SteadyAgreement(run)],
+    ["agreement", true, new Agreement(run)],
+    ["operation", plainOperations !== undefined, new Answers(run)],
+    ["state-size", requires.includes("short-log") && hasLogLimit, new ShortLog(run)],
+    ["traffic", requires.includes("heartbeats"), traffic],
+  ];
+  return all.flatMap(([demand, isStated, requirement]) => (isStated && !without.includes(demand) ? [requirement] : []));
+}
+
+export class ProgressMonitor implements MonitoredRun, ProgressView {
+  readonly standing: Standing;
+  readonly premise: Premise;
+  nowUs = 0;
+  /** The first breach, as the event that would have ended the run. */
+  breach: EventOf<"unmet"> | undefined;
+  private readonly traffic = new Traffic(this);
+  private readonly requirements: readonly Requirement[];
+  /** The requirement that is due first, and when. */
+  private next: Requirement | undefined;
+  private nextDueUs = NEVER;
+  private oldestDebtUs = NEVER;
+  /** Set after a breach, a kill or a stall. After the last two, `getState` no longer tells where a server stands. */
+  private isOver = false;
+
+  /** @param events the run's trace, which keeps growing */
+  constructor(
+    readonly setting: ProgressSetting,
+    private readonly events: readonly TraceEvent[],
+  ) {
+    this.standing = new Standing(setting.servers);
+    this.premise = new Premise(setting, this.standing);
+    this.requirements = requirementsOf(this, this.traffic);
+  }
+
+  get isBreached(): boolean {
+    return this.breach !== undefined;
+  }
+
+  watchDebts(): () => boolean {
+    const { nowUs } = this;
+    return () => this.isOver || this.oldestDebtUs > nowUs;
+  }
+
+  dueUs(sinceUs: number, limitMs: number): number {
+    return sinceUs + withOvertime(sinceUs / 1_000, limitMs, this.setting.overtimeFromUs) * 1_000;
+  }
+
+  /** Judges what became due before this event, and then takes note of it. */
+  see(event: TraceEvent): void {
+    while (this.nextDueUs < event.atUs && !this.isOver) this.judgeNext(event.n);
+    if (!this.isOver && this.changesRun(event)) this.review();
+  }
+
+  /** Takes note of an event that an earlier simulation has judged. */
+  recall(event: TraceEvent): void {
+    this.changesRun(event);
+  }
+
+  /** Takes note of an event, and returns whether it may matter to a requirement. Most events don't. */
+  private changesRun(event: TraceEvent): boolean {
+    this.nowUs = event.atUs;
+    switch (event.kind) {
+      case "arm":
+      case "disarm":
+      case "fire":
+      case "deliver":
+      case "answer":
+      case "lose":
+      case "log":
+        return false;
+      case "send":
+        this.premise.seeSend(event);
+        this.traffic.seeSend(event);
+        return false;
+      case "return":
+      case "noreply":
+        return this.premise.seeEndOfCall(event);
+      case "save":
+      case "start":
+        this.standing.see(event);
+        return event.kind === "save" && event.snapshotBytes !== undefined;
+      case "kill":
+      case "stall":
+        this.isOver = true;
+        return false;
+      default:
+        this.standing.see(event);
+        this.premise.see(event);
+        return true;
+    }
+  }
+
+  private review(): void {
+    this.nextDueUs = this.oldestDebtUs = NEVER;
+    for (const requirement of this.requirements) {
+      const dueUs = requirement.review();
+      if (dueUs < this.nextDueUs) this.next = requirement;
+      this.nextDueUs = Math.min(this.nextDueUs, dueUs);
+      this.oldestDebtUs = Math.min(this.oldestDebtUs, requirement.owedSinceUs ?? NEVER);
+    }
+  }
+
+  /** @param n the number of the first event after that time */
+  private judgeNext(n: number): void {
+    this.nowUs = Math.max(this.nowUs, Math.ceil(this.nextDueUs));
+    const breach = this.next!.judge();
+    if (breach === undefined) return this.review();
+    this.breach = { n, atUs: this.nowUs, ...describeBreach(breach, this, this.events.slice(0, n)) };
+    this.isOver = true;
+  }
+}

@@ -1,0 +1,75 @@
+import { utf8Bytes } from "../../base/platform/utf8";
+import { SETTLE_MS } from "../../engine/cluster/bounds";
+import { logStateLimit, SERVICE_IDLE_MS, serviceStateLimit, type IdleLimit } from "../../engine/cluster/idle-limits";
+import type { NodeId } from "../../engine/trace/event";
+import { NEVER, type Breach, type MonitoredRun, type Requirement } from "./requirement";
+
+/** A log may keep this many entries that its snapshot covers, however large they are. */
+const TAIL_ENTRIES = 10;
+
+/** The log is short once the healthy servers have caught up and are idle, whatever the other servers lack. */
+export class ShortLog implements Requirement {
+  private lookedAtUs = -1;
+  private idleSinceUs = 0;
+
+  constructor(private readonly run: MonitoredRun) {}
+
+  review(): number {
+    const { setting, standing, premise } = this.run;
+    const { period, inStep } = premise;
+    if (period === undefined || inStep.length < period.healthy.length || standing.openOperations.size > 0) return NEVER;
+    this.idleSinceUs = Math.max(standing.busyAtUs, period.sinceUs);
+    const dueUs = this.idleSinceUs + (setting.snapshotEvery === undefined ? SERVICE_IDLE_MS : SETTLE_MS) * 1_000;
+    return dueUs > this.lookedAtUs ? Math.max(dueUs, this.run.nowUs) : NEVER;
+  }
+
+  judge(): Breach | undefined {
+    const { setting, standing, premise, nowUs } = this.run;
+    const applied = standing.leastApplied(premise.inStep);
+    this.lookedAtUs = nowUs;
+    if (applied < Math.max(standing.highestApplied, premise.commandOf(premise.reign!, "last")?.index ?? 0))
+      return undefined;
+    const { most, why } = setting.snapshotEvery === undefined ? this.serviceLimit() : this.logLimit(applied);
+    const sizeOf = (id: NodeId): number => setting.sizeOf(id, standing.servers[id].savedState);
+    const servers = premise.inStep.filter((id) => this.hadItsSnapshot(id) && sizeOf(id) > most);
+    if (servers.length === 0) return undefined;
+    const sizes = servers.map(sizeOf);
+    return {
+      demand: "state-size",
+      sizes,
+      limitBytes: most,
+      why,
+      servers,
+      sinceUs: this.idleSinceUs,
+      isBeyondLuck: true,
+    };
+  }
+
+  /** If the tester takes the snapshots, a server that was paused may have missed the one that was due. */
+  private hadItsSnapshot(id: NodeId): boolean {
+    const { snapshotEvery } = this.run.setting;
+    const { applied, snapshotIndex } = this.run.standing.servers[id];
+    return snapshotEvery === undefined || snapshotIndex >= applied - (applied % snapshotEvery);
+  }
+
+  private logLimit(applied: number): IdleLimit {
+    const { setting, standing } = this.run;
+    const every = setting.snapshotEvery!;
+    const recent = standing.accepted.filter(({ index }) => index > applied - 2 * every);
+    // In Paxos, an old leader keeps each undecided entry until its slot gets another command.
+    const undecided = setting.differences.ownTerms === undefined ? [] : recent.filter(({ index }) => index > applied);
+    return logStateLimit(every, Math.max(0, ...recent.map(({ command }) => utf8Bytes(command))), undecided.length);
+  }
+
+  private serviceLimit(): IdleLimit {
+    const { setting, standing } = this.run;
+    const limit = serviceStateLimit(setting.maxRaftState!);
+    const writes = standing.invoked.filter(({ value, isWrite }) => isWrite ?? value !== undefined);
+    const largest = Math.max(0, ...writes.slice(-2 * TAIL_ENTRIES).map(({ value, args }) => (value ?? args!).length));
+    if (largest <= setting.maxRaftState! / 2) return limit;
+    return {
+      most: limit.most + TAIL_ENTRIES * largest,
+      why: `${limit.why}, and room for ${TAIL_ENTRIES} large values`,
+    };
+  }
+}

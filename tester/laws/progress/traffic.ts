@@ -1,0 +1,102 @@
+import { BACK_OFF_MAX_MS, SETTLE_MS } from "../../engine/cluster/bounds";
+import { COPIES_MAX, COUNTED_SECONDS, heartbeatLimit } from "../../engine/cluster/idle-limits";
+import { PIECE_BYTES } from "../../engine/cluster/time-limits";
+import { CALL_DEADLINE_MS } from "../../engine/net/calls";
+import type { EventOf, NodeId } from "../../engine/trace/event";
+import type { Period, Reign } from "./premise";
+import { NEVER, type Breach, type MonitoredRun, type Requirement, type TrafficRule } from "./requirement";
+
+const REQUESTS_A_COMMAND = 4;
+
+/** How long a command may cause requests to a server that doesn't answer: a call may hang, and its retry back off. */
+const RETRIES_MS = CALL_DEADLINE_MS + BACK_OFF_MAX_MS;
+
+/** A larger snapshot may take more requests than the limits allow for. */
+const SMALL_SNAPSHOT_BYTES = 10 * PIECE_BYTES;
+
+interface Count {
+  period: Period;
+  reign: Reign;
+  sinceUs: number;
+  requests: EventOf<"send">[];
+}
+
+/** Once the faults are over and no log needs repair, the requests on each link stay within the limits. */
+export class Traffic implements Requirement {
+  private count: Count | undefined;
+
+  constructor(private readonly run: MonitoredRun) {}
+
+  seeSend(event: EventOf<"send">): void {
+    if (this.count !== undefined && event.atUs >= this.count.sinceUs) this.count.requests.push(event);
+  }
+
+  review(): number {
+    const { premise, standing, nowUs } = this.run;
+    const { period, reign, inStep, quietFromUs } = premise;
+    if (this.count?.period !== period || this.count?.reign !== reign) this.count = undefined;
+    if (reign === undefined || !period?.quality.isOrdinary || period.quality.duplicates) return NEVER;
+    const needsRepair = standing.accepted.length > 0 && inStep.length < period.healthy.length;
+    if (needsRepair || quietFromUs === Infinity || period.members !== period.healthy) this.count = undefined;
+    else
+      this.count ??= {
+        period,
+        reign,
+        sinceUs: Math.max(nowUs, quietFromUs, reign.sinceUs + SETTLE_MS * 1_000),
+        requests: [],
+      };
+    return this.count === undefined ? NEVER : this.count.sinceUs + COUNTED_SECONDS * 1_000_000;
+  }
+
+  judge(): Breach | undefined {
+    const count = this.count!;
+    this.count = undefined;
+    for (const from of count.period.members)
+      for (const { id: to } of this.run.standing.servers) {
+        const breach = from === to ? undefined : this.judgeLink(count, from, to);
+        if (breach !== undefined) return breach;
+      }
+    return undefined;
+  }
+
+  private judgeLink({ period, reign, sinceUs, requests }: Count, from: NodeId, to: NodeId): Breach | undefined {
+    const sent = requests.filter((each) => each.server === from && each.to === to);
+    const isAnswered = period.members.includes(to);
+    const broken = (rule: TrafficRule, limit: number, count = sent.length): Breach => {
+      // How soon a call to an absent server fails is random.
+      return {
+        demand: "traffic",
+        rule,
+        count,
+        limit,
+        link: { from, to },
+        servers: [],
+        sinceUs,
+        isBeyondLuck: isAnswered,
+      };
+    };
+    const least = isAnswered && from === reign.leader ? COUNTED_SECONDS - 1 : 0;
+    if (sent.length < least) return broken({ name: "least" }, least);
+    const commands = this.countCommandsFrom(sinceUs - (isAnswered ? SETTLE_MS : RETRIES_MS) * 1_000);
+    const isIdle = isAnswered && this.run.standing.busyAtUs + SETTLE_MS * 1_000 <= sinceUs;
+    if (!isIdle && this.run.standing.largestSnapshotBytes > SMALL_SNAPSHOT_BYTES) return undefined;
+    const most = (isAnswered ? 1 : 2) * heartbeatLimit(COUNTED_SECONDS).most + REQUESTS_A_COMMAND * commands;
+    if (sent.length > most) return broken({ name: isAnswered ? "most" : "retries", commands }, most);
+    const copies = isIdle ? this.countCopies(sent) : 0;
+    return copies > COPIES_MAX ? broken({ name: "copies" }, COPIES_MAX, copies) : undefined;
+  }
+
+  private countCommandsFrom(fromUs: number): number {
+    const { accepted } = this.run.standing;
+    return accepted.length - 1 - accepted.findLastIndex(({ atUs }) => atUs < fromUs);
+  }
+
+  /** Counts the requests that carry the last command, if all have applied it. Only a string can't appear by chance. */
+  private countCopies(sent: readonly EventOf<"send">[]): number {
+    const { setting, standing, premise } = this.run;
+    const last = premise.commandOf(premise.reign!, "last");
+    if (setting.mayResend || !last?.command.startsWith('"') || standing.leastApplied(premise.inStep) < last.index)
+      return 0;
+    return sent.filter(({ args }) => args.includes(last.command)).length;
+  }
+}
