@@ -33,6 +33,7 @@ export const FINAL_DEMANDS = [
   "burst",
 ] as const;
 
+/** One of the demands that the last step of a list can make. */
 export type FinalDemand = (typeof FINAL_DEMANDS)[number];
 
 /** The text of the trace's `step` event that marks the start of that final check. */

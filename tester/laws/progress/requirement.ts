@@ -5,7 +5,7 @@ import type { ProgressSetting } from "./setting";
 import type { Standing } from "./standing";
 
 /** What the servers owed, and didn't deliver. Each `demand` is a key of laws/demands.ts. */
-export type Miss =
+type Miss =
   | { demand: "leader"; limitMs: number }
   | { demand: "calm"; leader: NodeId; term: number }
   | { demand: "same-term"; leader: NodeId; term: number }
