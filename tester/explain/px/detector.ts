@@ -1,8 +1,7 @@
 /**
- * Reads the trace of a Multi-Paxos run event by event, and records each rule that a server certainly breaks, for the
- * diagnosis. It ignores messages whose format differs from that of the starter code.
+ * Reads the trace of a Multi-Paxos run event by event, and records each rule about promises and proposals that a server
+ * certainly breaks. decisions.ts checks the applies. Both ignore messages whose format differs from the starter code's.
  */
-import { canonical } from "../../engine/trace/canonical";
 import type { EventOf, Naming, NodeId, TraceEvent } from "../../engine/trace/event";
 import {
   parseReply,
@@ -10,13 +9,14 @@ import {
   type PaxosReply,
   type PaxosRequest,
   type Promised,
-  type SlotCommand,
 } from "../../protocols/px/message";
 import { Findings } from "../finding";
 import { Acceptor } from "./acceptor";
 import { Candidacy } from "./candidacy";
 import type { PaxosMistake } from "./mistakes";
 import type { PaxosRuleName } from "./rule";
+import { Decisions } from "./decisions";
+import type { ObservedPaxosServer } from "./observed-server";
 
 interface PaxosCall {
   send: EventOf<"send">;
@@ -29,26 +29,6 @@ interface PaxosCall {
   arrivals: number[];
 }
 
-interface Proposal extends SlotCommand {
-  proposer: NodeId;
-  /** The servers that are known to have accepted it. */
-  acceptors: Set<NodeId>;
-}
-
-interface ObservedPaxosServer {
-  incarnation: number;
-  bootedAt: number;
-  acceptor: Acceptor;
-  candidacy?: Candidacy;
-  /** The ballot with which the server leads, according to `getState`. */
-  leads?: number | undefined;
-  /**
-   * The highest slot that the server knows to be decided. We keep it across restarts, since the server may have saved
-   * it.
-   */
-  decided: number;
-}
-
 /**
  * Follows a run and collects the rules that it breaks. An RPC has four events: `send` and `deliver` of the request,
  * then `answer` when the reply is sent, and `return` when it arrives. A `state` event is a change in what
@@ -59,23 +39,19 @@ export class PaxosWatch {
   readonly findings = new Findings<PaxosRuleName, PaxosMistake>();
   readonly calls = new Map<number, PaxosCall>();
 
-  /** The first apply event for each slot. */
-  private readonly applied = new Map<number, EventOf<"apply">>();
   /** Each leader's last rejected ballot, and the higher ballot that the acceptor had promised. */
   readonly refused = new Map<NodeId, { ballot: number; higher: number }>();
   /** The number of replica messages that can't be read. */
   unreadableCount = 0;
   private readonly observed: ObservedPaxosServer[];
-  /** The first proposal for each ballot and slot, keyed by `ballot slot`. */
-  private readonly proposals = new Map<string, Proposal>();
-  /** The last slot of each of the service's snapshots. */
-  private readonly snapshots = new Set<number>();
+  private readonly decisions: Decisions;
 
   /** @param needed the number of other servers that form a majority together with the leader */
   constructor(
     private readonly run: Naming,
     private readonly needed: number,
   ) {
+    this.decisions = new Decisions(this.findings, run.servers, needed);
     this.observed = Array.from({ length: run.servers }, () => ({
       incarnation: 0,
       bootedAt: 0,
@@ -95,13 +71,13 @@ export class PaxosWatch {
         candidacy: undefined,
       });
     }
-    if (kind === "snapshot") this.snapshots.add(event.index);
+    if (kind === "snapshot") this.decisions.snapshots.add(event.index);
     if (kind === "send") this.onSend(event);
     if (kind === "deliver") this.onDeliver(event);
     if (kind === "answer") this.onAnswer(event);
     if (kind === "return") this.onReturn(event);
     if (kind === "state") this.onState(event);
-    if (kind === "apply") this.onApply(event);
+    if (kind === "apply") this.decisions.checkApply(event, this.observed[server], this.unreadableCount === 0);
   }
 
   private onSend(event: EventOf<"send">): void {
@@ -134,12 +110,11 @@ export class PaxosWatch {
     const { acceptor, candidacy } = this.observed[server];
 
     for (const { slot, command } of proposals) {
-      const key = `${ballot} ${slot}`;
-      const firstProposal = this.proposals.get(key);
+      const proposed = { slot, command, ballot };
+      const firstProposal = this.decisions.proposalAt(ballot, slot);
       if (firstProposal !== undefined && firstProposal.command !== command) {
         const proposer = firstProposal.proposer === server ? undefined : firstProposal.proposer;
         const rule = proposer === undefined ? "one-command-for-ballot-and-slot" : "ballots-are-unique";
-        const proposed = { slot, command, ballot };
         this.findings.blame(
           rule,
           event,
@@ -148,7 +123,7 @@ export class PaxosWatch {
         );
       }
       if (firstProposal !== undefined) continue;
-      this.proposals.set(key, { slot, command, proposer: server, acceptors: new Set() });
+      this.decisions.recordProposal(server, proposed);
       if (candidacy?.ballot === ballot) this.checkFirstProposal(event, candidacy, slot, command);
       acceptor.proposed.set(slot, ballot);
     }
@@ -283,7 +258,7 @@ export class PaxosWatch {
       this.refused.set(call.send.server, { ballot, higher: Math.max(...call.answers.map(({ promised }) => promised)) });
       return;
     }
-    for (const { slot } of proposals) this.proposals.get(`${ballot} ${slot}`)!.acceptors.add(from);
+    for (const { slot } of proposals) this.decisions.proposalAt(ballot, slot)!.acceptors.add(from);
   }
 
   /**
@@ -295,80 +270,6 @@ export class PaxosWatch {
   ): number[] | undefined {
     const observed = this.observed[server];
     return incarnation === observed.incarnation ? undefined : [n, observed.bootedAt];
-  }
-
-  private onApply(event: EventOf<"apply">): void {
-    const { server, index: slot } = event;
-    const command = canonical(event.command);
-    const { leads, decided } = this.observed[server];
-    const knowsDecision = slot <= decided || leads !== undefined || this.run.servers === 1 || this.hasMajority(event);
-    if (!knowsDecision && this.unreadableCount === 0) {
-      this.findings.blame("only-decided-is-applied", event, { kind: "decision-unheard", slot }, { index: slot });
-    }
-    if (leads !== undefined && slot > decided && this.proposals.get(`${leads} ${slot}`)?.command === command)
-      this.checkLeaderDecision(event, leads);
-    const first = this.applied.get(slot);
-    if (first === undefined) this.applied.set(slot, event);
-    else if (canonical(first.command) !== command) this.reportDifferentApplies(first, event);
-  }
-
-  /** Checks a leader that applies its own proposal without having been told that the slot is decided. */
-  private checkLeaderDecision(event: EventOf<"apply">, ballot: number): void {
-    const { server, index: slot, n } = event;
-    const { acceptor, incarnation } = this.observed[server];
-    const others = [...this.proposals.get(`${ballot} ${slot}`)!.acceptors].filter((id) => id !== server).length;
-    const { needed } = this;
-    // If the other servers alone are one short of a majority, the leader must have accepted its own proposal.
-    if (others === needed)
-      acceptor.recordAcceptance(ballot, [{ slot, command: canonical(event.command) }], {
-        incarnation,
-        n,
-        verb: "decided",
-      });
-    if (others >= needed || this.unreadableCount > 0 || this.hasMajority(event)) return;
-    this.findings.blame(
-      "majority-decides",
-      event,
-      { kind: "too-few-acceptances", slot, ballot, others, needed },
-      { index: slot },
-    );
-  }
-
-  /**
-   * Reports two servers that apply different commands. This is only a hint, because the real culprit may be a leader.
-   */
-  private reportDifferentApplies(first: EventOf<"apply">, second: EventOf<"apply">): void {
-    const [firstHasMajority, secondHasMajority] = [first, second].map((event) => this.hasMajority(event));
-    if (firstHasMajority === secondHasMajority) return;
-    const event = firstHasMajority ? second : first;
-    const { index, command } = event;
-    const proposedSlot = Math.min(...this.proposalsOf(command).map(({ slot }) => slot));
-    if (proposedSlot > index && proposedSlot < Infinity) {
-      const followsSnapshot = this.snapshots.has(proposedSlot - 1);
-      const rule = followsSnapshot ? "decisions-reach-everybody" : "applied-once-in-order";
-      return this.findings.blame(
-        rule,
-        event,
-        { kind: "applied-too-early", slot: index, proposedSlot, followsSnapshot },
-        { index, isHint: true },
-      );
-    }
-    if (this.unreadableCount > 0) return;
-    this.findings.blame(
-      "only-decided-is-applied",
-      event,
-      { kind: "applied-without-majority", slot: index, command },
-      { index, isHint: true },
-    );
-  }
-
-  private proposalsOf(command: string): Proposal[] {
-    return [...this.proposals.values()].filter((each) => each.command === canonical(command));
-  }
-
-  /** Whether a majority is known to have accepted this command with one ballot. The proposer counts as accepting it. */
-  private hasMajority({ index, command }: EventOf<"apply">): boolean {
-    return this.proposalsOf(command).some(({ slot, acceptors }) => slot === index && acceptors.size >= this.needed);
   }
 
   private onState(event: EventOf<"state">): void {

@@ -1,5 +1,6 @@
 import type { Violation } from "../../laws/violation";
 import { TraceBuilder } from "../raft/trace-builder.fixture";
+import { PaxosWatch } from "./detector";
 import { brokenRules, diagnose } from "./diagnose";
 
 const accepted = (slot: number, ballot: number, command: string): object => ({ slot, ballot, command });
@@ -44,6 +45,11 @@ test("a new leader that proposes the command reported to it breaks no rule", () 
 });
 
 test("a new leader that proposes a different command is reported, with both commands", () => {
+  const watch = new PaxosWatch({ servers: 3 }, 1);
+  for (const event of secondLeader([accepted(1, 3, "a")], "b").events) watch.see(event);
+  expect(watch.findings.all.map(({ mistake }) => mistake)).toEqual([
+    { kind: "promises-ignored", proposed: { slot: 1, command: '"b"', ballot: 5 }, newest: '"a"' },
+  ]);
   expect(brokenRules(secondLeader([accepted(1, 3, "a")], "b").events)).toMatchObject([
     {
       rule: "highest-ballot-wins",

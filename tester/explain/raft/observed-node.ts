@@ -9,7 +9,7 @@ import type { EventOf, NodeId } from "../../engine/trace/event";
 import type { Trigger, Turn } from "../../engine/trace/turns";
 import type { LogEnd, RaftReply, RaftRequest } from "./message";
 import { ReportedLog } from "./reported-log";
-import { logEnd, EMPTY_STATE, type SavedState } from "./saved-state";
+import { logEnd, EMPTY_STATE, type SavedState, lastIndex } from "./saved-state";
 
 export interface ServerSummary {
   /** The term that getState reported. */
@@ -123,6 +123,19 @@ export class ObservedNode extends VolatileNode implements ServerSummary {
   boot({ incarnation, n }: EventOf<"boot">): void {
     if (incarnation > 1) this.reportedLog.forget();
     Object.assign(this, new VolatileNode(this.disk), { incarnation, bootAt: n, isUp: true });
+  }
+
+  /** @param saved what the save holds, or undefined if it can't be read */
+  recordSave(save: EventOf<"save">, saved: SavedState | undefined): void {
+    this.disk = saved;
+    this.save = save;
+    this.hasSaved = true;
+    if (save.snapshot !== undefined) this.snapshot = save.snapshot;
+    const command = this.unsavedCommand;
+    if (command === undefined) return;
+    // Wait until the command is on disk, or until the second save: the first may have begun before it was accepted.
+    command.saves++;
+    if (command.saves > 1 || lastIndex(saved ?? EMPTY_STATE) >= command.index) this.unsavedCommand = undefined;
   }
 }
 

@@ -15,7 +15,8 @@ import { ConfirmedParse } from "./confirming/confirmed-parse";
 import { mayBeInMemory, Memory } from "./memory";
 import { endOf, mayCarryMore, type RaftRequest, type SentNumber } from "./message";
 import { isOfTurn, isSettled, ObservedNode, type ObservedCall, type ServerSummary } from "./observed-node";
-import { lastIndex, EMPTY_STATE, termOfEntry } from "./saved-state";
+import { termOfEntry } from "./saved-state";
+import { countMessages } from "./message-counts";
 
 /** One turn of one server, as a detector sees it. */
 export interface Scene {
@@ -44,12 +45,12 @@ export class World extends ConfirmedParse {
   readonly observedNodes = new Map<NodeId, ObservedNode>();
   override readonly calls = new Map<number, ObservedCall>();
   /** Whether the replies to RequestVote and to AppendEntries can be read. True if there are no such replies. */
-  canReadVoteReplies = true;
-  canReadAppendReplies = true;
+  readonly canReadVoteReplies: boolean;
+  readonly canReadAppendReplies: boolean;
   /** Whether some entries can't be read, in which case we can't tell what a successful reply confirms. */
-  hasGaps = false;
+  readonly hasGaps: boolean;
   /** Which of Figure 2's requests can be read in this run. */
-  readonly canRead = { vote: false, append: false };
+  readonly canRead: { vote: boolean; append: boolean };
   /** The numbers of readable and unreadable saves. */
   saves = { read: 0, unread: 0 };
 
@@ -71,7 +72,11 @@ export class World extends ConfirmedParse {
   constructor(trace: readonly TraceEvent[], states: readonly Inspected[] = []) {
     super(trace);
     this.memory = new Memory(this, trace, states);
-    this.determineReadability();
+    const { vote, append } = countMessages(this);
+    this.canRead = { vote: vote.isSeen, append: append.isSeen };
+    this.hasGaps = this.parsed.messages.hasGaps || this.unconfirmed.has("prevLogIndex");
+    this.canReadVoteReplies = vote.unreadableReplies <= vote.readableReplies;
+    this.canReadAppendReplies = append.unreadableReplies <= append.readableReplies && !this.hasGaps;
   }
 
   /** Adds to a leaderCommit, or another index from a request, the number that a student finds in her messages. */
@@ -255,18 +260,8 @@ export class World extends ConfirmedParse {
   }
 
   private recordSave(effect: EventOf<"save">, node: ObservedNode): void {
-    node.disk = this.read(effect.state);
-    node.save = effect;
-    node.hasSaved = true;
-    // Wait until the command is on disk, or until the second save: the first may have begun before the command was
-    // accepted.
-    if (
-      node.unsavedCommand !== undefined &&
-      (++node.unsavedCommand.saves > 1 || lastIndex(node.disk ?? EMPTY_STATE) >= node.unsavedCommand.index)
-    )
-      node.unsavedCommand = undefined;
+    node.recordSave(effect, this.read(effect.state));
     this.saves[node.disk === undefined ? "unread" : "read"]++;
-    if (effect.snapshot !== undefined) node.snapshot = effect.snapshot;
   }
 
   /**
@@ -333,21 +328,6 @@ export class World extends ConfirmedParse {
     const fields = this.memory.after(turn);
     const isVoteLost = typeof fields.votedFor === "number" && disk.votedFor === null;
     if (isVoteLost || !mayBeInMemory(disk, fields)) for (const { n } of saves) this.misleadingSaves.add(n);
-  }
-
-  private determineReadability(): void {
-    const read = { vote: { readable: 0, unreadable: 0 }, append: { readable: 0, unreadable: 0 } };
-    for (const event of this.events) {
-      if (event.kind !== "send" && event.kind !== "answer") continue;
-      const kind = this.requestOf(event)?.kind;
-      if (kind !== "vote" && kind !== "append") continue;
-      this.canRead[kind] = true;
-      if (event.kind === "answer")
-        read[kind][this.replyOf(event).isSuccess === undefined ? "unreadable" : "readable"]++;
-    }
-    this.canReadVoteReplies = read.vote.unreadable <= read.vote.readable;
-    this.hasGaps = this.parsed.messages.hasGaps || this.unconfirmed.has("prevLogIndex");
-    this.canReadAppendReplies = read.append.unreadable <= read.append.readable && !this.hasGaps;
   }
 }
 

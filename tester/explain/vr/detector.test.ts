@@ -1,15 +1,27 @@
-import type { EventData } from "../../engine/trace/event";
+import type { EventData, TraceEvent } from "../../engine/trace/event";
 import { runEvent } from "../../engine/trace/run-event.fixture";
 import { Trace } from "../../engine/trace/trace";
+import { VrWatch } from "./detector";
 import { brokenRules } from "./diagnose";
+import type { VrMistake } from "./mistakes";
 import { picture } from "./picture";
 
-/** Returns the rules that a run of three replicas breaks. */
-function brokenIn(...events: EventData[]): string[] {
+/** Returns the trace of a run of three replicas. */
+function traceOf(events: EventData[]): readonly TraceEvent[] {
   const trace = new Trace();
   const boots = [0, 1, 2].map((server): EventData => ({ kind: "boot", server, incarnation: 1 }));
   for (const each of [runEvent({ protocol: "vr", servers: 3 }), ...boots, ...events]) trace.record(0, each);
-  return brokenRules(trace.events).map(({ rule }) => rule);
+  return trace.events;
+}
+
+function brokenIn(...events: EventData[]): string[] {
+  return brokenRules(traceOf(events)).map(({ rule }) => rule);
+}
+
+function mistakesIn(...events: EventData[]): VrMistake[] {
+  const watch = new VrWatch({ servers: 3 }, 1);
+  for (const event of traceOf(events)) watch.see(event);
+  return watch.findings.all.map(({ mistake }) => mistake);
 }
 
 const asks = (server: number, view: number, call: number): EventData => {
@@ -36,6 +48,10 @@ test("a replica that has requested a view must not reply in an earlier one, even
   expect(brokenIn(...prepared(1), asks(2, 1, 2))).toEqual([]);
   expect(brokenIn(asks(2, 1, 1), ...prepared(2))).toEqual(["old-view-is-over"]);
   expect(brokenIn(asks(2, 1, 1), ...crash, ...prepared(2))).toEqual(["view-outlives-a-crash"]);
+  expect(mistakesIn(asks(2, 1, 1), ...prepared(2))).toEqual([{ kind: "asked-view-ignored", view: 0, laterView: 1 }]);
+  expect(mistakesIn(asks(2, 1, 1), ...crash, ...prepared(2))).toEqual([
+    { kind: "asked-view-forgotten", view: 0, laterView: 1 },
+  ]);
 });
 
 /** Replica 1 sends its log for a view. */
