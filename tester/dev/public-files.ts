@@ -142,7 +142,7 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
     "wording/absences",
     "wording/failure",
     "wording/own-names",
-    "wording/service/operations",
+    "wording/clerks/operations",
     "wording/story/message-phrases",
     "wording/story/phrases",
   ],

@@ -15,7 +15,7 @@ import { type StuckOperationFact, findStuckOperation } from "./stuck-operation";
 export type ServiceFact = ResultFact | SnapshotFact | StuckOperationFact | SlowOperationFact | LabelFact;
 
 /** About an operation that returned a wrong result. */
-export type ResultFact = Cited &
+type ResultFact = Cited &
   (
     | { kind: "write-applied"; write: ServiceOperation; apply: EventOf<"apply"> }
     | { kind: "no-entry"; operation: ServiceOperation; answer: EventOf<"answer"> }
@@ -24,7 +24,7 @@ export type ResultFact = Cited &
   );
 
 /** About a saved state or a snapshot that is too large. Sizes are in characters. */
-export type SnapshotFact = Cited &
+type SnapshotFact = Cited &
   (
     | { kind: "largest-field"; server: NodeId; field: string; size: number; snapshotSize: number }
     | { kind: "last-snapshot"; server: NodeId; newest: EventOf<"save"> | undefined; appliedSince: number }

@@ -20,7 +20,7 @@ export const SERVICE_RULES = [
 type ServiceRule = (typeof SERVICE_RULES)[number];
 type ServiceHint = Finding<ServiceRule, ServiceMistake>;
 
-/** wording/service/mistakes.ts has an example of each kind. */
+/** wording/clerks/mistakes.ts has an example of each kind. */
 export type ServiceMistake =
   | { kind: "refusal-taken-as-success"; answer: EventOf<"answer"> }
   | { kind: "returns-unapplied"; write: ServiceOperation }

@@ -6,7 +6,7 @@ import { protocolIn } from "../../protocols/protocols";
 import type { Remark, HandledMessage, HeldLock, Visit } from "../annotated-step";
 import { formatPlace } from "../replay/recording";
 import type { Wait } from "../stuck/node-activity";
-import { REPLY_FACTS, describeDivergence } from "./service/replies";
+import { REPLY_FACTS, describeDivergence } from "./clerks/replies";
 import { namesIn, type Names, type Wording, word, ms } from "./wording";
 
 export function describeRemark(remark: Remark, events: readonly TraceEvent[]): string {

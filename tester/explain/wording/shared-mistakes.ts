@@ -3,7 +3,7 @@ import { brief } from "../../engine/trace/brief";
 import { formatSeconds } from "../../engine/trace/event";
 import type { ForeignSnapshot } from "../foreign-snapshot";
 import type { SharedMistake } from "../shared-mistake";
-import { SERVICE_MISTAKES } from "./service/mistakes";
+import { SERVICE_MISTAKES } from "./clerks/mistakes";
 import type { Names, MistakeWording } from "./wording";
 
 export const SHARED_MISTAKES: MistakeWording<SharedMistake> = {

@@ -2,7 +2,7 @@
 import { methodName, formatSeconds } from "../../engine/trace/event";
 import { THREAD } from "../../engine/trace/stalls";
 import type { StepNote, AnnotatedStep, ListingSubject } from "../annotated-step";
-import { nameRequest } from "./service/operations";
+import { nameRequest } from "./clerks/operations";
 import { type Wording, word, type Names } from "./wording";
 
 export const STEP_NOTES: Wording<StepNote> = {

@@ -10,7 +10,7 @@ import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { RAFT_NUMBERS, type Numbers } from "../../engine/trace/numbers";
 import { pictureOf } from "../../explain/pictures";
 import { TraceIndex } from "../../explain/trace-index";
-import { describeClientRequest } from "../../explain/wording/service/operations";
+import { describeClientRequest } from "../../explain/wording/clerks/operations";
 import type { MessagePhrases, ReplyPhrase, RequestPhrase } from "../../explain/wording/story/phrases";
 
 export type Arrival = EventOf<"deliver" | "return">;

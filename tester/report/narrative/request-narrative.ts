@@ -13,7 +13,7 @@ import { findFailingRequest } from "../../explain/service/failing-request";
 import { RequestEntries } from "../../explain/service/request-entries";
 import { ServiceRun, type ServiceOperation, type Try } from "../../explain/service/service-run";
 import { UNDER_WAY_US } from "../../explain/trace-index";
-import { describeRequest } from "../../explain/wording/service/operations";
+import { describeRequest } from "../../explain/wording/clerks/operations";
 import type { Violation } from "../../laws/violation";
 import type { NarratedRun } from "./narrated-run";
 import { formatBriefValue } from "./narrator";

@@ -7,7 +7,7 @@ import { protocolIn } from "../../../protocols/protocols";
 import type { KeyEvent } from "../../diagnosis";
 import type { RpcAttempt, ServiceOperation, ServiceRun } from "../../service/service-run";
 import { UNDER_WAY_US } from "../../trace-index";
-import { describeOperation, describeClientRequest, describeRestore } from "../service/operations";
+import { describeOperation, describeClientRequest, describeRestore } from "../clerks/operations";
 import { foldRepeats } from "./key-events";
 
 /** The key events include only the last few faults, and the last few attempts of a client. */
