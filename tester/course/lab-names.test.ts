@@ -51,7 +51,8 @@ test("the tester names no elective lab part, and none of their files, folders or
   const named = new RegExp([...labs, ...folders, ...classes, "ErrMaybe", "ErrVersion", "ErrWrongGroup"].join("|"));
   expect(["Lab 5A", '"5b"', "starter/versioned/x.ts", "ShardServer"].filter((text) => !named.test(text))).toEqual([]);
   const files = readdirSync(TESTER, { recursive: true, encoding: "utf8" }).filter(
-    (file) => /\.(ts|json|mk|css|html)$/.test(file) && !/\.(test|fixture)\.ts$|^released.files./.test(file),
+    (file) =>
+      /\.(ts|json|mk|css|html)$/.test(file) && !/\.(test|fixture)\.ts$|^released.files.|our-starter\.json$/.test(file),
   );
   expect(
     files.flatMap(

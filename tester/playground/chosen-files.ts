@@ -83,8 +83,8 @@ function listOwnFirst(tree: Tree): Path[] {
 }
 
 /**
- * Returns the subfolder in which these files belong, with a slash, or "". A file dialog doesn't tell that `store.ts`
- * came from `versioned/`, nor does a zip of that folder's files. Files that were chosen together stay together.
+ * Returns the subfolder in which these files belong, with a slash, or "". A file dialog doesn't tell which folder a
+ * file came from, nor does a zip of that folder's files. Files that were chosen together stay together.
  */
 function findSubfolder(names: readonly string[], known: readonly string[]): string {
   if (names.some((name) => known.includes(name) || isEntryFile(name))) return "";
