@@ -32,7 +32,10 @@ function isMonitored({ list, abilities, hasCloseDraws }: Scenario, edits: readon
   return walk === undefined ? abilities?.hasWideWalks === true : (walk.version ?? 0) >= MONITORED_VERSION;
 }
 
-export const planMonitoring: Kind = (plan) => ({
-  ...plan,
-  isMonitored: canBeMonitored(plan.scenario) && isMonitored(plan.scenario, plan.edited.all),
-});
+export const planMonitoring: Kind = (plan) => {
+  const { scenario, edited, refusal } = plan;
+  if (canBeMonitored(scenario) && isMonitored(scenario, edited.all)) return { ...plan, isMonitored: true };
+  // A situation waits for the monitor.
+  const isSituation = edited.last("walk")?.situation ?? (scenario.list && situationOf(scenario.list));
+  return { ...plan, refusal: refusal ?? (isSituation && "This run can't be a situation: copy the whole token again.") };
+};

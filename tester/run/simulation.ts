@@ -189,7 +189,11 @@ export class Simulation<P extends Plan = Plan> implements Stage {
 
   private checkWithProgress(event: TraceEvent): LawResult | undefined {
     this.monitor?.see(event);
-    return this.check(event) ?? (event.kind === "end" ? this.endAtBreach() : undefined);
+    const violation = this.check(event);
+    if (violation === undefined) return event.kind === "end" ? this.endAtBreach() : undefined;
+    // A script waits longer than the monitor. Missing its deadline too mustn't cost less.
+    const breach = this.monitor?.breach;
+    return breach?.isBeyondLuck && breach.demand === violation.law ? { ...violation, isBeyondLuck: true } : violation;
   }
 
   /** Takes a run that passed its own checks back to the first breach of a requirement of progress, if there was one. */

@@ -12,7 +12,7 @@ import { fullName, type ListedScenario } from "../../course/choose-tests";
 import { everyTestOf, findScenario, isLab, protocolOfLab, scenariosOf } from "../../course/registry";
 import type { RunName } from "../../course/run-name";
 import { parseToken, tokenOf } from "../../course/token";
-import { findStepList } from "../../engine/trace/edit";
+import { findSituation, findStepList } from "../../engine/trace/edit";
 import { checkEdits } from "../../extra-runs/audits/stories/library";
 import { failuresFolder, folderKeyOf, SAVED_TOKENS_SUFFIX } from "../saved-failure";
 
@@ -81,7 +81,10 @@ export function loadSavedRuns(impl: string, tests: readonly ListedScenario[], pr
   // The kit's own suites set this, because their commands share submissions and must not affect each other.
   if (process.env.RAFTLAB_SKIP_KEPT_RUNS === "1") return [];
   const names = new Set(tests.map(fullName));
+  // Under a narrower scope, a situation is played only on request.
+  const withSituations = new Set(tests.filter((test) => test.beyond ?? test.abilities?.hasLoads).map(fullName));
   return readRuns(impl)
+    .filter(({ lab, scenario, edits }) => !findSituation(edits) || withSituations.has(`${lab}/${scenario}`))
     .filter((run) => (run.protocol ?? protocolOfLab(run.lab)) === protocol && isSelected(run, names))
     .sort((a, b) => Number(isCounterexampleRun(b)) - Number(isCounterexampleRun(a)));
 }

@@ -38,7 +38,7 @@ test("the seed chooses the covering, and the quick tier plays its beginning", ()
   expect(planOf("2b/random-faults", 2).map(({ situation }) => situation)).not.toEqual(
     grade.map(({ situation }) => situation),
   );
-  expect(planOf("2b/random-faults", 1, "quick")).toEqual(grade.slice(0, 2));
+  expect(planOf("2b/random-faults", 1, "quick")).toEqual(grade.slice(0, 1));
 });
 
 test("lab parts whose voters change, or that have groups, have no situations", () => {

@@ -60,7 +60,7 @@ const LARGE_PPM = percent(10);
 const HALVINGS_MAX = 4;
 
 /** How many of a grade's situations the quick tier plays. */
-const QUICK_SITUATIONS = 2;
+const QUICK_SITUATIONS = 1;
 
 /** The largest `draw`, which is the seed of a walk's random choices. */
 const DRAW_MAX = 999_999;

@@ -56,6 +56,10 @@ export class NoNeedlessElection implements Requirement {
     return this.deposed === undefined ? NEVER : nowUs;
   }
 
+  get isDueAtOnce(): boolean {
+    return this.deposed !== undefined;
+  }
+
   private mayBeLuck({ sinceUs }: Reign): boolean {
     return this.run.nowUs < sinceUs + ELECTION_GRACE_MS * 1_000 && ++this.unlucky <= UNLUCKY_MAX;
   }

@@ -80,6 +80,15 @@ describe("an election", () => {
     expect(breachIn(events, 6_000)).toBeUndefined();
   });
 
+  test("is needless even if a fault follows in the same instant", () => {
+    const events = [
+      ...elect(0, 1),
+      at(5_000, state(0, 2, false)),
+      at(5_000, fault({ verb: "disconnect", nodes: ALL })),
+    ];
+    expect(breachIn(events, 6_000, calm)?.demand).toBe("calm");
+  });
+
   const away = [...elect(0, 1), fault({ verb: "disconnect", nodes: [2] })];
   const back = at(5_000, fault({ verb: "heal" }));
 

@@ -82,12 +82,16 @@ export class ProgressMonitor implements MonitoredRun, ProgressView {
   /** Judges what became due before this event, and then takes note of it. */
   see(event: TraceEvent): void {
     while (this.nextDueUs < event.atUs && !this.isOver) this.judgeNext(event.n);
-    if (!this.isOver && this.changesRun(event)) this.review();
+    if (this.isOver || !this.changesRun(event)) return;
+    this.review();
+    // Some breaches need no wait, and the next event may already end their premise.
+    if (this.next?.isDueAtOnce) this.judgeNext(event.n + 1);
   }
 
-  /** Takes note of an event that an earlier simulation has judged. */
+  /** Takes note of an event from before a power cut, which no clerk outlasts. An earlier simulation has judged it. */
   recall(event: TraceEvent): void {
     this.changesRun(event);
+    this.standing.openOperations.clear();
   }
 
   /** Takes note of an event, and returns whether it may matter to a requirement. Most events don't. */
@@ -125,6 +129,7 @@ export class ProgressMonitor implements MonitoredRun, ProgressView {
   }
 
   private review(): void {
+    this.next = undefined;
     this.nextDueUs = this.oldestDebtUs = NEVER;
     for (const requirement of this.requirements) {
       const dueUs = requirement.review();

@@ -43,6 +43,8 @@ export interface Requirement {
   review(): number;
   /** Returns the breach, or undefined if the requirement was met after all. */
   judge(): Breach | undefined;
+  /** Whether the latest change was itself a breach. */
+  readonly isDueAtOnce?: boolean;
   /** When the oldest thing that the servers have yet to do became due. Undefined if they owe nothing. */
   readonly owedSinceUs?: number | undefined;
 }

@@ -19,6 +19,8 @@ interface Count {
   reign: Reign;
   sinceUs: number;
   requests: EventOf<"send">[];
+  /** What all healthy servers had applied before the count began. Later entries may still be on their way. */
+  applied: number;
 }
 
 /** Once the faults are over and no log needs repair, the requests on each link stay within the limits. */
@@ -33,19 +35,20 @@ export class Traffic implements Requirement {
 
   review(): number {
     const { premise, standing, nowUs } = this.run;
-    const { period, reign, inStep, quietFromUs } = premise;
-    if (this.count?.period !== period || this.count?.reign !== reign) this.count = undefined;
-    if (reign === undefined || !period?.quality.isOrdinary || period.quality.duplicates) return NEVER;
-    const needsRepair = standing.accepted.length > 0 && inStep.length < period.healthy.length;
-    if (needsRepair || quietFromUs === Infinity || period.members !== period.healthy) this.count = undefined;
-    else
-      this.count ??= {
-        period,
-        reign,
-        sinceUs: Math.max(nowUs, quietFromUs, reign.sinceUs + SETTLE_MS * 1_000),
-        requests: [],
-      };
-    return this.count === undefined ? NEVER : this.count.sinceUs + COUNTED_SECONDS * 1_000_000;
+    const { period, reign, quietFromUs } = premise;
+    const applies = period !== undefined && reign !== undefined && this.holdsIn(period);
+    if (!applies || this.count?.period !== period || this.count.reign !== reign) this.count = undefined;
+    if (!applies) return NEVER;
+    const sinceUs = this.count?.sinceUs ?? Math.max(nowUs, quietFromUs, reign.sinceUs + SETTLE_MS * 1_000);
+    if (this.count === undefined || nowUs < sinceUs - SETTLE_MS * 1_000)
+      this.count = { period, reign, sinceUs, requests: [], applied: standing.leastApplied(period.members) };
+    return sinceUs + COUNTED_SECONDS * 1_000_000;
+  }
+
+  private holdsIn({ quality, healthy, members }: Period): boolean {
+    const { premise, standing } = this.run;
+    const needsRepair = members !== healthy || (standing.accepted.length > 0 && premise.inStep.length < healthy.length);
+    return quality.isOrdinary && !quality.duplicates && !needsRepair && premise.quietFromUs < Infinity;
   }
 
   judge(): Breach | undefined {
@@ -59,7 +62,11 @@ export class Traffic implements Requirement {
     return undefined;
   }
 
-  private judgeLink({ period, reign, sinceUs, requests }: Count, from: NodeId, to: NodeId): Breach | undefined {
+  private judgeLink(
+    { period, reign, sinceUs, requests, applied }: Count,
+    from: NodeId,
+    to: NodeId,
+  ): Breach | undefined {
     const sent = requests.filter((each) => each.server === from && each.to === to);
     const isAnswered = period.members.includes(to);
     const broken = (rule: TrafficRule, limit: number, count = sent.length): Breach => {
@@ -77,7 +84,8 @@ export class Traffic implements Requirement {
     };
     const least = isAnswered && from === reign.leader ? COUNTED_SECONDS - 1 : 0;
     if (sent.length < least) return broken({ name: "least" }, least);
-    const commands = this.countCommandsFrom(sinceUs - (isAnswered ? SETTLE_MS : RETRIES_MS) * 1_000);
+    const recent = this.countCommandsFrom(sinceUs - (isAnswered ? SETTLE_MS : RETRIES_MS) * 1_000);
+    const commands = Math.max(recent, (this.run.premise.commandOf(reign, "last")?.index ?? 0) - applied);
     const isIdle = isAnswered && this.run.standing.busyAtUs + SETTLE_MS * 1_000 <= sinceUs;
     if (!isIdle && this.run.standing.largestSnapshotBytes > SMALL_SNAPSHOT_BYTES) return undefined;
     const most = (isAnswered ? 1 : 2) * heartbeatLimit(COUNTED_SECONDS).most + REQUESTS_A_COMMAND * commands;
