@@ -23,6 +23,8 @@ export interface SubmissionOptions {
   impl: string;
   /** If this is given, `useGradedRun` has set `impl` to the graded copy. */
   grades?: string[];
+  /** Set with `grades` for `fixed`: the path in `--impl`, which has the student's new files. */
+  edited?: string;
   /** Set with `grades`. A command passes it each test's runs, and it reports those that disagree with the grade. */
   compareWithGrade?(tests: readonly { runs: readonly RunOutcome[] }[]): void;
 }
@@ -93,7 +95,7 @@ function warnOnce(notes: readonly string[]): void {
   }
 }
 
-function unpackToFolder(files: ReturnType<typeof collectSubmission>["files"]): string {
+export function unpackToFolder(files: ReturnType<typeof collectSubmission>["files"]): string {
   const folder = join(projectRoot(), BUILT, "submissions", hashOf(files).slice(0, 16));
   stageFiles(files, folder);
   return relative(process.cwd(), folder);

@@ -96,6 +96,11 @@ export function linkCommand(token: string, impl: string): Shown {
   return runCommand("link", token, impl);
 }
 
+/** For a page of a graded folder. Its reader has no file with a long token, so the command has the whole token. */
+export function gradedPageCommand(name: "replay" | "link" | "fixed", token: string, impl: string): Shown {
+  return line`npx raftlab ${name} ${quoteArgument(token)}${implOption(impl)}`;
+}
+
 export function exportCommand(token: string, impl: string): Shown {
   return line`${runCommand("export", token, impl)} --to log --out run.log`;
 }

@@ -2,7 +2,7 @@
 import { cpSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
-import { blocksOf, BUG, course, describeStartPage, readInCourse, run, tablesOf } from "./class.fixture";
+import { blocksOf, course, describeStartPage, readInCourse, run, tablesOf } from "./class.fixture";
 import type { ShellBlock } from "./shell-block";
 
 describeStartPage();
@@ -13,7 +13,7 @@ const others = PAGES.flatMap(blocksIn);
 
 describe("tas.md", () => {
   const [replay] = blocksOf("tas.md", "class.e2e.test.ts");
-  const [replayCopy, fixed] = blocksIn("tas.md");
+  const [fixed] = blocksIn("tas.md");
 
   test("a verbose replay shows the hash that was graded", () => {
     const printed = run({ ...replay, commands: [`${replay.commands[0]} --verbose`] }, 1);
@@ -22,8 +22,9 @@ describe("tas.md", () => {
   });
 
   test("a fix is compared with the graded files", () => {
-    expect(run(replayCopy, 1)).toContain(BUG);
-    cpSync(join(kitRoot(), "solutions-private/reference/raft.ts"), join(course, "grades/check-grace/raft.ts"));
+    cpSync(join(course, "grades/submissions/grace"), join(course, "grades/fixes/grace"), { recursive: true });
+    expect(run(fixed, 1)).toContain("The code is the same as when it failed.");
+    cpSync(join(kitRoot(), "solutions-private/reference/raft.ts"), join(course, "grades/fixes/grace/raft.ts"));
     expect(run(fixed)).toContain("Fixed.");
   });
 });

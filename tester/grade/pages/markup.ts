@@ -2,8 +2,9 @@
  * Helpers that the class report and the submissions' HTML pages share: the folders for students and for the instructor,
  * and the markup of names and commands.
  */
+import { join } from "node:path";
 import { escape } from "../../report/markup";
-import { npxReplayCommand, withoutFetching } from "../../report/run-commands";
+import { gradedPageCommand, quoteArgument, withoutFetching } from "../../report/run-commands";
 import { cutShown, shownLine, type Shown } from "../../base/text/shown";
 import { folderName } from "../candidate/folder-name";
 
@@ -57,7 +58,20 @@ export function commandMarkup(command: string): string {
 
 /** Returns the command that replays a run, as markup. */
 export function replayMarkup(token: string, impl: string): string {
-  return commandMarkup(npxReplayCommand(token, impl));
+  return commandMarkup(gradedPageCommand("replay", token, impl));
+}
+
+/** A submission in a graded folder, as `--grades` names it. */
+export interface GradedSubmission {
+  folder: string;
+  name: string;
+}
+
+/** Returns how the staff check a student's new files against her graded ones, as markup. */
+export function fixMarkup(token: string, { folder, name }: GradedSubmission): string {
+  const edited = join(folder, "fixes", name);
+  const command = `${gradedPageCommand("fixed", token, edited)} --grades ${quoteArgument(folder)} ${quoteArgument(name)}`;
+  return `To check a fix, put the student’s new files or zip into <code>${escape(edited)}</code>, and run: ${commandMarkup(command)}`;
 }
 
 /** @param parts markup */

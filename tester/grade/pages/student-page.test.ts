@@ -255,3 +255,17 @@ test("a hidden run that did no harm says why it costs points", () => {
   expect(pageWith(true)).toContain("3 extra runs of one seed broke the same law");
   expect(pageWith()).not.toContain("extra runs of one seed");
 });
+
+test("the instructor's page says how to check a fix, and the student's doesn't", () => {
+  const graded = { folder: "my grades", name: "x" };
+  const text = visibleLines(renderStudentPage(GRADE, { ...OPTIONS, graded })).join("\n");
+  expect(text).toMatch(/raftlab fixed \S+ --impl "my grades.fixes.x" --grades "my grades" x/);
+  expect(text).not.toContain("submit-check");
+  expect(renderStudentPage(GRADE, { ...OPTIONS, impl: undefined })).not.toContain("<span>fixed</span>");
+});
+
+test("a command has the whole of a long token, since its reader has no file with it", () => {
+  const token = `2a/re-election/7+${"d12".repeat(50)}`;
+  const grade = gradeWith([labWith([{ ...FAILED_TEST, failure: { ...FAILED_TEST.failure!, token } }])]);
+  expect(renderStudentPage(grade, OPTIONS)).toContain(`<span>replay</span> <span>${token}</span>`);
+});

@@ -86,7 +86,7 @@ function footerOf(grade: Grade, hasFailures: boolean, { impl, version }: Student
   return [
     ...timesLine(grade),
     ...(hasFailures ? [COSTS_LINE] : []),
-    ...(submissionHash === "" || !hasResults(grade) ? [] : [hashLine(submissionHash, folder)]),
+    ...(submissionHash === "" || !hasResults(grade) ? [] : [hashLine(submissionHash, impl ? undefined : folder)]),
     ...(impl === undefined ? [`<p>${escape(WHERE_TO_RUN)}</p>`] : []),
     ...(hasPaths ? ["<p>Paths start at the top of your repository.</p>"] : []),
     ...versionLine(version),
@@ -157,6 +157,11 @@ function versionLine(version: string | undefined): string[] {
   return [`<p>Graded with raftlab ${escape(version)}. Use that version to replay a run.</p>`];
 }
 
-function hashLine(hash: string, folder: string): string {
-  return `<p>The graded files have the hash <code>${escape(shortHash(hash))}</code>. Run <code>npx --no-install raftlab submit-check${escape(implOption(folder))}</code> to see the hash of your files.</p>`;
+/** @param folder where the reader has her own files, unless the page is the instructor's */
+function hashLine(hash: string, folder: string | undefined): string {
+  const check =
+    folder === undefined
+      ? ""
+      : ` Run <code>npx --no-install raftlab submit-check${escape(implOption(folder))}</code> to see the hash of your files.`;
+  return `<p>The graded files have the hash <code>${escape(shortHash(hash))}</code>.${check}</p>`;
 }

@@ -55,10 +55,10 @@ function renderDefinitions(pairs: readonly (readonly [string, string])[], isText
   return pairs.map(([a, b]) => `<dt>${isText ? `<kbd>${escape(a)}</kbd>` : a}</dt><dd>${escape(b)}</dd>`).join("\n");
 }
 
-function renderTopBar({ crumbs, isFailure, replay }: TimelineReport): string {
+function renderTopBar({ crumbs, isFailure, replay, token }: TimelineReport): string {
   const tag = isFailure ? '<span class="tag fail">✕ Failed</span>' : "";
-  const command = `<span class="end">Replay <code>${escape(withoutFetching(replay))}</code></span>`;
-  return topBar(crumbs, tag + command);
+  const [label, text] = replay === undefined ? ["Token", token] : ["Replay", withoutFetching(replay)];
+  return topBar(crumbs, `${tag}<span class="end">${label} <code>${escape(text)}</code></span>`);
 }
 
 function renderHeading({ headline, rule, isFailure, data: { omitted, writes } }: TimelineReport): string {
@@ -119,7 +119,11 @@ const CHART = `<div id="chart">
 
 function renderMain(numbers: Numbers, report: TimelineReport): string {
   const { replay, isFailure, data } = report;
-  const text = `${report.report}\n\nReplay: ${replay}\n${WHERE_TO_RUN}`;
+  const howToReplay =
+    replay === undefined
+      ? "The page of the grade has the command that replays this run."
+      : `Replay: ${replay}\n${WHERE_TO_RUN}`;
+  const text = `${report.report}\n\n${howToReplay}`;
   return `<main>
 ${renderHeading(report)}
 ${renderTabs(report)}

@@ -54,7 +54,10 @@ export interface DrawnRun {
   states?: readonly Inspected[] | undefined;
   /** The source code whose lines the page may show. */
   code?: Code | undefined;
-  /** Set for a grader's page. It has no whole files, and names a test's file by its path in the handout. */
+  /**
+   * Set for a grader's page. It has no whole files, and names a test's file by its path in the handout. It has no
+   * command either, since the student and the staff both read it, and need different ones.
+   */
   omitsFiles?: boolean | undefined;
   codeContext?: CodeContext | undefined;
   /** The type check's warnings. */
@@ -165,7 +168,7 @@ export function buildTimelineReport(drawnRun: DrawnRun, eventsMax = EVENTS_MAX):
     ...buildHeading(drawnRun, new ClientKinds(stats.servers, events)),
     isFailure: verdict === "fail",
     report: renderReportTab(drawnRun, () => narrative),
-    replay: npxReplayCommand(token, impl),
+    replay: drawnRun.omitsFiles ? undefined : npxReplayCommand(token, impl),
     operations: narrative.operations,
     legend: narrative.legend,
     data: {

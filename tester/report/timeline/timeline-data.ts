@@ -140,6 +140,7 @@ export interface TimelineReport extends Pick<RunNarrative, "operations" | "legen
   isFailure: boolean;
   /** What the test did, and then everything that the terminal prints for the failure, except for the code. */
   report: string;
-  replay: string;
+  /** The command that replays the run. A grader's page has none. */
+  replay: string | undefined;
   data: TimelineData;
 }

@@ -41,15 +41,17 @@ function printMessages(messages: readonly (string | undefined)[], write = sayToS
   for (const message of new Set(messages)) if (message !== undefined) write(line`raftlab: ${shown(message)}`);
 }
 
-/** Sets the command's `impl` and `compareWithGrade` options. Call it before the command's action. @throws UsageError */
+/** Sets the options `impl`, `edited` and `compareWithGrade`. Call it before the command's action. @throws UsageError */
 export async function useGradedRun(command: Command): Promise<void> {
   const [folder, typedName, ...more] = command.opts<SubmissionOptions>().grades!;
   if (typedName === undefined || more.length > 0)
     throw new UsageError("--grades takes two arguments: the grades folder and the submission's name.");
   if (command.registeredArguments[0].name() === "token" && command.processedArgs[0] === undefined)
     throw new UsageError("With --grades, add the token of a run, such as 2a/initial-election/7.");
-  if (command.getOptionValueSource("impl") === "cli")
-    printMessages(["--grades chooses the files, so --impl is ignored."]);
+  if (command.getOptionValueSource("impl") === "cli") {
+    if (command.name() === "fixed") command.setOptionValue("edited", command.getOptionValue("impl"));
+    else printMessages(["--grades chooses the files, so --impl is ignored."]);
+  }
   // Without readable grades, carry on with an empty list: the submission's files may still be there.
   const file = tryReadGrades(folder) ?? { format: "raftlab/grades/1", grades: [] };
   const { grades, provenance } = file;

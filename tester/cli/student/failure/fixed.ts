@@ -1,6 +1,7 @@
 /**
  * `raftlab fixed`: checks whether the student's change to the code really fixed a failure, or only masked it. It
- * compares the saved program that failed with the current one, and runs the lab part's tests on fresh seeds.
+ * compares the program that failed, which is a saved or a graded one, with the current one, and runs the lab part's
+ * tests on fresh seeds.
  */
 import { checkEdit, type FixPlan } from "../../../extra-runs/search/fixed/with-programs";
 import type { FixFinding, NoAnswer } from "../../../extra-runs/search/fixed/fix-check";
@@ -13,6 +14,7 @@ import { gate } from "../../../run/gate/gate";
 import { parseToken, tokenOf } from "../../../course/token";
 import { chooseRun } from "../../choose";
 import { interruptSignal } from "../../interrupt";
+import { resolveEditedFiles } from "./edited-files";
 import { renderAnswer, whyNoAnswer } from "./fixed-answer";
 import { chooseFailure, saveLastShown, type FailureCommandOptions } from "./last-shown";
 import { failuresFolder, saveFailure, loadSavedFailure } from "../../saved-failure";
@@ -33,17 +35,16 @@ export async function fixed(text: string | undefined, options: FixedOptions): Pr
   const failure = chooseFailure(text, options.impl);
   const { run, scenario } = chooseRun(failure.token);
   const token = tokenOf(run);
-  const impl = submissionFolder({ ...options, impl: failure.impl }, run.protocol);
+  const { edited } = options;
+  const named = submissionFolder({ ...options, impl: failure.impl }, run.protocol);
+  const impl = edited === undefined ? named : resolveEditedFiles(edited, named, run.protocol);
   const jobs = chooseJobs(options.jobs);
-  const saved = loadSavedFailure(impl, token);
   const width = widthOfOutput();
-  // `gate` compiles and type-checks the current code.
-  const compiled = await gate(impl, scenario.role ?? "raft", undefined, { protocol: run.protocol });
-  if ("problems" in compiled) {
-    say(renderProblems(compiled.problems, impl, paintOfOutput(), width));
-    return EXIT.fail;
-  }
-  const { program } = compiled;
+  const program = await compile(impl, scenario.role, run.protocol);
+  if (program === undefined) return EXIT.fail;
+  const graded = edited === undefined ? undefined : await compile(named, scenario.role, run.protocol);
+  if (edited !== undefined && graded === undefined) return EXIT.fail;
+  const saved = graded ? { program: graded, smaller: undefined } : loadSavedFailure(impl, token);
   const finding = await checkWithProgress(saved?.program, program, {
     failed: run,
     smaller: saved?.smaller === undefined ? undefined : parseToken(saved.smaller),
@@ -71,6 +72,18 @@ export async function fixed(text: string | undefined, options: FixedOptions): Pr
   say(renderAnswer(finding, impl, saved?.program.hash === program.hash, width));
   writeJson(options.json, toJson(finding));
   return finding.shows === undefined ? EXIT.pass : EXIT.fail;
+}
+
+/** Compiles and type-checks a folder's code, or else prints its problems. */
+async function compile(
+  impl: string,
+  role: Parameters<typeof gate>[1] = "raft",
+  protocol?: string,
+): Promise<Program | undefined> {
+  const compiled = await gate(impl, role, undefined, { protocol });
+  if (!("problems" in compiled)) return compiled.program;
+  say(renderProblems(compiled.problems, impl, paintOfOutput(), widthOfOutput()));
+  return undefined;
 }
 
 async function checkWithProgress(

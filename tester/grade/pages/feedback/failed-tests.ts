@@ -11,7 +11,7 @@ import { renderFrame } from "../../../report/html-frame";
 import { phraseAsRequirement, renderRule } from "../../../report/rule-text";
 import type { Excerpt } from "../excerpt";
 import { isInPlayground } from "../../../course/registry";
-import { implOption, linkCommand } from "../../../report/run-commands";
+import { gradedPageCommand, implOption } from "../../../report/run-commands";
 import { escape, escapeLines, isolate } from "../../../report/markup";
 import { COUNTEREXAMPLE_INTRO, counterexampleCommand } from "../../counterexamples";
 import { EXTRA_RUN_EXPLANATION, extraRunName } from "../../extra-runs";
@@ -19,7 +19,7 @@ import { rewritePaths, ownPath, splitMessage } from "../../own-paths";
 import { bestExplained } from "../best-explained";
 import { failedOnHiddenSeed, HIDDEN_TOKEN, HIDDEN_TEST_EXPLANATION, isMasked } from "../../hidden";
 import type { LabGrade, TestGrade } from "../../result";
-import { commandMarkup, replayMarkup } from "../markup";
+import { commandMarkup, fixMarkup, replayMarkup, type GradedSubmission } from "../markup";
 import type { FailedTests } from "./losses";
 import { markFor, testAnchor } from "./words";
 import { describeHarm } from "../../../report/harm-note";
@@ -28,6 +28,8 @@ export interface FailedTestOptions {
   /** The submission's folder in commands, and in the paths of its files. */
   impl: string;
   folder: string;
+  /** Set on the instructor's page, which says how to check a fix. */
+  graded?: GradedSubmission | undefined;
   /**
    * Whether to show runs with hidden seeds in full. Never set this for students if a later class will use the same
    * salt.
@@ -185,11 +187,12 @@ function renderReplayOptions({ lab }: LabGrade, test: TestGrade, options: Failed
       ? `Replay it: ${replay}`
       : `<a class="button" href="${escape(timeline)}">See how it happened</a> or replay it: ${replay}`;
   const browser =
-    isInPlayground(lab) && !test.hidden ? `<br>In a browser: ${commandMarkup(linkCommand(token, options.impl))}` : "";
+    isInPlayground(lab) && !test.hidden ? `<br>In a browser: ${commandMarkup(gradedPageCommand("link", token, options.impl))}` : "";
   const report = textBlock(rewritePaths(splitMessage({ message, token }).report, options.folder));
   return [
     ...extraRunNote,
     `<p class="foot">${replayOptions}${browser}</p>`,
+    ...(options.graded ? [`<p class="foot">${fixMarkup(token, options.graded)}</p>`] : []),
     renderFolded(`The full report of ${extraRunName(test) ? runName(test) : `“${runName(test)}”`}`, report),
   ];
 }
