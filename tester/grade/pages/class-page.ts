@@ -19,6 +19,7 @@ import { INSTRUCTOR_TAG } from "./markup";
 import { labsInWords } from "./feedback/words";
 import { thoroughnessSection } from "./sections/thoroughness-section";
 import { nextSection, withUnmatchedForNobody, type FolderFacts } from "./sections/next-section";
+import { splitByMember } from "../students/own-grade";
 import { medianOf } from "../../base/median";
 import { hasAllPoints, sheetOf } from "../sheet";
 import { roundPoints } from "../../score/round-points";
@@ -53,7 +54,7 @@ export function renderClassPage(
   const ofStudents = withOwners.filter(({ isForNobody }) => !isForNobody);
   const lead = [
     facts.changes === undefined ? "" : changesSection(facts.changes, facts.changedOn),
-    pointsSection(ofStudents),
+    pointsSection(splitByMember(ofStudents)),
     causesSection(clusters, { grades, implOf }),
     grades.length === 0 ? "" : attentionSection(grades, namedAbsentees, facts),
   ];
@@ -61,7 +62,7 @@ export function renderClassPage(
     ["next", "", isAnonymous ? "" : nextSection(grades, facts)],
     ["submissions", "Submissions", grades.length === 0 ? "" : submissionsSection(grades)],
     ["failovers", "Failovers", failoversSection(ofStudents)],
-    ["labs", "Lab parts", labPointsSection(ofStudents)],
+    ["labs", "Lab parts", labPointsSection(splitByMember(ofStudents))],
     ["tests", "Tests", testsSection(tests)],
     ["laws", "Laws", lawsSection(grades)],
     ["heat", "Heat map", heatSection(grades.length, tests)],
@@ -96,7 +97,8 @@ ${main}
  */
 export function headlineOf(grades: readonly Grade[], absent = 0): { title: string; sentences: string[] } {
   const ofStudents = grades.filter(({ isForNobody }) => !isForNobody);
-  const graded = ofStudents.filter(hasTotal);
+  const received = splitByMember(ofStudents);
+  const graded = received.filter(hasTotal);
   const median = medianOf(graded.map((grade) => sheetOf(grade).earned));
   const title =
     median === undefined
@@ -104,12 +106,14 @@ export function headlineOf(grades: readonly Grade[], absent = 0): { title: strin
       : `The median is ${roundPoints(median)} of ${sheetOf(grades[0]).points} points`;
   const full = graded.filter(hasAllPoints);
   const sentences = [`${counted(grades.length, "submission")}.`, `${counted(full.length, "has", "have")} full points.`];
-  const ungraded = ofStudents.length - graded.length;
+  const ungraded = received.length - graded.length;
   const unowned = grades.length - ofStudents.length;
   const leftOut = [
     ...(ungraded > 0 ? [`${counted(ungraded, "submission")} without a grade`] : []),
     ...(unowned > 0 ? [`${counted(unowned, "submission that counts", "submissions that count")} for nobody`] : []),
   ];
+  const members = received.filter(({ member }) => member).length;
+  if (members > 0) sentences.push(`${counted(members, "team member counts", "team members count")} separately, because of an adjustment.`);
   if (leftOut.length > 0) sentences.push(`The median leaves out ${leftOut.join(", and ")}.`);
   if (absent > 0) sentences.push(`${counted(absent, "student")} submitted nothing.`);
   return { title, sentences };

@@ -61,10 +61,10 @@ export function renderReportFiles(
     isAnonymous ? undefined : join(folder, "submissions", folderName(submission));
   const isCurrent = (file: string): boolean => !outdated?.has(file) && !outdated?.has(codeFileFor(file));
   const parts = { script: built("class-page.js"), style: built("class-page.css") };
-  // An absent student with `open` set may still own a submission, so she counts as waiting instead of missing.
+  // An absent student with `open` set needs a decision, so she counts as waiting instead of missing.
   const missing = absent.filter(({ open }) => open === undefined);
-  const withWaiting = { ...facts, waiting: absent.length - missing.length };
-  const report = renderClassPage(grades, { ...parts, implOf, isAnonymous, absent: missing, facts: withWaiting });
+  const waiting = isAnonymous ? [] : absent.filter(({ open }) => open !== undefined);
+  const report = renderClassPage(grades, { ...parts, implOf, isAnonymous, absent: missing, facts: { ...facts, waiting } });
   const pages = new Map([["report.html", report]]);
   const style = built("student-page.css");
   for (const reader of PAGE_FOLDERS) {
@@ -89,6 +89,7 @@ export function renderReportFiles(
         changes: facts?.lastChanges,
         showHidden: showHidden || isInstructor,
         impl,
+        graded: impl === undefined ? undefined : { folder, name: folderName(grade.submission) },
         timelineOf: (test) => placesOf(test).find((place) => existsSync(join(pageDirectory, place))),
         excerptOf: (test) =>
           placesOf(test)
@@ -116,8 +117,10 @@ function orderOf({ submission, submissionHash }: Grade): string {
 
 /** Replaces the names with numbers, and removes all text that came from the submissions. Points and verdicts stay. */
 export function withoutNames(grades: readonly Grade[]): Grade[] {
-  const digits = String(grades.length).length;
-  const inOrder = grades.map(withoutCounterexamples).sort((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1));
+  // A member with her own adjustments gets her own number, so that the median is that of the named report.
+  const received = splitByMember(grades);
+  const digits = String(received.length).length;
+  const inOrder = received.map(withoutCounterexamples).sort((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1));
   return inOrder.map(({ labs, lateness, worth, adjustments, students, doubts, isForNobody }, i) => ({
     submission: `student-${String(i + 1).padStart(digits, "0")}`,
     submissionHash: "",

@@ -48,5 +48,7 @@ export function filterSubmissions(): void {
   };
   name.addEventListener("input", show);
   status.addEventListener("change", show);
+  // After Back, the browser restores the controls once this script has run, and sends them no event.
+  addEventListener("pageshow", show);
   show();
 }

@@ -115,7 +115,11 @@ export function attentionSection(
     { title: "No submission", advice: 'On the roster, but submitted nothing. <a href="#absent">Details</a>' },
     absent.map((student) => isolate(labelOf(student))),
   );
-  const all = [...rows, ...missing];
+  const waiting = rowOf(
+    { title: "Waiting for a decision", advice: "No submission counts for them yet." },
+    (facts.waiting ?? []).map((student) => `${isolate(labelOf(student))} ${faint(`(${shownLine(student.open!)})`)}`),
+  );
+  const all = [...waiting, ...rows, ...missing];
   const none = "<p>Every submission has a grade, and at least half the points.</p>";
   return section(
     "attention",

@@ -6,7 +6,7 @@ import { listed } from "../../../base/text/shown";
 import { escape } from "../../../report/markup";
 import { UNSUPPORTED_ADVICE } from "../../hand-graded";
 import { LEDGER_FILE } from "../../intake/ledger";
-import { isGraded, untaken, whyOpen, type Grade, isOneOfSeveral, rowProblemsOf } from "../../result";
+import { isGraded, untaken, whyOpen, type Absent, type Grade, isOneOfSeveral, rowProblemsOf } from "../../result";
 import { unknownLatenessOf } from "../../students/missing-time";
 import { splitByMember } from "../../students/own-grade";
 import { section } from "../markup";
@@ -20,8 +20,8 @@ export interface FolderFacts {
   gradebook?: string | undefined;
   /** The shard, such as `2/8`, if the folder has only part of the class. */
   shard?: string | undefined;
-  /** The number of students without a submission who may own a file that the instructor has yet to decide about. */
-  waiting?: number | undefined;
+  /** The students without a submission about whom the instructor has yet to decide. */
+  waiting?: readonly Absent[] | undefined;
   /** The assignment and the date. */
   heading?: string | undefined;
   /** The last list of changes that wasn't empty, and its date. */
@@ -55,11 +55,11 @@ export function nextSection(grades: readonly Grade[], facts: FolderFacts): strin
   return section("next", "What to do next", steps.length === 1 ? `<p>${steps[0]}</p>` : `<ol>\n${items}\n</ol>`);
 }
 
-function stepsToFinish(grades: readonly Grade[], { shard, waiting = 0, knowsStudents }: FolderFacts): string[] {
+function stepsToFinish(grades: readonly Grade[], { shard, waiting = [], knowsStudents }: FolderFacts): string[] {
   if (grades.length === 0 && shard === undefined)
     return ["<b>Check the class folder.</b> The grader found no submission in it."];
   const decisions = [
-    ...stepsForOpenEntries(grades, waiting),
+    ...stepsForOpenEntries(grades, waiting.length),
     ...stepsForSeveralSubmissions(grades),
     ...stepsForUnsupportedLabs(grades),
   ];
@@ -90,7 +90,7 @@ function stepsForOpenEntries(grades: readonly Grade[], waiting: number): string[
   const facts = [
     ...(open > 0 ? [`${counted(open, "submission has", "submissions have")} no grade until you do.`] : []),
     ...(waiting > 0
-      ? [`${counted(waiting, "student")} without a submission may have made one: <code>grades.csv</code> says why.`]
+      ? [`${counted(waiting, "student waits", "students wait")} for a decision: <a href="#attention">see who, and why</a>.`]
       : []),
   ];
   if (facts.length === 0) return [];
