@@ -48,7 +48,19 @@ const pageText = (): string =>
 test("the page has the curve of each version, also of one that failed, with its timers", () => {
   save("// a", failovers("fail", 300, 310));
   expect(save("// b", failovers("pass", 500, 900))).toMatch(/^Performance: .*\.raftlab\/mine-performance\.html$/);
-  expect(pageText()).toMatch(/timeout 500 to 900 ms heartbeat 100 ms, latest 551 ms 600 ms 7% timeout 300 to 310 ms/);
+  expect(pageText()).toMatch(/timeout 500 to 900 ms heartbeat 100 ms, latest \d+ tests not run 551 ms 600 ms 7% 0 in 16 s timeout 300 to 310 ms/);
+});
+
+test("hasty timers have their needless elections, the advice and their failures, from any of her commands", () => {
+  const others = scenariosOf("2a").map(({ name }) => resultOf("2a", name, "pass", {}));
+  save("// a", ...others, failovers("pass", 300, 600));
+  save("// b", resultOf("2a", "re-election", "fail", {}));
+  const sample = sampleWith(50, 150, { needlessElections: 41, followerWaitMs: 50 });
+  save("// b", resultOf("2a", "failovers", "pass", { failovers: sample }));
+  expect(pageText()).toMatch(/50 to 150 ms.* fails 1 test .* 41 in 16 s .*300 to 600 ms.* the fastest that passes/);
+  expect(pageText()).toContain("Advice: Your timeouts of 50 to 150 ms are close to your heartbeat interval");
+  save("// b", resultOf("2a", "initial-election", "fail", {}));
+  expect(pageText()).toMatch(/fails 2 tests .*Advice/);
 });
 
 test("a part that passes gets its costs and limits, which are marked once the code changes", () => {

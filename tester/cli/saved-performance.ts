@@ -4,6 +4,7 @@
  */
 import { basename, join, relative, resolve } from "node:path";
 import * as z from "zod";
+import { isFile } from "../base/disk";
 import { projectRoot } from "../base/kit-root";
 import { ignoreMachineErrors } from "../base/machine-error";
 import { BUILT } from "../base/outputs";
@@ -13,12 +14,14 @@ import { line, shownLine, type Shown } from "../base/text/shown";
 import { writeWholeFile } from "../base/whole-file";
 import { editionLabNumbers } from "../course/editions";
 import { isOwnResult } from "../course/own-scenario";
-import { labNames, labPart } from "../course/registry";
-import { curvesOf } from "../report/performance/curve";
+import { labNames, labPart, scenariosOf } from "../course/registry";
+import { poolFailovers } from "../engine/trace/failover-sample";
 import { renderPerformancePage, type PartPerformance } from "../report/performance/page";
 import { partFiguresSchema, summarizePart } from "../report/performance/part-figures";
-import { addVersion, versionSchema } from "../report/performance/versions";
+import { addVersion, joinVerdicts, verdictsSchema, versionCurveOf, versionSchema } from "../report/performance/versions";
+import { passedSamples } from "../report/terminal/margins";
 import { labTitle } from "../report/terminal/test-lines";
+import { adviceOnTimers } from "../report/terminal/timer-advice";
 import { readBuiltFile } from "../run/kit-identity";
 import { detectEdition } from "./course-numbers";
 import { filePrefixOf } from "./failure-files";
@@ -31,6 +34,8 @@ const FORMAT = "raftlab/performance/1";
 const savedPartSchema = z.object({
   format: z.literal(FORMAT),
   versions: z.array(versionSchema),
+  /** The program that was tested last. Its verdicts wait here, since a later command may measure its curves. */
+  latest: z.object({ program: z.string(), verdicts: verdictsSchema }).optional(),
   /** From the last time that all of the part's tests passed. `code` is the hash of the sources at that time. */
   figures: partFiguresSchema.extend({ code: z.string() }).optional(),
 });
@@ -60,16 +65,43 @@ class PerformanceFiles {
   }
 }
 
-/** Returns the runs of each lab part that has measured something: curves, or figures if all its tests passed. */
-function measuredParts({ scenarios }: MeasuredSuite) {
+function testsWithPoints(lab: string): string[] {
+  return scenariosOf(lab).flatMap(({ name, points }) => (points === 0 ? [] : name));
+}
+
+/** Returns what the tests of each lab part have shown. It has figures if all of them passed. */
+function measureParts({ scenarios }: MeasuredSuite) {
   const passed = passedParts({ scenarios });
   const ofCourse = scenarios.filter((result) => !isOwnResult(result));
-  return [...Map.groupBy(ofCourse, ({ lab }) => lab)].flatMap(([lab, results]) => {
+  return [...Map.groupBy(ofCourse, ({ lab }) => lab)].map(([lab, results]) => {
     const runs = results.flatMap((result) => result.runs);
-    const curves = curvesOf(runs.filter(({ edits }) => edits === ""));
-    const figures = passed.includes(lab) && runs.some((run) => run.performance) ? summarizePart(runs) : undefined;
-    return curves.length > 0 || figures !== undefined ? [{ lab, curves, figures }] : [];
+    const testsThat = (wanted: string): string[] =>
+      results.flatMap(({ scenario, verdict }) => (verdict === wanted ? scenario : []));
+    return {
+      lab,
+      curves: poolFailovers(runs.filter(({ edits }) => edits === "")).map(versionCurveOf),
+      advice: adviceOnTimers(passedSamples(results)).at(0),
+      verdicts: { passed: testsThat("pass"), failed: testsThat("fail") },
+      figures: passed.includes(lab) && runs.some((run) => run.performance) ? summarizePart(runs) : undefined,
+    };
   });
+}
+
+type MeasuredPart = ReturnType<typeof measureParts>[number];
+
+/** @param code the hash of the sources @param program the hash of the lab part's program */
+function updatePart(saved: SavedPart, part: MeasuredPart, code: string, program: string): SavedPart {
+  const { lab, curves, advice, figures } = part;
+  const verdicts = joinVerdicts([part.verdicts, ...(saved.latest?.program === program ? [saved.latest.verdicts] : [])]);
+  const isVersion = curves.length > 0 || saved.versions.some((version) => version.program === program);
+  // oxlint-disable-next-line raftlab/deterministic -- only the legend of the page shows it
+  const tested = { program, testedAtMs: Date.now(), curves, verdicts, advice };
+  return {
+    format: FORMAT,
+    versions: isVersion ? addVersion(saved.versions, tested, testsWithPoints(lab)) : saved.versions,
+    latest: { program, verdicts },
+    figures: figures === undefined ? saved.figures : { ...figures, code },
+  };
 }
 
 /** @param first the lab parts that were just tested, which the page shows first */
@@ -79,7 +111,7 @@ function renderPage(files: PerformanceFiles, impl: string, code: string, first: 
     const { versions, figures } = files.read(lab);
     if (versions.length === 0 && figures === undefined) return [];
     const title = `${labTitle(lab, numbers)}: ${labPart(lab).title}`;
-    return [{ title, versions, figures, isOlderCode: figures?.code !== code }];
+    return [{ title, versions, tests: testsWithPoints(lab), figures, isOlderCode: figures?.code !== code }];
   });
   return renderPerformancePage(basename(resolve(impl)), parts, readBuiltFile("performance-page.css").toString("utf8"));
 }
@@ -90,24 +122,21 @@ type MeasuredSuite = Pick<StudentResult, "impl" | "scenarios" | "compiled">;
  * Saves what a suite has measured, also in a test of failovers that failed, and writes the page. Write errors are
  * ignored.
  *
- * @returns the line that names the page, if it was written
+ * @returns the line that names the page, if the suite has measured curves or figures
  */
 export function savePerformance(suite: MeasuredSuite, project = projectRoot()): Shown | undefined {
   const { impl, compiled } = suite;
-  const measured = measuredParts(suite);
-  if (measured.length === 0) return undefined;
+  const parts = measureParts(suite);
+  if (parts.length === 0) return undefined;
   return ignoreMachineErrors(() => {
     const files = new PerformanceFiles(impl, project);
     const code = hashSources(impl);
-    for (const { lab, curves, figures } of measured) {
-      const saved = files.read(lab);
-      // oxlint-disable-next-line raftlab/deterministic -- only the legend of the page shows it
-      const latest = { program: compiled?.get(lab) ?? code, testedAtMs: Date.now(), curves };
-      const versions = curves.length === 0 ? saved.versions : addVersion(saved.versions, latest);
-      files.write(lab, { ...saved, versions, ...(figures && { figures: { ...figures, code } }) });
-    }
-    const labs = measured.map(({ lab }) => lab);
-    writeWholeFile(files.page, renderPage(files, impl, code, labs));
+    for (const part of parts)
+      files.write(part.lab, updatePart(files.read(part.lab), part, code, compiled?.get(part.lab) ?? code));
+    const measured = parts.flatMap(({ lab, curves, figures }) => (curves.length > 0 || figures ? lab : []));
+    // A verdict alone may change what the page says about a version.
+    if (measured.length > 0 || isFile(files.page)) writeWholeFile(files.page, renderPage(files, impl, code, measured));
+    if (measured.length === 0) return undefined;
     return line`Performance: ${shownLine(relative(process.cwd(), files.page).replaceAll("\\", "/"))}`;
   });
 }

@@ -32,6 +32,8 @@ test("slow failovers show their timers although the trace is too large", () => {
     timesMs: [3_050, 5_000, 3_100],
     splitVotes: 1,
     splitRounds: 1,
+    calmMs: 0,
+    needlessElections: 0,
     timers,
   };
   const run = { ...FAILED, violation: { ...FAILED.violation!, law: "leader" }, failovers };

@@ -50,6 +50,8 @@ const failoversSchema: z.ZodType<FailoverSample> = z.object({
   timesMs: list(count, FAILOVERS_MAX),
   splitVotes: count,
   splitRounds: count,
+  calmMs: count,
+  needlessElections: count,
   timers: timeoutRangeSchema.extend({ heartbeatMs: count.optional() }).optional(),
   followerWaitMs: count.optional(),
   retries: timeoutRangeSchema.optional(),

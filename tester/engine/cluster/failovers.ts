@@ -18,7 +18,7 @@ import { medianOf } from "../../base/median";
 import { drawSimilarLuck, SIMILAR_PARTS } from "../sim/luck";
 import type { NodeId, TraceEvent } from "../trace/event";
 import { countMisses, type FailoverSample } from "../trace/failover-sample";
-import { measureFailovers } from "../trace/measure-failovers";
+import { measureFailovers, type FailoverTimes } from "../trace/measure-failovers";
 import { FAILOVER_MISSES_MAX, FAILOVERS_MIN, SETTLE_MS } from "./bounds";
 import type { ClusterEngine } from "./cluster";
 
@@ -44,9 +44,7 @@ const EVENTS_MAX = 120_000;
 const DURATION_MAX_MS = 3_400_000;
 
 /** The failovers so far. */
-interface PlayedFailovers extends Pick<FailoverSample, "links" | "limitMs" | "timesMs"> {
-  /** When each of them began. */
-  startsUs: number[];
+interface PlayedFailovers extends Pick<FailoverSample, "links" | "limitMs">, FailoverTimes {
   /** The times of further failovers with similar timeouts. They aren't typical, so only their misses count. */
   similarTimesMs: number[];
 }
@@ -105,6 +103,12 @@ async function playFailover(cluster: ClusterEngine, played: PlayedFailovers, isS
   } else if (leader !== undefined) cluster.resume(leader);
 }
 
+/** Leaves the new leader in peace. */
+function stayCalm(cluster: ClusterEngine, { calms }: PlayedFailovers, ms: number): Promise<void> {
+  calms.push([cluster.nowUs, cluster.nowUs + 1_000 * ms]);
+  return cluster.sleep(ms);
+}
+
 /** Makes all servers draw from the same part of their range. The timeouts of the current failover are drawn already. */
 function makeDrawsSimilar(cluster: ClusterEngine): void {
   const luck = drawSimilarLuck(cluster.rng);
@@ -126,24 +130,25 @@ async function mix(cluster: ClusterEngine): Promise<void> {
  */
 export async function playFailovers(cluster: ClusterEngine, limitMs: number, countMax: number): Promise<void> {
   const links = cluster.network.profile.isSlow ? "slow" : "ordinary";
-  const played: PlayedFailovers = { links, limitMs, timesMs: [], startsUs: [], similarTimesMs: [] };
+  const played: PlayedFailovers = { links, limitMs, timesMs: [], startsUs: [], calms: [], similarTimesMs: [] };
   playedIn.set(cluster, played);
   // The first leader stays long enough to show its heartbeat interval.
   await timeElection(cluster, cluster.servers, -1, limitMs);
-  await cluster.sleep(SETTLE_MS);
+  await stayCalm(cluster, played, SETTLE_MS);
   for (let round = 1; ; round++) {
     const draws = chooseDraws(cluster, played, countMax);
     if (draws === undefined) return;
     if (round % MIX_EVERY === 0) await mix(cluster);
     if (draws === "similar") makeDrawsSimilar(cluster);
     await playFailover(cluster, played, draws === "similar");
-    await cluster.sleep(cluster.rng.int(...REIGN_MS));
+    await stayCalm(cluster, played, cluster.rng.int(...REIGN_MS));
   }
 }
 
 /** Returns the failovers that a run has played, if any, with the split votes and the timers that its trace shows. */
 export function sampleOf(cluster: ClusterEngine, events: readonly TraceEvent[]): FailoverSample | undefined {
   if (!playedIn.has(cluster)) return undefined;
-  const { startsUs, similarTimesMs, ...played } = playedIn.get(cluster)!;
-  return { ...played, ...measureFailovers(events, startsUs, played.timesMs) };
+  const played = playedIn.get(cluster)!;
+  const { links, limitMs, timesMs } = played;
+  return { links, limitMs, timesMs, ...measureFailovers(events, played) };
 }

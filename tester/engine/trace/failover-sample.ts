@@ -18,6 +18,10 @@ export interface FailoverSample {
   splitVotes: number;
   /** The number of such terms in all of them. */
   splitRounds: number;
+  /** How long the cluster had a leader and no fault, between the failovers. */
+  calmMs: number;
+  /** The number of terms that a follower began in that time, although it had heard from the leader. */
+  needlessElections: number;
   /** Absent if the run showed too little of them. */
   timers?: SeenTimers | undefined;
   /** The shortest timeout that a heartbeat began, if the run showed one. A candidate's may be shorter. */
@@ -65,6 +69,8 @@ function pool(samples: readonly FailoverSample[]): FailoverSample {
     timesMs: samples.flatMap(({ timesMs }) => timesMs),
     splitVotes: sumBy(samples, ({ splitVotes }) => splitVotes),
     splitRounds: sumBy(samples, ({ splitRounds }) => splitRounds),
+    calmMs: sumBy(samples, ({ calmMs }) => calmMs),
+    needlessElections: sumBy(samples, ({ needlessElections }) => needlessElections),
     timers: widest(samples.flatMap(({ timers }) => timers ?? [])),
     followerWaitMs: followerWaitsMs.length === 0 ? undefined : Math.min(...followerWaitsMs),
     retries: widest(samples.flatMap(({ retries }) => retries ?? [])),

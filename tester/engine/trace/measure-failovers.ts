@@ -1,4 +1,4 @@
-/** Reads the split votes and the timers of a run's failovers from its trace. */
+/** Reads the split votes, the needless elections and the timers of a run's failovers from its trace. */
 import { sumBy } from "../../base/sum";
 import {
   isRunOfRaft,
@@ -27,11 +27,24 @@ function seemDrawnOnce(timeouts: readonly Timeout[]): boolean {
   return timeouts.length >= TIMEOUTS_MIN && isSteady && gapsMs.some((ms) => Math.abs(ms - usualGapMs) > jitterMs);
 }
 
-/** @param startsUs when each failover began @param timesMs how long each took */
+/** When the failovers were played. */
+export interface FailoverTimes extends Pick<FailoverSample, "timesMs"> {
+  /** When each of them began. */
+  startsUs: number[];
+  /** The times between them, in which the cluster had a leader and no fault. */
+  calms: [fromUs: number, untilUs: number][];
+}
+
+/** Whether a follower ran although its leader was in office throughout its wait. */
+function isNeedless({ fire, timeout, isUnexplained }: Candidacy, calms: FailoverTimes["calms"]): boolean {
+  if (timeout?.after !== "heartbeat" && !isUnexplained) return false;
+  const sinceUs = fire.atUs - (timeout?.lengthUs ?? 0);
+  return calms.some(([fromUs, untilUs]) => fromUs <= sinceUs && fire.atUs < untilUs);
+}
+
 export function measureFailovers(
   events: readonly TraceEvent[],
-  startsUs: readonly number[],
-  timesMs: readonly number[],
+  { startsUs, timesMs, calms }: FailoverTimes,
 ): Omit<FailoverSample, "links" | "limitMs" | "timesMs"> {
   const timing = readElectionTiming(events);
   const isIn = ({ fire }: Candidacy, i: number): boolean =>
@@ -43,6 +56,8 @@ export function measureFailovers(
   return {
     splitVotes: splits.filter(({ length }) => length > 0).length,
     splitRounds: sumBy(splits, ({ length }) => length),
+    calmMs: Math.round(sumBy(calms, ([fromUs, untilUs]) => untilUs - fromUs) / 1_000),
+    needlessElections: new Set(timing.candidacies.flatMap((each) => (isNeedless(each, calms) ? each.term : []))).size,
     ...(timers && { timers }),
     ...(ofFollowers.length > 0 && { followerWaitMs: timeoutRangeOf(ofFollowers).shortestMs }),
     ...(retries.length >= TIMEOUTS_MIN && { retries: timeoutRangeOf(retries) }),

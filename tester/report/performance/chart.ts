@@ -19,6 +19,8 @@ interface LegendRow {
   label: string;
   /** A second line for the label. */
   detail: string;
+  /** A remark that stands out. `look` is a class of `.tag`. */
+  tag?: { text: string; look: string };
   /** One text for each of the legend's columns. */
   values: readonly string[];
 }
@@ -88,10 +90,11 @@ ${lines.map((line) => drawLine(line, axis)).join("\n")}
 
 function drawLegend(rows: readonly LegendRow[], [first, ...columns]: readonly string[]): string {
   const head = `<th scope="col">${first}</th>${columns.map((title) => `<th scope="col">${title}</th>`).join("")}`;
-  const drawRow = ({ series, label, detail, values }: LegendRow): string => {
+  const drawRow = ({ series, label, detail, tag, values }: LegendRow): string => {
     const sample = `<svg aria-hidden="true"><line class="series-${series}" x2="100%" y1="50%" y2="50%"/></svg>`;
     const cells = values.map((value) => `<td>${escape(value)}</td>`);
-    return `<tr><th scope="row">${sample}${escape(label)}<small>${escape(detail)}</small></th>${cells.join("")}</tr>`;
+    const remark = tag ? `<span class="tag ${tag.look}">${escape(tag.text)}</span>` : "";
+    return `<tr><th scope="row">${sample}${escape(label)}<small>${escape(detail)}</small>${remark}</th>${cells.join("")}</tr>`;
   };
   return table('class="key"', head, rows.map(drawRow));
 }

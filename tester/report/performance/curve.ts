@@ -25,7 +25,7 @@ export const curveSchema = z.object({
 
 export type Curve = z.infer<typeof curveSchema>;
 
-function curveOf(sample: FailoverSample): Curve {
+export function curveOf(sample: FailoverSample): Curve {
   const { links, limitMs, timesMs, splitVotes, timers } = sample;
   const sorted = timesMs.toSorted((a, b) => a - b);
   return {

@@ -6,7 +6,8 @@ import { curvesOf, type Curve } from "./curve";
 export function sampleWith(shortestMs: number, longestMs: number, more: Partial<FailoverSample> = {}): FailoverSample {
   const timesMs = Array.from({ length: 100 }, (_, i) => shortestMs + 100 - i);
   const timers = { shortestMs, longestMs, heartbeatMs: 100 };
-  return { links: "ordinary", limitMs: 5_000, timesMs, splitVotes: 7, splitRounds: 7, timers, ...more };
+  const calm = { calmMs: 16_000, needlessElections: 0 };
+  return { ...calm, links: "ordinary", limitMs: 5_000, timesMs, splitVotes: 7, splitRounds: 7, timers, ...more };
 }
 
 export function curveWith(...args: Parameters<typeof sampleWith>): Curve {

@@ -6,7 +6,7 @@ import { renderChart, type Panel } from "./chart";
 import { timersOf, type Curve } from "./curve";
 import { describeHeartbeats, describeTimeouts, formatFailover, formatNumber, formatShare } from "./numbers";
 import type { CostRow, LimitRow, PartFigures } from "./part-figures";
-import type { Version } from "./versions";
+import { findBestVersion, type Version, type VersionCurve } from "./versions";
 
 /** What is known about one lab part. */
 export interface PartPerformance {
@@ -14,6 +14,8 @@ export interface PartPerformance {
   title: string;
   /** The latest comes first. Empty if the part plays no failovers. */
   versions: readonly Version[];
+  /** The names of its tests that have points. */
+  tests: readonly string[];
   /** From the last time that all its tests passed. */
   figures?: PartFigures | undefined;
   /** Whether the code has changed since then. */
@@ -26,23 +28,42 @@ function formatTime(ms: number): string {
   return `${month}\u00a0${Number(day)},\u00a0${time?.slice(0, 5)}`;
 }
 
-function describeCurve(curve: Curve): string[] {
-  const { quantilesMs, limitMs, misses, splitVotes, failovers } = curve;
+function describeCurve(curve: VersionCurve): string[] {
+  const { quantilesMs, limitMs, misses, splitVotes, failovers, calm } = curve;
   const worst = formatFailover(quantilesMs.at(-1)!, limitMs);
   return [
     formatFailover(curve.medianMs, limitMs),
     misses === 0 ? worst : `${worst} in\u00a0${misses}\u00a0of\u00a0${failovers}`,
     formatShare(splitVotes / failovers),
+    calm === undefined ? "not counted" : `${calm.elections} in\u00a0${Math.round(calm.ms / 1_000)}\u00a0s`,
   ];
 }
 
-function buildPanel(versions: readonly Version[], links: Curve["links"]): Panel {
-  const drawn = versions.flatMap(({ curves, testedAtMs, series }, age) => {
+function describeVerdicts(version: Version, { versions, tests }: PartPerformance): { text: string; look: string } {
+  const { passed, failed } = version.verdicts;
+  const unrun = tests.filter((test) => !passed.includes(test)).length;
+  if (failed.length > 0) return { text: `✕ fails ${counted(failed.length, "test")}`, look: "fail" };
+  if (unrun > 0) return { text: `${counted(unrun, "test")} not run`, look: "" };
+  const isBest = versions.length > 1 && version === findBestVersion(versions, tests);
+  return { text: isBest ? "✓ the fastest that passes" : "✓ passes", look: "" };
+}
+
+function adviceList(versions: readonly Version[]): string {
+  const items = versions.flatMap(({ advice, curves }) =>
+    advice === undefined ? [] : `<p><b>${escape(describeTimeouts(timersOf(curves)))}.</b> ${escape(advice)}</p>`,
+  );
+  return [...new Set(items)].join("\n");
+}
+
+function buildPanel(part: PartPerformance, links: Curve["links"]): Panel {
+  const drawn = part.versions.flatMap((version, age) => {
+    const { curves, testedAtMs, series } = version;
+    const tag = describeVerdicts(version, part);
     const timers = timersOf(curves);
     const when = age === 0 ? "latest" : formatTime(testedAtMs);
     const label = describeTimeouts(timers);
     const detail = [describeHeartbeats(timers), when].filter(Boolean).join(", ");
-    return curves.filter((curve) => curve.links === links).map((curve) => ({ curve, series, label, detail }));
+    return curves.filter((curve) => curve.links === links).map((curve) => ({ curve, series, label, detail, tag }));
   });
   return {
     lines: drawn.map(({ curve, series, label }) => ({ curve, series, title: label })).reverse(),
@@ -50,13 +71,16 @@ function buildPanel(versions: readonly Version[], links: Curve["links"]): Panel 
   };
 }
 
-function failoversPart(versions: readonly Version[]): string {
+function failoversPart(part: PartPerformance): string {
+  const { versions } = part;
   if (versions.length === 0) return "";
   const counts = versions[0].curves.map(({ failovers, links }) => `${failovers} times on ${links} links`);
   return `<h3>Time without a leader</h3>
 <p>The tests took your leader away ${counts.join(" and ")}. The further left a curve is, the sooner there is a new leader. Longer timeouts
-move it to the right, and so does each split vote, if there are any. Change your timers and test again: your last few versions stay here, with the timers that the tests saw.</p>
-${renderChart((links) => buildPanel(versions, links), ["your version", "median", "worst", "split votes"])}`;
+move it to the right, and so does each split vote, if there are any. Timeouts that are too short cause needless elections: a follower deposes a healthy leader.
+Change your timers and test again: your last few versions stay here, and so does the fastest that passes.</p>
+${renderChart((links) => buildPanel(part, links), ["your version", "median", "worst", "split votes", "needless elections"])}
+${adviceList(versions)}`;
 }
 
 function numbersTable(kind: string, titles: readonly string[], rows: readonly (readonly string[])[]): string {
@@ -105,12 +129,13 @@ ${limits.length === 0 ? "" : limitsTable(limits)}
 <details><summary>Limits that stop a runaway program</summary>${limitsTable(budgets)}</details></div>`;
 }
 
-function partSection({ title, versions, figures, isOlderCode }: PartPerformance): string {
+function partSection(part: PartPerformance): string {
+  const { title, figures, isOlderCode } = part;
   const note = `<p><span class="tag cause">older code</span> Your code has changed since the tables below were measured.</p>`;
   const tables = figures && `<div class="tables">${costsPart(figures.costs)}${limitsPart(figures)}</div>`;
   return `<section>
 <h2>${escape(title)}</h2>
-${failoversPart(versions)}
+${failoversPart(part)}
 ${tables === undefined ? "" : `${isOlderCode ? note : ""}${tables}`}
 </section>`;
 }

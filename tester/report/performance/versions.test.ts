@@ -4,7 +4,11 @@ import { addVersion, type Version } from "./versions";
 
 function versionsAfter(...tested: [program: string, ...curves: Curve[]][]): Version[] {
   return tested.reduce<Version[]>(
-    (versions, [program, ...curves], testedAtMs) => addVersion(versions, { program, testedAtMs, curves }),
+    (versions, [program, ...curves], testedAtMs) => {
+      // A program with a capital name passes.
+      const verdicts = /[A-Z]/.test(program) ? { passed: ["t"], failed: [] } : { passed: [], failed: ["t"] };
+      return addVersion(versions, { program, testedAtMs, curves, verdicts }, ["t"]);
+    },
     [],
   );
 }
@@ -38,4 +42,14 @@ test("versions with the same timers stay while there is room, and make way befor
 test("the two tests of one program, run one at a time, make one version", () => {
   const slow = curveWith(300, 600, { links: "slow" });
   expect(versionsAfter(tuned("a", 300), ["a", slow])).toMatchObject([{ curves: [slow, { links: "ordinary" }] }]);
+});
+
+test("the best version that passes outlasts faster ones that fail, and slower ones that pass", () => {
+  const later = [..."bcdEFG"].map((name, i) => tuned(name, i < 3 ? 50 + 20 * i : 200 * i));
+  expect(programsOf(versionsAfter(tuned("A", 300), ...later))).toBe("GFEdA");
+});
+
+test("an edit with the same failovers replaces the best version only if it passes too", () => {
+  expect(programsOf(versionsAfter(tuned("A", 300), tuned("b", 300)))).toBe("bA");
+  expect(programsOf(versionsAfter(tuned("A", 300), tuned("b", 300), tuned("C", 300)))).toBe("C");
 });

@@ -19,8 +19,13 @@ function marginLine(sample: FailoverSample): Shown {
   return line`${name}: median ${Math.round(medianOf(timesMs)!)} ms, ${worst}, ${splits} split votes`;
 }
 
+/** Returns the samples that get a margin and advice: those of the tests that passed. */
+export function passedSamples(results: readonly JudgedRuns[]): FailoverSample[] {
+  return results.flatMap(({ verdict, runs }) => (verdict === "pass" ? poolFailovers(runs) : []));
+}
+
 /** Returns a line for each test of failovers that passed, and at most one piece of advice. */
 export function marginLines(results: readonly JudgedRuns[], width: number): Shown[] {
-  const samples = results.flatMap(({ verdict, runs }) => (verdict === "pass" ? poolFailovers(runs) : []));
+  const samples = passedSamples(results);
   return [...samples.map(marginLine), ...adviceOnTimers(samples)].map((text) => fitToWidth(text, width));
 }
