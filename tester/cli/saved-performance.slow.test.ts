@@ -48,7 +48,9 @@ const pageText = (): string =>
 test("the page has the curve of each version, also of one that failed, with its timers", () => {
   save("// a", failovers("fail", 300, 310));
   expect(save("// b", failovers("pass", 500, 900))).toMatch(/^Performance: .*\.raftlab\/mine-performance\.html$/);
-  expect(pageText()).toMatch(/timeout 500 to 900 ms heartbeat 100 ms, latest \d+ tests not run 551 ms 600 ms 7% 0 in 16 s timeout 300 to 310 ms/);
+  expect(pageText()).toMatch(
+    /timeout 500 to 900 ms heartbeat 100 ms, latest \d+ tests not run 551 ms 600 ms 7% 0 in 16 s timeout 300 to 310 ms/,
+  );
 });
 
 test("hasty timers have their needless elections, the advice and their failures, from any of her commands", () => {

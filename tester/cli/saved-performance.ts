@@ -18,7 +18,13 @@ import { labNames, labPart, scenariosOf } from "../course/registry";
 import { poolFailovers } from "../engine/trace/failover-sample";
 import { renderPerformancePage, type PartPerformance } from "../report/performance/page";
 import { partFiguresSchema, summarizePart } from "../report/performance/part-figures";
-import { addVersion, joinVerdicts, verdictsSchema, versionCurveOf, versionSchema } from "../report/performance/versions";
+import {
+  addVersion,
+  joinVerdicts,
+  verdictsSchema,
+  versionCurveOf,
+  versionSchema,
+} from "../report/performance/versions";
 import { passedSamples } from "../report/terminal/margins";
 import { labTitle } from "../report/terminal/test-lines";
 import { adviceOnTimers } from "../report/terminal/timer-advice";

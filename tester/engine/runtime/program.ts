@@ -45,6 +45,15 @@ export interface Probe {
   text: string;
   /** The number of the branch that holds it. */
   within?: number | undefined;
+  /** For a call into the library: the expression that it changes, such as `this.log` for `this.log.push`. */
+  changes?: string | undefined;
+  /**
+   * For a write or a call: the class or struct of the variable with which `changes`, or else `text`, starts. For a
+   * field of a literal in Go: the literal's struct.
+   */
+  owner?: string | undefined;
+  /** Set if that variable is the receiver of its method, as `this` is. */
+  isReceiver?: true | undefined;
   /** For a test: the `id` in the branches that it selects. */
   id?: number | undefined;
 }

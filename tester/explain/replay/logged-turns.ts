@@ -11,6 +11,10 @@ export interface LoggedTurn {
   server: NodeId;
   /** The number of its first event. */
   n: number;
+  /** The number of the trace's last event when it ended. */
+  end: number;
+  /** See {@link Inspected.fields}. */
+  fields: string;
   /** When it ran. That is later than its trigger if the node was paused. */
   atUs: number;
   /** The node's turn before this one, unless the node has just booted. */
@@ -62,14 +66,14 @@ export function mapEventsToTurns(events: readonly TraceEvent[], states: readonly
 
 function endTurn(
   node: UnassignedEvents | undefined,
-  { server, n, ran, probed = "" }: Inspected,
+  { server, n, fields, ran, probed = "" }: Inspected,
   atUs: number,
 ): LoggedTurn {
   const trigger = node?.triggers.shift();
   const effects = node?.effects.splice(0) ?? [];
   const frames = effects.flatMap((effect) => (effect.kind === "throw" ? effect.error.frames : []));
-  const place = { server, n: (trigger ?? effects.at(0))?.n ?? n, atUs, previous: node?.latest };
-  const turn = { ...place, trigger, effects, ran: ran ?? "", probed, frames, isLost: ran === undefined };
+  const place = { server, n: (trigger ?? effects.at(0))?.n ?? n, end: n, atUs, previous: node?.latest };
+  const turn = { ...place, trigger, effects, fields, ran: ran ?? "", probed, frames, isLost: ran === undefined };
   if (node !== undefined) node.latest = turn;
   return turn;
 }

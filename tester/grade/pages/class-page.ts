@@ -113,7 +113,10 @@ export function headlineOf(grades: readonly Grade[], absent = 0): { title: strin
     ...(unowned > 0 ? [`${counted(unowned, "submission that counts", "submissions that count")} for nobody`] : []),
   ];
   const members = received.filter(({ member }) => member).length;
-  if (members > 0) sentences.push(`${counted(members, "team member counts", "team members count")} separately, because of an adjustment.`);
+  if (members > 0)
+    sentences.push(
+      `${counted(members, "team member counts", "team members count")} separately, because of an adjustment.`,
+    );
   if (leftOut.length > 0) sentences.push(`The median leaves out ${leftOut.join(", and ")}.`);
   if (absent > 0) sentences.push(`${counted(absent, "student")} submitted nothing.`);
   return { title, sentences };

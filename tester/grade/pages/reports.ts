@@ -64,7 +64,13 @@ export function renderReportFiles(
   // An absent student with `open` set needs a decision, so she counts as waiting instead of missing.
   const missing = absent.filter(({ open }) => open === undefined);
   const waiting = isAnonymous ? [] : absent.filter(({ open }) => open !== undefined);
-  const report = renderClassPage(grades, { ...parts, implOf, isAnonymous, absent: missing, facts: { ...facts, waiting } });
+  const report = renderClassPage(grades, {
+    ...parts,
+    implOf,
+    isAnonymous,
+    absent: missing,
+    facts: { ...facts, waiting },
+  });
   const pages = new Map([["report.html", report]]);
   const style = built("student-page.css");
   for (const reader of PAGE_FOLDERS) {

@@ -265,7 +265,7 @@ test("the instructor's page says how to check a fix, and the student's doesn't",
 });
 
 test("a command has the whole of a long token, since its reader has no file with it", () => {
-  const token = `2a/re-election/7+${"d12".repeat(50)}`;
+  const token = `2a/re-election/7+${Array.from({ length: 30 }, (_, i) => `l0-1.${i + 1}`).join()}`;
   const grade = gradeWith([labWith([{ ...FAILED_TEST, failure: { ...FAILED_TEST.failure!, token } }])]);
   expect(renderStudentPage(grade, OPTIONS)).toContain(`<span>replay</span> <span>${token}</span>`);
 });

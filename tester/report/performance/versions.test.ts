@@ -3,14 +3,11 @@ import { curveWith } from "./curves.fixture";
 import { addVersion, type Version } from "./versions";
 
 function versionsAfter(...tested: [program: string, ...curves: Curve[]][]): Version[] {
-  return tested.reduce<Version[]>(
-    (versions, [program, ...curves], testedAtMs) => {
-      // A program with a capital name passes.
-      const verdicts = /[A-Z]/.test(program) ? { passed: ["t"], failed: [] } : { passed: [], failed: ["t"] };
-      return addVersion(versions, { program, testedAtMs, curves, verdicts }, ["t"]);
-    },
-    [],
-  );
+  return tested.reduce<Version[]>((versions, [program, ...curves], testedAtMs) => {
+    // A program with a capital name passes.
+    const verdicts = /[A-Z]/.test(program) ? { passed: ["t"], failed: [] } : { passed: [], failed: ["t"] };
+    return addVersion(versions, { program, testedAtMs, curves, verdicts }, ["t"]);
+  }, []);
 }
 
 const programsOf = (versions: readonly Version[]): string => versions.map(({ program }) => program).join("");

@@ -45,8 +45,7 @@ export function findBestVersion<V extends Omit<Version, "series">>(
   versions: readonly V[],
   tests: readonly string[],
 ): V | undefined {
-  const medianOf = ({ curves }: V): number =>
-    (curves.find(({ links }) => links === "ordinary") ?? curves[0]).medianMs;
+  const medianOf = ({ curves }: V): number => (curves.find(({ links }) => links === "ordinary") ?? curves[0]).medianMs;
   return versions
     .filter(({ verdicts }) => tests.every((test) => verdicts.passed.includes(test)))
     .toSorted((a, b) => medianOf(a) - medianOf(b))

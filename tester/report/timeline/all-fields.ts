@@ -6,6 +6,7 @@ import { getOrInsert } from "../../base/get-or-insert";
 import { parseFields } from "../../engine/trace/json-text";
 import type { Inspected } from "../../engine/trace/inspected";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
+import { overlap } from "../../explain/replay/field-path";
 import { Changes } from "../cluster-view/changes";
 
 export class AllFields {
@@ -58,16 +59,36 @@ export class AllFields {
     );
   }
 
+  /** Returns the history of a field such as `Raft.log`, if it is ever shown. */
+  textsOf(server: NodeId, field: string): Changes<string> | undefined {
+    return this.fieldsOf(server).get(field);
+  }
+
+  showsPartOf(server: NodeId, field: string): boolean {
+    return [...this.fieldsOf(server).keys()].some((each) => overlap(each, field));
+  }
+
+  /**
+   * Returns the field behind a name from `at` or `serviceFieldsAt`. If several classes have it, it is the service's,
+   * since only that list then leaves out the class.
+   */
+  fieldNamed(server: NodeId, name: string): string | undefined {
+    const fields = [...this.fieldsOf(server).keys()].filter((each) => [each, withoutClass(each)].includes(name));
+    return fields.find((each) => this.isServiceField(each)) ?? fields.at(0);
+  }
+
   private isServiceField(name: string): boolean {
     return this.replicaClass !== undefined && !name.startsWith(`${this.replicaClass}.`);
   }
 }
 
+export function withoutClass(field: string): string {
+  return field.replace(/^\w+\./, "");
+}
+
 /** Returns the fields' values at an event. A name includes its class only if the fields belong to several classes. */
 function textsAt(fields: readonly [string, Changes<string>][], place: number): Map<string, string> {
   const isOneClass = new Set(fields.map(([name]) => name.split(".")[0])).size === 1;
-  const named = fields.map(
-    ([name, texts]) => [isOneClass ? name.replace(/^\w+\./, "") : name, texts.at(place)] as const,
-  );
+  const named = fields.map(([name, texts]) => [isOneClass ? withoutClass(name) : name, texts.at(place)] as const);
   return new Map(named.filter(([, text]) => text !== ""));
 }

@@ -1,9 +1,12 @@
 import type { Inspected } from "../../engine/trace/inspected";
+import { splitIntoSpans } from "../../engine/trace/turns";
 import { inspectLines } from "../../explain/replay/lines.fixture";
+import { AllFields } from "./all-fields";
 import { renderTimelinePage } from "./html";
 import { buildTimelineReport } from "./page-content";
 import type { TimelineData } from "./timeline-data";
-import { listWrites } from "./write-history";
+import { checkLists } from "./write-history.fixture";
+import { WriteHistory } from "./write-history";
 
 const MEMBERS = `begin() {
   this.next = [0, 0];
@@ -38,6 +41,11 @@ beforeAll(async () => {
 function pageData(change = (state: Inspected) => state, eventsMax?: number): TimelineData {
   const drawn = { ...result, states: result.states.map(change), runReport: result.runReport!, impl: "starter" };
   return buildTimelineReport(drawn, eventsMax).data;
+}
+
+function listWrites(data: TimelineData, node: number, name: string, n: number) {
+  const end = splitIntoSpans(data.events).find(({ last }) => last >= n - data.omitted)!.last;
+  return new WriteHistory(data, new AllFields(data.events, data.states)).list(node, `Raft.${name}`, end);
 }
 
 /** Returns S0's rows: the ticks of each, its value, and what it read. */
@@ -95,8 +103,61 @@ test("a field's writes include those of the object that holds it, but not those 
   throw new Error("enough");
 }`);
   const { data } = buildTimelineReport({ ...run, runReport: run.runReport!, impl: "starter" });
-  const rows = listWrites(data, run.states[0].server, "vote", run.events.at(-1)!.n);
+  const rows = listWrites(data, run.states[0].server, "saved.vote", run.events.at(-1)!.n);
   expect(rows.map(({ line }) => data.writes!.lines[line!].line)).toEqual([17, 15, 14]);
+});
+
+describe("a write belongs to an object", () => {
+  const members = `begin() {
+  class List {
+    items = [];
+    cut(from) { this.items.length = from; this.term = 7; }
+  }
+  this.log = new List();
+  this.spare = new List();
+  this.peer = { next: 1 };
+  this.term = this.vote = this.hidden = 0;
+  setTimeout(() => this.later(), 10);
+}
+later() {
+  this.log.cut(0);
+  const peer = this.peer;
+  peer.next = 2;
+  const reply = { term: 3 };
+  reply.term = 4;
+  this.hidden = 5;
+  Object.assign(this, { hidden: 6 });
+  ({ vote: this.vote } = { vote: 8 });
+  this.timer = setTimeout(() => {}, 10);
+  clearTimeout(this.timer);
+  throw new Error("enough");
+}`;
+  let data: TimelineData;
+  let linesOf: (name: string) => (string | undefined)[];
+  beforeAll(async () => {
+    const run = await inspectLines(members);
+    ({ data } = buildTimelineReport({ ...run, runReport: run.runReport!, impl: "starter" }));
+    const { server, n } = run.states.at(-1)!;
+    linesOf = (name) =>
+      listWrites(data, server, name, n).map(({ line, value }) => data.writes!.lines[line!]?.target ?? `only ${value}`);
+  });
+
+  test.each([
+    ["inside her own class", "log", ["this.term", "this.items.length", "this.log"]],
+    ["not to another of that class", "spare", ["this.spare"]],
+    ["not to a name, in a class or a message", "term", ["this.term"]],
+    ["through another variable, if its value shows it", "peer", ["peer.next", "this.peer"]],
+    ["by destructuring", "vote", ["{ vote: this.vote }", "this.vote"]],
+    ["without a line", "hidden", ["only 6", "this.hidden", "this.hidden"]],
+    ["also a timer's", "timer", ["clearTimeout", "this.timer"]],
+  ])("%s", (_, name, expected) => expect(linesOf(name)).toEqual(expected));
+
+  test("each change has a row, and the newest row has the shown value, also if no write was recorded", () => {
+    const unrecorded = { ...data, writes: { ...data.writes!, lists: [] } };
+    const checks = [data, pageData(), unrecorded].map(checkLists);
+    expect(checks.flatMap(({ faults }) => faults)).toEqual([]);
+    expect(checks.map(({ changes }) => changes.some(({ hasLine }) => hasLine))).toEqual([true, true, false]);
+  });
 });
 
 test("a failure's page says so if its code wasn't recorded", () => {

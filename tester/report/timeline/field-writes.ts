@@ -2,16 +2,19 @@
  * Collects the recorded writes to each node's fields, so that the timeline page can say which line gave a field its
  * value. Differences between states would miss a write of the same value, and any state behind an interface.
  *
- * A probe is an instrumented expression, and a step is one evaluation of it. Fields are known only by their names.
+ * A probe is an instrumented expression, and a step is one evaluation of it.
  */
 import { getOrInsert } from "../../base/get-or-insert";
-import type { Branch, Probe } from "../../engine/runtime/program";
+import type { Probe } from "../../engine/runtime/program";
+import { splitIntoSpans } from "../../engine/trace/turns";
 import type { LoggedTurn } from "../../explain/replay/logged-turns";
-import { changedField, targetOf } from "../../explain/replay/names";
+import { overlap, withHolders } from "../../explain/replay/field-path";
 import { asDuration, type RecordedStep } from "../../explain/replay/probed";
 import type { Recording } from "../../explain/replay/recording";
+import { WrittenFields, type FieldWrite } from "../../explain/replay/written-fields";
 import { formatValues } from "../html-frame";
 import type { FieldWrites, Write } from "./timeline-data";
+import { MEMBER } from "./write-history";
 
 /** The budget of a page, in writes that aren't repeats. A longer run has a larger page anyway. */
 const WRITES_MAX = { base: 1_000, perEvent: 0.1 };
@@ -30,7 +33,7 @@ class History {
 
   constructor(
     readonly node: number,
-    readonly name: string,
+    readonly field: string,
   ) {}
 
   /** A write repeats an earlier one if its line and its values are the same, and nothing in between has undone it. */
@@ -52,38 +55,31 @@ class History {
   }
 }
 
-/** Returns a call that stores through a pointer, such as `d.Decode(&rf.log)`, as a write to that field. */
-function asWrite({ structure }: Recording, probe: Probe): Probe {
-  const stores = probe.kind === "call" && /\.(Decode|Store|Add|Swap)\w*$/.test(probe.text);
-  const target = stores
-    ? structure
-        .textAt(probe)
-        .split(`${probe.text}(&`)[1]
-        ?.match(/^[\w.]+/)?.[0]
-    : undefined;
-  return target === undefined ? probe : { ...probe, kind: "write", text: target };
-}
-
-/** Returns the fields that a probe changes. A literal counts only in a function that runs only at boots. */
-function fieldsOf({ structure }: Recording, probe: Probe, later: ReadonlySet<Branch>): string[] {
-  if (!structure.texts.has(probe.file)) return [];
-  if (probe.kind === "field") return later.has(structure.around(probe).at(-1)!) ? [] : targetOf(probe);
-  return changedField(probe) === undefined ? [] : [...new Set(targetOf(probe).slice(1))];
-}
-
-/** Adds to each write the fields inside its target: `this.saved = other` also writes those of `this.saved.term = 1`. */
-function withInnerFields(fields: ReadonlyMap<Probe, string[]>): Map<Probe, string[]> {
-  const paths = [...fields.values()].filter(({ length }) => length > 1);
-  const inside = (outer: string | undefined): string[] =>
-    paths.flatMap((path) => (path.includes(outer!) ? path.slice(path.indexOf(outer!) + 1) : []));
-  return new Map([...fields].map(([probe, path]) => [probe, [...new Set([...path, ...inside(path.at(-1))])]]));
-}
-
 function describeWrite({ lines }: Recording, step: RecordedStep): Omit<Row, "ns" | "line"> {
   const { turn, probe, result } = step;
   const reads = lines.valuesOf(turn, probe, lines.executionOf(step));
   const element = reads.flatMap(({ text, value }) => (probe.text.includes(`[${text}]`) ? value : [])).join();
   return { value: asDuration(result, turn.atUs), reads: formatValues(reads), element };
+}
+
+/** Returns the fields that each member in the code stands for, by file: `this.term` may be `Raft.term`. */
+function collectMembers(writes: readonly FieldWrite[]): FieldWrites["members"] {
+  const members = new Map<string, FieldWrites["members"][number]>();
+  for (const [field, same] of Map.groupBy(writes, (write) => write.field))
+    for (const [{ text }, [{ step }]] of Map.groupBy(same, ({ target }) => target))
+      for (const [name, holder] of text.matchAll(MEMBER)) {
+        const named = withHolders(field).findLast((each) => each.endsWith(`.${name}`));
+        const member = named && { text: `${holder}.${name}`, file: step.probe.file, field: named };
+        if (member) members.set(JSON.stringify(member), member);
+      }
+  return [...members.values()];
+}
+
+/** Returns the last event of each turn whose first event is elsewhere on the page, as after a pause. */
+function findLateEnds({ events }: Recording, turns: readonly LoggedTurn[]): FieldWrites["lateEnds"] {
+  const spanOf = new Int32Array(events.length);
+  splitIntoSpans(events).forEach(({ first, last }, i) => spanOf.fill(i, first, last + 1));
+  return Object.fromEntries(turns.flatMap(({ n, end }) => (spanOf[n] === spanOf[end] ? [] : [[n, end]])));
 }
 
 /**
@@ -92,44 +88,47 @@ function describeWrite({ lines }: Recording, step: RecordedStep): Omit<Row, "ns"
  */
 export function collectFieldWrites(run: Recording, omitted: number, anchors: readonly number[]): FieldWrites {
   const { events, lines, structure } = run;
+  const allTurns = [...new Set(events.flatMap(({ n }) => lines.turnAt(n) ?? []))].sort((a, b) => a.end - b.end);
+  const written = new WrittenFields(run, allTurns);
+  const turns = allTurns.filter(({ n }) => n >= omitted);
+  const writes = turns.map((turn) => written.writesIn(turn));
+  const fields = new Set([
+    ...written.shown,
+    ...[...new Set(writes.flat().map(({ field }) => field))].flatMap(withHolders),
+  ]);
+  const overlapping = new Map<string, string[]>();
   const histories = new Map<string, History>();
+  const historiesOf = (field: string, { server }: LoggedTurn): History[] =>
+    getOrInsert(overlapping, field, () => [...fields].filter((each) => overlap(each, field))).map((each) =>
+      getOrInsert(histories, `${server} ${each}`, () => new History(server, each)),
+    );
   const lineIndexes = new Map<Probe, number>();
-  const turns = [...new Set(events.slice(omitted).flatMap(({ n }) => lines.turnAt(n) ?? []))];
-  const paths = new Set(turns.flatMap(({ trigger, ran }) => (trigger?.kind === "boot" ? [] : ran)));
-  const later = new Set([...paths].flatMap((ran) => lines.branchesOf({ ran })));
-  const fields = withInnerFields(
-    new Map(structure.probes.map((probe) => [probe, fieldsOf(run, asWrite(run, probe), later)])),
-  );
-  const historiesOf = (probe: Probe, turn: LoggedTurn): History[] =>
-    fields
-      .get(probe)!
-      .map((name) => getOrInsert(histories, `${turn.server} ${name}`, () => new History(turn.server, name)));
-  for (const turn of turns) {
+  for (const [i, turn] of turns.entries()) {
     const { lost, skipped } = lines.gapsOf(turn);
-    const steps = lines.stepsOf(turn);
-    const afterGaps = skipped.map((probe) => steps.findLast((step) => step.probe === probe));
-    for (const step of steps) {
-      const written = historiesOf(step.probe, turn);
-      if (written.length === 0) continue;
+    const afterGaps = skipped.map((probe) => lines.stepsOf(turn).findLast((step) => step.probe === probe));
+    for (const { step, field, target } of writes[i]) {
       const write = { ...describeWrite(run, step), line: getOrInsert(lineIndexes, step.probe, () => lineIndexes.size) };
-      for (const history of written) {
+      for (const history of historiesOf(field, turn)) {
         if (afterGaps.includes(step)) history.addGap(turn.n);
-        history.add(turn.n, write);
+        history.add(turn.n, target.isWhole && history.field === field ? { ...write, isWhole: true } : write);
       }
     }
-    for (const history of lost.flatMap((probe) => historiesOf(probe, turn))) history.addGap(turn.n);
+    for (const field of lost.flatMap((probe) => written.fieldsOf(probe, turn.server)))
+      for (const history of historiesOf(field, turn)) history.addGap(turn.n);
   }
   const all = [...histories.values()];
   fitBudget(all, [...anchors, events.length], WRITES_MAX.base + WRITES_MAX.perEvent * (events.length - omitted));
-  const late = turns.filter(({ n, atUs }) => events[n].atUs !== atUs);
   return {
-    lines: [...lineIndexes.keys()].map((probe) => {
-      const { file, line, text } = asWrite(run, probe);
-      return { file, line, text: structure.textAt({ file, line }).trim(), target: text };
-    }),
-    lists: all.map(({ node, name, rows }) => ({ node, name, writes: pack(rows) })),
+    lines: [...lineIndexes.keys()].map(({ file, line, text }) => ({
+      file,
+      line,
+      text: structure.textAt({ file, line }).trim(),
+      target: text,
+    })),
+    members: collectMembers(writes.flat()),
+    lists: all.map(({ node, field, rows }) => ({ node, field, writes: pack(rows) })),
     lost: turns.flatMap(({ isLost, previous, server, n }) => (isLost && !previous?.isLost ? { node: server, n } : [])),
-    lateUs: Object.fromEntries(late.map(({ n, atUs }) => [n, atUs])),
+    lateEnds: findLateEnds(run, turns),
   };
 }
 

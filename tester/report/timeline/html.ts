@@ -148,7 +148,7 @@ ${renderCodeCard(report)}
 const WRITES = `<dialog id="writes" aria-labelledby="writes-title">
 <form method="dialog" class="head"><h2 id="writes-title"></h2><button class="end" autofocus>Close</button></form>
 <ol id="write-list"></ol>
-<p class="foot">These lines name a field of that name, or a field that holds it. A change through another variable, or to a whole embedded struct, may be missing.</p>
+<p class="foot">These lines write this field, a part of it, or a field that holds it. A write through another variable is listed only if the field’s value shows it.</p>
 </dialog>`;
 
 function renderHelp(numbers: Numbers): string {

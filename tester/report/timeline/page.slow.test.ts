@@ -264,7 +264,7 @@ describeIf(hasChromium, "no Chromium")("in Chromium", () => {
     const page = await open(file, [], "Story");
     const stored = () => page.locator("#write-list .head samp").allInnerTexts();
     await page.locator("#step-code").getByRole("button", { name: "term" }).first().press("Enter");
-    expect(await page.innerText("#writes-title")).toMatch(/^Writes to term on S\d, up to 0\.3\d\d s$/);
+    expect(await page.innerText("#writes-title")).toMatch(/^Writes to Raft\.term on S\d, up to 0\.3\d\d s$/);
     expect(await stored()).toEqual(["this.term = 0", "this.term = 1"]);
     expect(await page.innerText("#write-list > :last-child")).toMatch(/2 times since 0\.1[^]*raft.ts:25/);
     expect(await graveFaults(page)).toEqual([]);

@@ -55,6 +55,8 @@ export interface Write {
   /** An index into `FieldWrites.lines`. A gap has none. */
   line?: number;
   value?: string;
+  /** Set if that is the value of the whole field, and not of a part. */
+  isWhole?: true;
   /** The values that the line read. */
   reads?: string;
 }
@@ -62,12 +64,14 @@ export interface Write {
 export interface FieldWrites {
   /** The lines that write. A `target` is what one assigns to, or the method that it calls: `this.log.push`. */
   lines: (FileLine & { text: string; target: string })[];
-  /** The writes of a node to the fields of one name, oldest first. */
-  lists: { node: NodeId; name: string; writes: Write[] }[];
+  /** The field that a member such as `this.log` stands for in a file. In a method, it may stand for several. */
+  members: { text: string; file: string; field: string }[];
+  /** The writes of a node to a field such as `Raft.log`, oldest first. */
+  lists: { node: NodeId; field: string; writes: Write[] }[];
   /** The events from which nothing of a node was recorded, until its next boot. */
   lost: { node: NodeId; n: number }[];
-  /** By event number, the time at which a paused node handled the event. */
-  lateUs: Record<number, number>;
+  /** For an event that its node handled later, as after a pause: the number of the last event of that turn. */
+  lateEnds: Record<number, number>;
 }
 
 /** The lines of one function that ran in a turn, or the code frame. */

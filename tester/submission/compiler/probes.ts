@@ -19,6 +19,11 @@ const READ_MAX = 48;
 const TEXT_MAX = 200;
 
 const READS = /^(Identifier|(Member|Chain|Call)Expression)$/;
+/** The methods of arrays, maps, sets and timers that change their object. */
+const CHANGING_METHODS = /^(push|pop|splice|(un)?shift|sort|reverse|fill|copyWithin|set|add|delete|clear|refresh)$/;
+const CLEARS_TIMER = /^clear(Timeout|Interval|Immediate)$/;
+/** Matches an expression that starts with `this`, or a pattern that stores into it. */
+const OF_THIS = /^([{[].*\b)?this\b/;
 /** The fields that hold a name or a target, and not a value. */
 const NON_VALUE_FIELDS = new Set([
   "id",
@@ -49,6 +54,24 @@ function isCondition({ type }: AnyNode, field: string): boolean {
   return field === "test" && type !== "SwitchCase";
 }
 
+/** Returns the class that `this` belongs to inside a node, given the one around it. */
+function classInside(node: AnyNode, parent: AnyNode | undefined, around: string | undefined): string | undefined {
+  if (node.type === "ClassDeclaration" || node.type === "ClassExpression") {
+    // The bundler turns a declaration into `var Raft = class _Raft {}`.
+    const name = parent?.type === "VariableDeclarator" ? parent.id : node.id;
+    return name?.type === "Identifier" ? name.name : undefined;
+  }
+  const hasOwnThis = node.type === "FunctionDeclaration" || node.type === "FunctionExpression";
+  return hasOwnThis && parent?.type !== "MethodDefinition" ? undefined : around;
+}
+
+/** Returns what a call of a built-in function changes. `last` is its last argument. */
+function changedBy(callee: AnyNode, last: Node): Node | undefined {
+  if (callee.type === "Identifier") return CLEARS_TIMER.test(callee.name) ? last : undefined;
+  if (callee.type !== "MemberExpression" || callee.property.type !== "Identifier" || callee.computed) return undefined;
+  return CHANGING_METHODS.test(callee.property.name) ? callee.object : undefined;
+}
+
 export class Probes {
   readonly probes: Probe[] = [];
   readonly insertions: Insertion[] = [];
@@ -57,6 +80,8 @@ export class Probes {
    * `term` in `{ ...state, term }`.
    */
   private readonly owners = new Map<Node, string>();
+  /** The class of `this` at the node that is being visited. */
+  private thisClass: string | undefined;
 
   /**
    * @param tree must be parsed with locations
@@ -75,17 +100,19 @@ export class Probes {
     this.visit(tree as AnyNode, false);
   }
 
-  private visit(node: AnyNode, isInQuote: boolean): void {
+  private visit(node: AnyNode, isInQuote: boolean, parent?: AnyNode): void {
     if (isExportList(node) || node.type.endsWith("Pattern") || node.type === "MetaProperty") return;
     if (node.type === "ObjectExpression") this.recordSpreadOwner(node);
     if (node.type === "Property" && node.shorthand) return isInQuote ? undefined : this.probeShorthand(node.key);
     // No probe may go into code that V8 quotes in an error message, since the message would change. V8 quotes neither a
     // function's body, nor a call's arguments, nor the operand of an `await`.
     const endsQuote = node.type.includes("Function") || node.type === "AwaitExpression";
+    const thisClass = classInside(node, parent, this.thisClass);
     for (const [field, child] of childrenOf(node) as [string, AnyNode][]) {
+      this.thisClass = thisClass;
       const isChildQuoted = !endsQuote && field !== "arguments" && (isInQuote || isQuoted(node, field));
       if (!isChildQuoted) this.probeChild(node, field, child);
-      this.visit(child, isChildQuoted);
+      this.visit(child, isChildQuoted, node);
     }
   }
 
@@ -166,7 +193,12 @@ export class Probes {
     const within = this.holders.get(kind === "call" ? named : node);
     const owner = kind === "field" ? this.owners.get(named) : undefined;
     const probe: Probe = { kind, ...origin, text, within, id: kind === "test" ? node.end : undefined };
-    return this.probes.push(owner === undefined ? probe : { ...probe, kind: "write", text: `${owner}.${text}` }) - 1;
+    if (owner !== undefined) Object.assign(probe, { kind: "write", text: `${owner}.${text}` });
+    const changed = kind === "call" ? changedBy(named as AnyNode, node) : undefined;
+    if (changed !== undefined) probe.changes = this.sourceText(changed);
+    if ((probe.kind === "write" || kind === "call") && OF_THIS.test(probe.changes ?? probe.text) && this.thisClass)
+      Object.assign(probe, { owner: this.thisClass, isReceiver: true });
+    return this.probes.push(probe) - 1;
   }
 
   private sourceText({ start, end }: Node): string {

@@ -187,7 +187,9 @@ function renderReplayOptions({ lab }: LabGrade, test: TestGrade, options: Failed
       ? `Replay it: ${replay}`
       : `<a class="button" href="${escape(timeline)}">See how it happened</a> or replay it: ${replay}`;
   const browser =
-    isInPlayground(lab) && !test.hidden ? `<br>In a browser: ${commandMarkup(gradedPageCommand("link", token, options.impl))}` : "";
+    isInPlayground(lab) && !test.hidden
+      ? `<br>In a browser: ${commandMarkup(gradedPageCommand("link", token, options.impl))}`
+      : "";
   const report = textBlock(rewritePaths(splitMessage({ message, token }).report, options.folder));
   return [
     ...extraRunNote,

@@ -14,7 +14,11 @@ test.each<[string, Grade[], FolderFacts]>([
   ["Merge the shards", [FULL_GRADE], { shard: "2/8" }],
   ["Grade again,", [FULL_GRADE, UNJUDGED_GRADE], { gradebook: "gradebook.csv", shard: "2/8" }],
   ["Settle the open entries. / Grade again,", [OPEN], {}],
-  ["Settle the open entries. / Grade again,", [FULL_GRADE], { waiting: [{ name: "", id: "", login: "cyd", section: "", open: "Why." }] }],
+  [
+    "Settle the open entries. / Grade again,",
+    [FULL_GRADE],
+    { waiting: [{ name: "", id: "", login: "cyd", section: "", open: "Why." }] },
+  ],
   ["Keep one submission for each student. / Grade again,", [TWICE], {}],
   ["Decide about Lab 2C. / Grade again,", [UNSUPPORTED], {}],
   ["Check the class folder.", [], {}],

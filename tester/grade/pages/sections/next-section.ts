@@ -90,7 +90,9 @@ function stepsForOpenEntries(grades: readonly Grade[], waiting: number): string[
   const facts = [
     ...(open > 0 ? [`${counted(open, "submission has", "submissions have")} no grade until you do.`] : []),
     ...(waiting > 0
-      ? [`${counted(waiting, "student waits", "students wait")} for a decision: <a href="#attention">see who, and why</a>.`]
+      ? [
+          `${counted(waiting, "student waits", "students wait")} for a decision: <a href="#attention">see who, and why</a>.`,
+        ]
       : []),
   ];
   if (facts.length === 0) return [];

@@ -79,6 +79,6 @@ export class CodeView {
     });
     this.files.value = file;
     this.source.innerHTML = renderSourceItems(lines);
-    linkFieldsInCode(this.run, this.source, this.place);
+    linkFieldsInCode(this.run, this.source, file, this.place);
   }
 }

@@ -40,7 +40,7 @@ export class Detail {
     if (node !== ALL && node < run.servers) parts.push(...this.renderChanges(node, first, last));
     parts.push(...this.renderMessages(first, last, message));
     this.panel.replaceChildren(...parts);
-    linkFieldNames(run, this.panel.querySelectorAll(".changes th"), node, place);
+    linkFieldNames(run, this.panel.querySelectorAll(".changes th"), node, last);
   }
 
   heading(place: number): string {

@@ -4,33 +4,42 @@
  */
 import { serverOf, type NodeId } from "../../../engine/trace/event";
 import { element } from "../../element";
+import { MEMBER } from "../write-history";
 import type { PageRun } from "./run";
 
-/** Matches a field's name, and captures what stands before its dot: `this`, or the end of a subscript. */
-const MEMBER = /(?<=([\w$]+|\])[!?]?\.#?)[\w$]+/g;
-
-function fieldButton(name: string, node: NodeId, place: number): HTMLElement {
+/** @param fields those that the name may stand for, such as `Raft.log` @param place the last event of a turn */
+export function fieldButton(name: string, fields: readonly string[], node: NodeId, place: number): HTMLElement {
   const button = element("button", "field", name);
-  Object.assign(button.dataset, { node, place });
+  Object.assign(button.dataset, { fields: JSON.stringify(fields), node, place });
   button.title = "Show its writes";
   return button;
 }
 
-/** Links the names in a list of a node's fields, such as `Raft.log`. */
+/** Links the names in a list of a node's fields, such as `Raft.log`, whose values are those after a turn. */
 export function linkFieldNames(run: PageRun, labels: Iterable<Element>, node: NodeId, place: number): void {
-  for (const label of labels) {
-    const [, owner, name] = /^(.*\.|)(.*)$/s.exec(label.textContent!)!;
-    if (run.data.writes?.lists.some((each) => each.name === name))
-      label.replaceChildren(owner, fieldButton(name, node, place));
+  for (const label of run.data.writes === undefined ? [] : labels) {
+    const [whole, owner, name] = /^(.*\.|)(.*)$/s.exec(label.textContent!)!;
+    const field = run.fields.fieldNamed(node, whole);
+    if (field !== undefined) label.replaceChildren(owner, fieldButton(name, [field], node, place));
   }
 }
 
-/** Links the fields in some lines of code. `entry.term` isn't linked if the code only writes `this.term`. */
-export function linkFieldsInCode(run: PageRun, lines: Element, place: number): void {
-  const { lines: writing = [], lists = [] } = run.data.writes ?? {};
-  const names = new Set(lists.map(({ name }) => name));
-  const written = new Set(writing.flatMap(({ target }) => [...target.matchAll(MEMBER)].map(String)));
-  const node = serverOf(run.events[place]) in run.nodes ? serverOf(run.events[place]) : run.serverAt(place);
+/** Returns the fields that a member stands for. Those that its own file writes take precedence. */
+function fieldsOf(run: PageRun, text: string, file: string): string[] {
+  const members = run.data.writes!.members.filter((each) => each.text === text);
+  const own = members.filter((each) => `/${each.file}`.endsWith(`/${file}`));
+  return [...new Set((own.length > 0 ? own : members).map(({ field }) => field))];
+}
+
+/**
+ * Links the fields in some lines of a file. `entry.term` isn't linked if the code only writes `this.term`.
+ *
+ * @param event the index of an event of the turn in which they ran
+ */
+export function linkFieldsInCode(run: PageRun, lines: Element, file: string, event: number): void {
+  if (run.data.writes === undefined) return;
+  const node = serverOf(run.events[event]) in run.nodes ? serverOf(run.events[event]) : run.serverAt(event);
+  const place = run.animation.turnEnd(run.writes.handledAt(run.events[event].n));
   for (const code of lines.querySelectorAll("li code")) {
     const members = [...code.textContent!.matchAll(MEMBER)];
     let offset = 0;
@@ -39,11 +48,12 @@ export function linkFieldsInCode(run: PageRun, lines: Element, place: number): v
       offset += part.textContent!.length;
       // Comments, strings and the names of calls are elements.
       for (const member of part instanceof Text ? members.toReversed() : []) {
-        const [name] = member;
-        if (member.index < start || member.index >= offset || !names.has(name) || !written.has(`${member}`)) continue;
+        const [name, holder] = member;
+        const fields = member.index < start || member.index >= offset ? [] : fieldsOf(run, `${holder}.${name}`, file);
+        if (fields.length === 0) continue;
         const text = (part as Text).splitText(member.index - start);
         text.splitText(name.length);
-        const button = fieldButton(name, node, place);
+        const button = fieldButton(name, fields, node, place);
         // A whole file would have hundreds of stops for the Tab key.
         if (!code.closest("li")!.className) button.tabIndex = -1;
         text.replaceWith(button);

@@ -131,8 +131,8 @@ class Timeline {
   }
 
   /** Shows a write: its line if the page has whole files, or else its step, or its row in the full timeline. */
-  private openWrite(place: number, line: FileLine): void {
-    this.choose({ place, line }, "centre");
+  private openWrite(place: number, line: FileLine | undefined): void {
+    this.choose({ place, ...(line && { line }) }, "centre");
     if (this.code === undefined) this.tabs.open(this.cluster.player.step === undefined ? "lines" : "story");
     else this.openCode();
   }

@@ -83,10 +83,11 @@ export class NarrativeView {
   /** @param server the one whose fields to show, if the servers run a service */
   private showCluster(selection: StepSelection, server: NodeId): void {
     this.selection = selection;
-    const moment = this.momentAt(this.run.animation.turnEnd(selection.place));
+    const place = this.run.animation.turnEnd(selection.place);
+    const moment = this.momentAt(place);
     find("moment").innerHTML =
       renderService(this.run, moment, selection, server) ?? renderMoment(this.run, moment, selection);
-    linkFieldNames(this.run, find("moment").querySelectorAll("#service dt"), server, selection.place);
+    linkFieldNames(this.run, find("moment").querySelectorAll("#service dt"), server, place);
   }
 
   private momentAt(place: number): Moment {

@@ -17,6 +17,7 @@ import { AllFields } from "../all-fields";
 import type { Fold } from "../folds";
 import { toPlayerSteps } from "../steps";
 import type { FileLine, TimelineData } from "../timeline-data";
+import { WriteHistory } from "../write-history";
 
 /** A clerk's operation or a thread's stall, from the turn in which it started to the turn in which it ended. */
 export interface TimelineSpan {
@@ -55,6 +56,7 @@ export class PageRun {
   readonly describer: EventDescriber;
   readonly animation: RunAnimation;
   readonly fields: AllFields;
+  readonly writes: WriteHistory;
   /** The clerks' operations, followed by the stalls (delays of one thread). */
   readonly operations: readonly TimelineSpan[];
   /** The servers, followed by the clerks. */
@@ -79,6 +81,7 @@ export class PageRun {
       this.flights.add({ from, until: to + 1, message });
     }
     this.fields = new AllFields(data.events, data.states, data.replicaClass);
+    this.writes = new WriteHistory(data, this.fields);
     const keyEvents = [...data.steps, ...(data.listings?.site === undefined ? [] : [data.listings.site])];
     this.keyTurns = new Set(keyEvents.map(({ n }) => this.turnOf[this.placeOf(n)]));
     this.operations = [...this.collectOperations(), ...this.collectStalls()];

@@ -2,11 +2,13 @@
  * Builds the timeline page's "Servers" tab: a table of every server's state at the selected event, and a list of each
  * server's fields.
  */
+import type { NodeId } from "../../../engine/trace/event";
 import type { Known } from "../../../explain/server-state";
 import { roleTitleOf } from "../../cluster-view/moment";
 import { element } from "../../element";
+import { withoutClass } from "../all-fields";
 import { isStateStale, READ_EARLIER } from "../cut-turn";
-import { linkFieldNames } from "./field-links";
+import { fieldButton, linkFieldNames } from "./field-links";
 import type { PageRun } from "./run";
 
 function formatKnown({ value, isInferred }: Known<string>): string {
@@ -35,6 +37,12 @@ export function serverTable(run: PageRun, place: number): HTMLElement {
   return element("table", "", row("th", "", names), ...rows);
 }
 
+/** Returns a server's own fields that have writes but no value, such as a timer in Go. */
+function listUnshownFields({ data, fields }: PageRun, server: NodeId): string[] {
+  const written = data.writes?.lists.flatMap(({ node, field }) => (node === server ? field : [])) ?? [];
+  return written.filter((field) => !withoutClass(field).includes(".") && !fields.showsPartOf(server, field));
+}
+
 /** Whether the reader has opened or closed each server's list. This persists when another event is selected. */
 const toggled = new Map<number, boolean>();
 
@@ -51,9 +59,14 @@ export function fieldLists(run: PageRun, place: number): HTMLElement[] {
     const rows = [...after].map(([name, text]) =>
       element("tr", text === before.get(name) ? "" : "changed", element("th", "", name), element("td", "", text)),
     );
+    const unshown = listUnshownFields(run, id).map((field) => {
+      const name = fieldButton(withoutClass(field), [field], id, place);
+      return element("tr", "", element("th", "", name), element("td", "faint", "no value to show"));
+    });
     const summary = element("summary", "", `All fields of ${run.animation.name(id)}`);
     const list = element("details", "fields", summary, element("table", "", ...rows));
     linkFieldNames(run, list.querySelectorAll("th"), id, place);
+    list.querySelector("table")!.append(...unshown);
     list.open = toggled.get(id) ?? i === 0;
     summary.addEventListener("click", () => toggled.set(id, !list.open));
     return list;

@@ -30,8 +30,10 @@ export class StepCodeView {
     if (step === this.step || this.card.hidden) return;
     this.step = step;
     this.card.innerHTML = renderStepCode(stepCode[step], step, listings !== undefined);
-    for (const side of this.card.querySelectorAll<HTMLElement>(".side"))
-      linkFieldsInCode(this.run, side, this.run.placeOf(Number(side.dataset.n)));
+    for (const place of this.card.querySelectorAll(".place")) {
+      const event = this.run.placeOf(Number(place.closest<HTMLElement>(".side")!.dataset.n));
+      linkFieldsInCode(this.run, place.closest("div")!, place.textContent!.replace(/:\d.*/, ""), event);
+    }
     this.card.querySelectorAll<HTMLElement>("[data-focus]").forEach(reveal);
   }
 

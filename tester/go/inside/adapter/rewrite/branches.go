@@ -54,12 +54,14 @@ type instrumenter struct {
 	within           *Branch
 	mayWait, mayLock func(ast.Node) bool
 	locks            map[ast.Node]string
+	// The struct of the literal that holds each key, or each value without a key.
+	literals map[ast.Node]string
 }
 
 // addNotes makes these files report their branches, values and waits. This must be the last rewrite, so that a note comes after
 // its statement's scheduling point.
 func (p *program) addNotes(names []string) Notes {
-	n := instrumenter{sharing: p.sharing()}
+	n := instrumenter{sharing: p.sharing(), literals: map[ast.Node]string{}}
 	files := slices.DeleteFunc(slices.Clone(p.files), func(file *File) bool { return !slices.Contains(names, file.Name) })
 	n.mayWait = n.reachingWait(p)
 	n.mayLock = p.reaching(func(node ast.Node) bool { return strings.HasSuffix(n.waitsFor(node), "lock") })

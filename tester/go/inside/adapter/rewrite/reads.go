@@ -24,6 +24,7 @@ type Probe struct {
 	ID       token.Pos `json:"id,omitempty"`
 	Shape    *Shape    `json:"shape,omitempty"`
 	WaitsFor string    `json:"waitsFor,omitempty"`
+	Ownership
 }
 
 // shownBuiltins lists the built-in functions whose results are worth showing.
@@ -36,6 +37,11 @@ func (n *instrumenter) addProbe(kind string, node ast.Node, shape *Shape) int {
 	probe := Probe{Place: Place{n.file.Name, from.Line}, Kind: kind, Text: text, Within: n.within.number, Shape: shape}
 	if kind == "test" {
 		probe.ID = node.End()
+	}
+	if target, is := node.(ast.Expr); is && (kind == "write" || kind == "call") {
+		probe.Ownership = n.ownershipOf(target)
+	} else if kind == "field" {
+		probe.Owner = n.literals[node]
 	}
 	n.Probes = append(n.Probes, probe)
 	return len(n.Probes) - 1

@@ -48,6 +48,7 @@ func (n *instrumenter) stepsIn(statement ast.Stmt, root ast.Node, before func(st
 		case *ast.KeyValueExpr:
 			before("field", node.Key)
 		case *ast.CompositeLit:
+			n.noteLiteral(node)
 			n.fieldsByPosition(node, before)
 		case *ast.SendStmt:
 			before("write", node.Chan)
@@ -80,6 +81,11 @@ func (n *instrumenter) callStep(call *ast.CallExpr, before func(string, ast.Node
 		before("write", call.Args[0])
 	case name == "" && !n.isConversion(call) && !n.isPrint(call) && !isA[*ast.FuncLit](call.Fun):
 		before("call", call.Fun)
+		if changed := n.changedBy(call); changed != nil {
+			probe := &n.Probes[len(n.Probes)-1]
+			probe.Ownership = n.ownershipOf(changed)
+			probe.Changes = types.ExprString(changed)
+		}
 	}
 }
 
