@@ -138,6 +138,7 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
     "locate/site",
     "raft/rule",
     "raft/saved-logs",
+    "cause-link",
     "replay/*",
     "wording/absences",
     "wording/failure",

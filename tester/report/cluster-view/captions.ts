@@ -169,6 +169,7 @@ export const STEP_HEADINGS: Readonly<Record<PlayerStep["kind"], string>> = {
   event: "",
   cause: "▲ Cause",
   suspect: "▲ Likely cause",
+  mistake: "▲ Another mistake",
   violation: "✕ Failure",
 };
 

@@ -15,8 +15,8 @@ import { FLIGHT_MS } from "./pace";
 export interface PlayerStep {
   place: number;
   text: string;
-  /** A `suspect` is a cause that the run doesn't prove. */
-  kind: "event" | "cause" | "suspect" | "violation";
+  /** A `suspect` is a cause that the run doesn't prove. A `mistake` is proven, but not linked to the failure. */
+  kind: "event" | "cause" | "suspect" | "mistake" | "violation";
   /** The nodes that the step is about, besides the node of its event. */
   nodes?: readonly NodeId[] | undefined;
   /** Present if the step involves state that a server hasn't saved. The row "on disk" then shows the saved log. */
@@ -25,7 +25,7 @@ export interface PlayerStep {
 
 /** Returns the index of a failure's first known or suspected cause, or of its violation if it has none. */
 export function findCauseIndex(keyEvents: readonly PlayerStep[]): number {
-  return keyEvents.findIndex(({ kind }) => kind !== "event");
+  return keyEvents.findIndex(({ kind }) => kind !== "event" && kind !== "mistake");
 }
 
 /** The length of the lead-in before each key event, in screen time. */

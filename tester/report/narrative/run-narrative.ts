@@ -8,6 +8,7 @@ import { serverOf, type NodeId, type TraceEvent } from "../../engine/trace/event
 import { isTrigger } from "../../engine/trace/turns";
 import type { Site } from "../../explain/locate/site";
 import { messagePhrasesIn } from "../../explain/wording/story/message-phrases";
+import { isAnotherMistake } from "../../explain/cause-link";
 import type { RunReport } from "../../explain/run-report";
 import { isAboutReplicas } from "../../explain/service/layers";
 import { findStartOfWait } from "../../run/order/beginning";
@@ -112,18 +113,20 @@ function narrateFailingRun(run: NarratedRun, runReport: RunReport, context: Cont
   // An `unmet` event only marks where the tester stopped waiting, so it doesn't show when things went wrong.
   const ruleEvent = originEvent?.kind === "unmet" ? undefined : originEvent;
   const cause = ruleEvent ?? (site && findSuspectEvent(run, site, end));
+  // A thread may be stalled far from the mistake that the stall brings out.
+  const suspect = runReport.run.stalls === undefined ? cause : ruleEvent;
   const start = missesRate(runReport.run) ? findStartOfWait(run.events) : undefined;
   const blame: Blame = { violation, diagnosis: runReport.diagnosis, end, cause, code, start };
   const runNarrative =
     narrative === undefined ? narrateSelectedEvents(run, blame, context) : narrateCounterexample(narrative, blame);
   const mark = (event: TraceEvent | undefined, change: Partial<NarrativeStep>): unknown =>
     event && Object.assign(runNarrative.steps[runNarrative.indexOf(event)] ?? {}, change);
-  mark(cause, { kind: "suspect", nodes: cause && "server" in cause ? [cause.server] : [] });
+  mark(suspect, { kind: "suspect", nodes: suspect && "server" in suspect ? [suspect.server] : [] });
   if (ruleEvent)
     mark(ruleEvent, {
       n: ruleEvent.n,
       atUs: ruleEvent.atUs,
-      kind: origin!.isCertain ? "cause" : "suspect",
+      kind: isAnotherMistake(runReport, run.events) ? "mistake" : origin!.isCertain ? "cause" : "suspect",
       finding: `${origin!.what}.`,
     });
   mark(code, { hasCode: true });

@@ -8,6 +8,7 @@ import type { Inspected } from "../../engine/trace/inspected";
 import { baseProtocolOf } from "../../protocols/base-protocol";
 import { protocolIn } from "../../protocols/protocols";
 import { savedAt, withSavedLogs } from "../../explain/raft/saved-logs";
+import { isAnotherMistake } from "../../explain/cause-link";
 import { recordingOf } from "../../explain/replay/recording";
 import type { RunReport } from "../../explain/run-report";
 import type { Problem } from "../../run/result";
@@ -83,12 +84,16 @@ function buildHeading(drawnRun: DrawnRun, kinds: ClientKinds): Heading {
     const headline = run.verdict === "pass" ? "No law was broken" : shown(run.reason ?? run.verdict);
     return { headline, notes: [], verdict: [] };
   }
-  const { source, sentences } = chooseBestSentences({ run, failure }, codeContext);
+  const isUnlinked = isAnotherMistake(runReport, drawnRun.events);
+  const linked = isUnlinked ? { ...failure, origin: undefined } : failure;
+  const { source, sentences } = chooseBestSentences({ run, failure: linked }, codeContext);
   const { origin, violation, layer, storm, often, earlierLab, readAgain } = failure;
   const [first, ...others] = sentences;
   // `origin` is the first rule of the protocol that was broken, or may have been. It gets a note if it isn't the
   // headline, and adds something to the violation's message.
-  const originNote = source !== "rule" && origin?.addsInformation ? line`At ${origin.at}, ${origin.what}.` : undefined;
+  const opening = isUnlinked ? line`Another mistake, with no link to this failure in the run: at` : line`At`;
+  const originNote =
+    source !== "rule" && origin?.addsInformation ? line`${opening} ${origin.at}, ${origin.what}.` : undefined;
   // The message of a failed demand (required progress) only repeats its title.
   const violationText = run.violation!.law in DEMANDS ? undefined : violation.what;
   const findings = [...others, originNote, ...warnings.slice(0, 1).map((each) => clickableLine(each)), violationText];
@@ -113,7 +118,7 @@ function buildHeading(drawnRun: DrawnRun, kinds: ClientKinds): Heading {
   });
   return {
     headline: kinds.addKinds(cutShown(source === "rule" ? line`${first}.` : first, HEADLINE_MAX)),
-    rule: describeBrokenRule(runReport),
+    rule: describeBrokenRule({ ...runReport, failure: linked }),
     notes: [...new Set(notes)].flatMap((text) =>
       text && text !== first ? kinds.addKinds(cutShown(text, NOTE_MAX)) : [],
     ),
@@ -125,7 +130,7 @@ function buildHeading(drawnRun: DrawnRun, kinds: ClientKinds): Heading {
 function withDisk(step: NarrativeStep, events: readonly TraceEvent[], { diagnosis }: RunReport): NarrativeStep {
   const event = events[step.n];
   const isAboutSaving =
-    ["cause", "suspect"].includes(step.kind) && SAVING_RULES.includes(diagnosis?.broken[0]?.rule ?? "");
+    ["cause", "suspect", "mistake"].includes(step.kind) && SAVING_RULES.includes(diagnosis?.broken[0]?.rule ?? "");
   if (!isAboutSaving || !("server" in event)) return step;
   const saved = savedAt(events, event.server, step.n);
   if (saved === undefined) return step;

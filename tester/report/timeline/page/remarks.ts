@@ -23,7 +23,7 @@ import {
 import type { PageRun } from "./run";
 import { GUTTER_PX, type View } from "./view";
 
-export const STEP_SYMBOLS = { violation: "✕", cause: "▲", suspect: "▲", event: "◆" } as const;
+export const STEP_SYMBOLS = { violation: "✕", cause: "▲", suspect: "▲", mistake: "▲", event: "◆" } as const;
 
 const NOTE_GAP_PX = 10;
 const NOTES_MAX = 8;
