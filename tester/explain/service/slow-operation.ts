@@ -45,7 +45,8 @@ function findDelays(run: ServiceRun, operation: ServiceOperation): Delay[] {
       const from = run.between(trigger.server, invoke.n - 1, trigger.n).findLast(isArrival);
       if (from === undefined) break;
       const stage = trigger.server === invoke.server ? "clerk" : effect?.kind === "send" ? "send" : "answer";
-      delays.push({ step: stage, from, fire: trigger, operation });
+      if (stage !== "send" || !hasSentSince(run, invoke, trigger))
+        delays.push({ step: stage, from, fire: trigger, operation });
       turn = run.turnOf(from);
       continue;
     }
@@ -53,6 +54,13 @@ function findDelays(run: ServiceRun, operation: ServiceOperation): Delay[] {
     turn = effect !== undefined && effect.n < trigger.n ? run.turnOf(effect) : undefined;
   }
   return delays;
+}
+
+/** Whether a server has sent any request between a clerk's first request and a timer. It may have had the entry. */
+function hasSentSince(run: ServiceRun, invoke: ServiceOperation["invoke"], fire: Turn["trigger"]): boolean {
+  const events = run.between(fire.server, invoke.n, fire.n);
+  const arrival = events.findIndex((event) => event.kind === "deliver" && event.from === invoke.server);
+  return events.slice(arrival + 1).some(({ kind }) => kind === "send");
 }
 
 function isArrival({ kind }: TraceEvent): boolean {
