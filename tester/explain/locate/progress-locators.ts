@@ -161,6 +161,11 @@ function locateWaitToApply(cursor: RunCursor): Suspect {
   return commit && locateStoppedApplier(cursor, commit);
 }
 
+/** If a leader repeats entries after a late refusal, which is the fact's second event, suspects how it took that. */
+function locateLateRefusal(cursor: RunCursor): Suspect {
+  return cursor.subject.at.length > 1 ? cursor.earlier.first(changes("next")) : undefined;
+}
+
 /** For a fact that has too many causes to point to a line. */
 const noSuspect: Locator = () => undefined;
 
@@ -191,7 +196,7 @@ export const PROGRESS_LOCATORS: Record<string, Locator> = {
   "not-applied": locateNotApplied,
   "leader-waits": locateWaitToApply,
   "follower-waits": locateWaitToApply,
-  traffic: noSuspect,
+  traffic: locateLateRefusal,
   "no-compaction": noSuspect,
   "misplaced-log": noSuspect,
   "other-snapshot": noSuspect,

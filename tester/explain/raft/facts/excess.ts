@@ -9,6 +9,7 @@ import type { ObservedCall } from "../observed-node";
 import type { SavedState } from "../saved-state";
 import { REPEATS_MIN, type Ending } from "./ending";
 import { confirmedBy } from "./follower-calls";
+import { findLateRefusal } from "./late-refusal";
 import { findRefusals, type RefusalFact } from "./refusals";
 
 export type ExcessFact = Cited &
@@ -45,7 +46,9 @@ export function trafficFacts(ending: Ending): (ExcessFact | RefusalFact)[] {
   const refused = findRefusals(ending, { follower: ending.world.server(to), sent: onLink });
   const waste = countWaste(busiest).find(({ count }) => 2 * count >= busiest.length);
   const last = busiest.at(-1)!.send;
-  return [{ kind: "traffic", last, requests: busiest.length, waste, nodes: [server], at: [last.n] }, ...refused];
+  const late = waste?.kind === "repeated" ? findLateRefusal(ending.events, onLink) : undefined;
+  const at = late === undefined ? [last.n] : [last.n, late.n];
+  return [{ kind: "traffic", last, requests: busiest.length, waste, nodes: [server], at }, ...refused];
 }
 
 /** Counts the calls of each kind of waste, the most telling kind first. */
