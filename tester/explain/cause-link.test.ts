@@ -13,7 +13,11 @@ const THROW = { kind: "throw", server: 2 } as EventData;
 /** S0 makes its mistake as it applies index 1. The last event is the failure. */
 test.each<[string, EventData[], boolean]>([
   ["nothing came between", [apply(1, 5)], false],
-  ["its server has since applied a later command with a majority", [ACCEPT_2, apply(0, 2), apply(1, 2), apply(1, 5)], true],
+  [
+    "its server has since applied a later command with a majority",
+    [ACCEPT_2, apply(0, 2), apply(1, 2), apply(1, 5)],
+    true,
+  ],
   ["only the others have", [ACCEPT_2, apply(1, 2), apply(2, 2), apply(1, 5)], false],
   ["its server has done so alone", [ACCEPT_2, apply(0, 2), apply(1, 5)], false],
   ["it has restarted from its disk since", [ACCEPT_2, apply(0, 2), apply(1, 2), REBOOT, apply(1, 5)], false],
