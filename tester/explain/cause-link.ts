@@ -25,19 +25,26 @@ function hasCaughtUp(events: readonly TraceEvent[], server: NodeId, mistakeAt: n
   });
 }
 
+/** An exception depends on its own server's state, and on the message in hand. */
+function isThrownElsewhere(events: readonly TraceEvent[], server: NodeId): boolean {
+  const end = events.at(-1)!;
+  if (end.kind !== "throw" || end.server === server) return false;
+  const input = events.findLast((each) => isTrigger(each) && each.server === end.server);
+  return !(input && "from" in input && input.from === server);
+}
+
+function areOfSameEntry(a: TraceEvent | undefined, b: TraceEvent | undefined): boolean {
+  return a?.kind === "apply" && b?.kind === "apply" && a.index === b.index;
+}
+
 /** Whether the run has a proven mistake, but shows no link from it to the failure. */
-export function isAnotherMistake({ run, diagnosis, failure }: RunReport, events: readonly TraceEvent[]): boolean {
+export function isAnotherMistake({ run, diagnosis, failure }: RunReport, all: readonly TraceEvent[]): boolean {
   const [server] = failure?.origin?.isCertain ? diagnosis!.broken[0].servers : [];
   if (server === undefined) return false;
   const { n } = failure!.origin!;
-  const violation = run.violation!;
-  const [mistake, end] = [events.at(n), events.at(violation.n)];
-  // An exception depends on its own server's state, and on the message in hand.
-  if (end?.kind === "throw" && end.server !== server) {
-    const input = events.findLast((each) => each.n < end.n && isTrigger(each) && each.server === end.server);
-    if (!(input && "from" in input && input.from === server)) return true;
-  }
-  const isSameEntry = mistake?.kind === "apply" && end?.kind === "apply" && mistake.index === end.index;
-  const isOfReplicas = isAboutReplicas(events, violation) || !events.some(({ kind }) => kind === "invoke");
-  return isOfReplicas && !isSameEntry && hasCaughtUp(events.slice(0, violation.n + 1), server, n);
+  const events = all.slice(0, run.violation!.n + 1);
+  if (isThrownElsewhere(events, server)) return true;
+  // A service's state may stay wrong, however well the logs agree.
+  const isOfReplicas = isAboutReplicas(events, run.violation!) || !events.some(({ kind }) => kind === "invoke");
+  return isOfReplicas && !areOfSameEntry(events[n], events.at(-1)) && hasCaughtUp(events, server, n);
 }

@@ -37,6 +37,12 @@ export interface ReportOptions {
   maximum?: number | undefined;
 }
 
+/** An absent student with `open` set needs a decision, so she counts as waiting instead of missing. */
+function splitAbsent(absent: readonly Absent[], facts: ReportOptions["facts"], isAnonymous: boolean) {
+  const waiting = absent.filter(({ open }) => open !== undefined && !isAnonymous);
+  return { absent: absent.filter(({ open }) => open === undefined), facts: { ...facts, waiting } };
+}
+
 /**
  * Returns the pages by their path in `folder`. The class gets `report.html`. Each submission gets
  * `students/<folder>/index.html` for the student, and `instructor/<folder>/index.html`, which hides nothing. The pages
@@ -60,17 +66,8 @@ export function renderReportFiles(
   const implOf = (submission: string) =>
     isAnonymous ? undefined : join(folder, "submissions", folderName(submission));
   const isCurrent = (file: string): boolean => !outdated?.has(file) && !outdated?.has(codeFileFor(file));
-  const parts = { script: built("class-page.js"), style: built("class-page.css") };
-  // An absent student with `open` set needs a decision, so she counts as waiting instead of missing.
-  const missing = absent.filter(({ open }) => open === undefined);
-  const waiting = isAnonymous ? [] : absent.filter(({ open }) => open !== undefined);
-  const report = renderClassPage(grades, {
-    ...parts,
-    implOf,
-    isAnonymous,
-    absent: missing,
-    facts: { ...facts, waiting },
-  });
+  const parts = { script: built("class-page.js"), style: built("class-page.css"), implOf, isAnonymous };
+  const report = renderClassPage(grades, { ...parts, ...splitAbsent(absent, facts, isAnonymous) });
   const pages = new Map([["report.html", report]]);
   const style = built("student-page.css");
   for (const reader of PAGE_FOLDERS) {

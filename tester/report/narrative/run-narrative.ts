@@ -113,20 +113,19 @@ function narrateFailingRun(run: NarratedRun, runReport: RunReport, context: Cont
   // An `unmet` event only marks where the tester stopped waiting, so it doesn't show when things went wrong.
   const ruleEvent = originEvent?.kind === "unmet" ? undefined : originEvent;
   const cause = ruleEvent ?? (site && findSuspectEvent(run, site, end));
-  // A thread may be stalled far from the mistake that the stall brings out.
-  const suspect = runReport.run.stalls === undefined ? cause : ruleEvent;
   const start = missesRate(runReport.run) ? findStartOfWait(run.events) : undefined;
   const blame: Blame = { violation, diagnosis: runReport.diagnosis, end, cause, code, start };
   const runNarrative =
     narrative === undefined ? narrateSelectedEvents(run, blame, context) : narrateCounterexample(narrative, blame);
   const mark = (event: TraceEvent | undefined, change: Partial<NarrativeStep>): unknown =>
     event && Object.assign(runNarrative.steps[runNarrative.indexOf(event)] ?? {}, change);
-  mark(suspect, { kind: "suspect", nodes: suspect && "server" in suspect ? [suspect.server] : [] });
+  // A thread may be stalled far from the mistake that the stall brings out.
+  if (ruleEvent || !runReport.run.stalls) mark(cause, { kind: "suspect", nodes: serversOf(cause) });
   if (ruleEvent)
     mark(ruleEvent, {
       n: ruleEvent.n,
       atUs: ruleEvent.atUs,
-      kind: isAnotherMistake(runReport, run.events) ? "mistake" : origin!.isCertain ? "cause" : "suspect",
+      kind: kindOfOrigin(run, runReport),
       finding: `${origin!.what}.`,
     });
   mark(code, { hasCode: true });
@@ -139,6 +138,15 @@ function narrateFailingRun(run: NarratedRun, runReport: RunReport, context: Cont
     textsWithout: runNarrative.textsWithout,
     operations: buildOperationBars(run, violation),
   };
+}
+
+function serversOf(event: TraceEvent | undefined): NodeId[] {
+  return event && "server" in event ? [event.server] : [];
+}
+
+function kindOfOrigin({ events }: NarratedRun, runReport: RunReport): NarrativeStep["kind"] {
+  if (!runReport.failure!.origin!.isCertain) return "suspect";
+  return isAnotherMistake(runReport, events) ? "mistake" : "cause";
 }
 
 /**

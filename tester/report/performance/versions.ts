@@ -68,6 +68,17 @@ function hasSameTimes(a: Curve, b: Curve): boolean {
   return a.links === b.links && a.quantilesMs.join() === b.quantilesMs.join();
 }
 
+/** Joins what two commands have found about one program. */
+function joinTests(earlier: Version, tested: Omit<Version, "series">): Omit<Version, "series"> {
+  const untested = earlier.curves.filter(({ links }) => !tested.curves.some((curve) => curve.links === links));
+  return {
+    ...tested,
+    curves: [...tested.curves, ...untested],
+    verdicts: joinVerdicts([tested.verdicts, earlier.verdicts]),
+    advice: tested.advice ?? (untested.length > 0 ? earlier.advice : undefined),
+  };
+}
+
 /**
  * Returns the versions with the latest one first. It replaces one with the same program, and one whose curves it
  * repeats, as after an edit that doesn't touch elections. If there are too many, the oldest one whose timers a newer
@@ -81,13 +92,7 @@ export function addVersion(
   tests: readonly string[],
 ): Version[] {
   const earlier = versions.find(({ program }) => program === tested.program);
-  const untested = earlier?.curves.filter(({ links }) => !tested.curves.some((curve) => curve.links === links)) ?? [];
-  const latest = {
-    ...tested,
-    curves: [...tested.curves, ...untested],
-    verdicts: joinVerdicts([tested.verdicts, ...(earlier ? [earlier.verdicts] : [])]),
-    advice: tested.advice ?? (untested.length > 0 ? earlier?.advice : undefined),
-  };
+  const latest = earlier === undefined ? tested : joinTests(earlier, tested);
   const best = findBestVersion([latest, ...versions.filter((version) => version !== earlier)], tests);
   const isRepeated = (version: Version): boolean =>
     version === earlier ||

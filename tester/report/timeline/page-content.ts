@@ -74,6 +74,16 @@ function describeDrawnTest({ runReport, omitsFiles }: DrawnRun): Shown | undefin
 }
 
 /**
+ * `origin` is the first rule of the protocol that was broken, or may have been. It gets a note if it adds something to
+ * the violation's message.
+ */
+function describeOrigin({ origin }: NonNullable<RunReport["failure"]>, isUnlinked: boolean): Shown | undefined {
+  if (!origin?.addsInformation) return undefined;
+  const opening = isUnlinked ? line`Another mistake, which the run doesn't link to this failure: at` : line`At`;
+  return line`${opening} ${origin.at}, ${origin.what}.`;
+}
+
+/**
  * Divides a failure's text between the top of the page (`headline` and `rule`), the `notes` below the code, and the
  * rows of the failing step (`verdict`).
  */
@@ -89,11 +99,7 @@ function buildHeading(drawnRun: DrawnRun, kinds: ClientKinds): Heading {
   const { source, sentences } = chooseBestSentences({ run, failure: linked }, codeContext);
   const { origin, violation, layer, storm, often, earlierLab, readAgain } = failure;
   const [first, ...others] = sentences;
-  // `origin` is the first rule of the protocol that was broken, or may have been. It gets a note if it isn't the
-  // headline, and adds something to the violation's message.
-  const opening = isUnlinked ? line`Another mistake, with no link to this failure in the run: at` : line`At`;
-  const originNote =
-    source !== "rule" && origin?.addsInformation ? line`${opening} ${origin.at}, ${origin.what}.` : undefined;
+  const originNote = source === "rule" ? undefined : describeOrigin(failure, isUnlinked);
   // The message of a failed demand (required progress) only repeats its title.
   const violationText = run.violation!.law in DEMANDS ? undefined : violation.what;
   const findings = [...others, originNote, ...warnings.slice(0, 1).map((each) => clickableLine(each)), violationText];
@@ -152,8 +158,12 @@ function renderReportTab(drawnRun: DrawnRun, getNarrative: () => RunNarrative): 
     .join("\n");
 }
 
+function replayCommandOf({ runReport, impl, omitsFiles }: DrawnRun): Shown | undefined {
+  return omitsFiles ? undefined : npxReplayCommand(runReport.run.token, impl);
+}
+
 export function buildTimelineReport(drawnRun: DrawnRun, eventsMax = EVENTS_MAX): TimelineReport {
-  const { runReport, events, states = [], code, codeContext = {}, impl } = drawnRun;
+  const { runReport, events, states = [], code, codeContext = {} } = drawnRun;
   const { token, verdict, lab, scenario, stats } = runReport.run;
   const { site } = codeContext;
   const { name: protocol, replica } = protocolIn(events);
@@ -173,7 +183,7 @@ export function buildTimelineReport(drawnRun: DrawnRun, eventsMax = EVENTS_MAX):
     ...buildHeading(drawnRun, new ClientKinds(stats.servers, events)),
     isFailure: verdict === "fail",
     report: renderReportTab(drawnRun, () => narrative),
-    replay: drawnRun.omitsFiles ? undefined : npxReplayCommand(token, impl),
+    replay: replayCommandOf(drawnRun),
     operations: narrative.operations,
     legend: narrative.legend,
     data: {

@@ -196,9 +196,12 @@ export class Probes {
     if (owner !== undefined) Object.assign(probe, { kind: "write", text: `${owner}.${text}` });
     const changed = kind === "call" ? changedBy(named as AnyNode, node) : undefined;
     if (changed !== undefined) probe.changes = this.sourceText(changed);
-    if ((probe.kind === "write" || kind === "call") && OF_THIS.test(probe.changes ?? probe.text) && this.thisClass)
-      Object.assign(probe, { owner: this.thisClass, isReceiver: true });
-    return this.probes.push(probe) - 1;
+    return this.probes.push({ ...probe, ...this.ownershipOf(probe) }) - 1;
+  }
+
+  private ownershipOf({ kind, changes, text }: Probe): Pick<Probe, "owner" | "isReceiver"> {
+    const isOfThis = (kind === "write" || kind === "call") && OF_THIS.test(changes ?? text);
+    return isOfThis && this.thisClass !== undefined ? { owner: this.thisClass, isReceiver: true } : {};
   }
 
   private sourceText({ start, end }: Node): string {

@@ -11,17 +11,18 @@ import { createProgress } from "../../../report/terminal/progress";
 import { chooseJobs } from "../../../run/jobs";
 import { EXIT, isHarmless } from "../../../run/outcome";
 import { gate } from "../../../run/gate/gate";
+import type { RunName } from "../../../course/run-name";
 import { parseToken, tokenOf } from "../../../course/token";
 import { chooseRun } from "../../choose";
 import { interruptSignal } from "../../interrupt";
 import { resolveEditedFiles } from "./edited-files";
 import { renderAnswer, whyNoAnswer } from "./fixed-answer";
 import { chooseFailure, saveLastShown, type FailureCommandOptions } from "./last-shown";
-import { failuresFolder, saveFailure, loadSavedFailure } from "../../saved-failure";
+import { failuresFolder, saveFailure, loadSavedFailure, type SavedFailure } from "../../saved-failure";
 import { saveRun } from "../../student-suite/saved-runs";
 import { writeJson } from "../../output";
 import { paintOfOutput, say, sayWrapped, widthOfOutput } from "../../say";
-import { submissionFolder } from "../../submission";
+import { submissionFolder, type SubmissionOptions } from "../../submission";
 import { saveLongToken } from "../../failure-files";
 
 /** The raw command-line options of `raftlab fixed`. */
@@ -35,16 +36,11 @@ export async function fixed(text: string | undefined, options: FixedOptions): Pr
   const failure = chooseFailure(text, options.impl);
   const { run, scenario } = chooseRun(failure.token);
   const token = tokenOf(run);
-  const { edited } = options;
-  const named = submissionFolder({ ...options, impl: failure.impl }, run.protocol);
-  const impl = edited === undefined ? named : resolveEditedFiles(edited, named, run.protocol);
   const jobs = chooseJobs(options.jobs);
   const width = widthOfOutput();
-  const program = await compile(impl, scenario.role, run.protocol);
-  if (program === undefined) return EXIT.fail;
-  const graded = edited === undefined ? undefined : await compile(named, scenario.role, run.protocol);
-  if (edited !== undefined && graded === undefined) return EXIT.fail;
-  const saved = graded ? { program: graded, smaller: undefined } : loadSavedFailure(impl, token);
+  const programs = await loadPrograms({ ...options, impl: failure.impl }, run, scenario.role);
+  if (programs === undefined) return EXIT.fail;
+  const { impl, program, saved } = programs;
   const finding = await checkWithProgress(saved?.program, program, {
     failed: run,
     smaller: saved?.smaller === undefined ? undefined : parseToken(saved.smaller),
@@ -74,12 +70,30 @@ export async function fixed(text: string | undefined, options: FixedOptions): Pr
   return finding.shows === undefined ? EXIT.pass : EXIT.fail;
 }
 
+type Role = Parameters<typeof gate>[1];
+
+interface Programs {
+  /** The folder of the new code, and its program. */
+  impl: string;
+  program: Program;
+  /** The code that failed, if it is known. */
+  saved: Pick<SavedFailure, "program" | "smaller"> | undefined;
+}
+
+/** Returns undefined if some code has problems, which it prints. */
+async function loadPrograms(options: SubmissionOptions, run: RunName, role?: Role): Promise<Programs | undefined> {
+  const { edited } = options;
+  const named = submissionFolder(options, run.protocol);
+  const impl = edited === undefined ? named : resolveEditedFiles(edited, named, run.protocol);
+  const program = await compile(impl, role, run.protocol);
+  if (program === undefined) return undefined;
+  if (edited === undefined) return { impl, program, saved: loadSavedFailure(impl, tokenOf(run)) };
+  const graded = await compile(named, role, run.protocol);
+  return graded && { impl, program, saved: { program: graded } };
+}
+
 /** Compiles and type-checks a folder's code, or else prints its problems. */
-async function compile(
-  impl: string,
-  role: Parameters<typeof gate>[1] = "raft",
-  protocol?: string,
-): Promise<Program | undefined> {
+async function compile(impl: string, role: Role = "raft", protocol?: string): Promise<Program | undefined> {
   const compiled = await gate(impl, role, undefined, { protocol });
   if (!("problems" in compiled)) return compiled.program;
   say(renderProblems(compiled.problems, impl, paintOfOutput(), widthOfOutput()));
