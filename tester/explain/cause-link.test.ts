@@ -2,7 +2,7 @@ import type { EventData } from "../engine/trace/event";
 import { FAILED, VIOLATION } from "../run/result.fixture";
 import { isAnotherMistake } from "./cause-link";
 import { RULES } from "./raft/rule";
-import { runReportOf } from "./run-report";
+import { runReportOf } from "./wording/failure";
 
 const apply = (server: number, index: number): EventData => ({ kind: "apply", server, index, command: "1" });
 const ACCEPT_2: EventData = { kind: "started", server: 1, index: 2, term: 1, isLeader: true };
