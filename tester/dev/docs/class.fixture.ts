@@ -12,7 +12,7 @@ import { matchesShownOutput, type ShellBlock, parseShellBlocks } from "./shell-b
 import { badSubmission } from "../../run/bad-submissions.fixture";
 
 const WORDS_MOST = 2000;
-export const BUG = "RangeError: three ticks are enough";
+const BUG = "RangeError: three ticks are enough";
 
 const scratch = mkdtempSync(join(tmpdir(), "class-"));
 export const course = join(scratch, "course");

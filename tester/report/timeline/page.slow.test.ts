@@ -27,7 +27,7 @@ import { describeIf } from "../../dev/skip.fixture";
 
 const EVENTS = 50_000;
 const SIZE_MAX_BYTES = 5_000_000;
-/** The budget is 85 kB for the timeline, 60 kB for the cluster view, 35 kB for the story and 6 kB for the writes. */
+/** The budget is 85 kB for the timeline, 60 kB for the cluster view, 35 kB for the story and 10 kB for the writes. */
 const EMPTY_MAX_BYTES = 190_000;
 const ELEMENTS_MAX = 1_000;
 

@@ -20,7 +20,7 @@ export interface HistoryRow extends Write {
 }
 
 /** Whether a write can have left the value that a field shows. */
-export function agrees({ isWhole, value = "" }: Write, shown: string, atUs: number): boolean {
+function agrees({ isWhole, value = "" }: Write, shown: string, atUs: number): boolean {
   return !isWhole || !SIMPLE_VALUE.test(value) || value === asDuration(shown, atUs);
 }
 
