@@ -51,7 +51,7 @@ export function describeUnseenWork(bugs: readonly ReportedBug[], learners: Learn
   ];
   return `## On work that the tests hadn't seen
 
-Each figure is as first seen, with a development version of 0.13, or of 0.12 for the solutions and the safety bugs. The judgments are model-labelled.
+Each figure is as first seen, with a development version: of 0.14 for the bugs about progress, 0.13 for the commits, and 0.12 for the rest. The judgments are model-labelled.
 
 ${table(["Programs", "Question", "Result"], rows)}
 
