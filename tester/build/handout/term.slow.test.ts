@@ -70,7 +70,7 @@ test("tsc, the editor, jest and the grader accept the same program", () => {
 
 test.each([
   ["a type error", "export const wrong: string = 1;"],
-  ["one of Node's globals", "export const { env } = process;"],
+  ["one of Node's globals", "export const { argv } = process;"],
 ])("they all refuse %s", (_, line) => {
   folderWith({ "starter/raft.ts": WORK["starter/raft.ts"] + line }, desk);
   const seen = verdicts();
