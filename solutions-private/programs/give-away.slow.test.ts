@@ -72,9 +72,21 @@ test.each<[string, string | Uint8Array]>([
   ["labs/2a/answer.ts", RAFT],
   ["starter/raft.ts~", RAFT],
   ["labs/2a/renamed.txt", `${RAFT.replace("export class Raft", "class Mine")}\nexport { Mine as Raft };`],
+  ["labs/2a/from-powershell.ts", Buffer.from(`\uFEFF${RAFT}`, "utf16le")],
   ["labs/2a/old.zip", zipSync({ "src/raft.ts": Buffer.from(RAFT) })],
 ])("a solution in %s is found", async (path, data) => {
   expect(await publish({ [path]: data })).toMatchObject({ kind: "no todo", path: expect.stringContaining(path) });
+});
+
+test("a starter's todo may move into a helper, but another file's gap doesn't stand in for it", async () => {
+  const moved = String(STARTER.get("starter/raft.ts")).replace(/todo\("2d", "[^"]*"\)/, "trimLog()");
+  const split = {
+    "starter/raft.ts": `import { trimLog } from "./trim";\n${moved}`,
+    "starter/trim.ts": 'import { todo } from "raftlab";\nexport const trimLog = () => todo("2d", "trimLog");\n',
+  };
+  expect(await publish(split, ["2a", "2b", "2c"])).toBeUndefined();
+  const server = `import "./client";\n${fill("starter/server.ts", "3a")}`;
+  expect(await publish({ "starter/server.ts": server })).toMatchObject({ kind: "no todo", path: "starter/server.ts" });
 });
 
 test("a page may show a part of the class, but no program that passes", async () => {

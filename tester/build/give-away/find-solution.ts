@@ -6,7 +6,13 @@ import type { FolderContents } from "../../base/written-folder";
 import { isStudentFile } from "../handout/starter";
 import { listGapFiles, listOpenParts, listOriginals, type GapFile } from "./gaps";
 import { listPassedTests } from "./passed-tests";
-import { listPrograms, listProgramsInOtherLanguage, listProgramsWith, type PublishedProgram } from "./programs";
+import {
+  listPrograms,
+  listProgramsInOtherLanguage,
+  listProgramsWith,
+  selectImported,
+  type PublishedProgram,
+} from "./programs";
 import { listSources, type Source } from "./sources";
 
 export type Solution =
@@ -32,9 +38,18 @@ interface Version {
   originals: GapFile[];
 }
 
-function findClosedGaps({ source: { path, bytes }, originals }: Version, given: readonly string[]): Solution[] {
-  const open = listOpenParts(bytes.toString("utf8"));
-  if (open === undefined) return [{ kind: "syntax error", path }];
+/** Returns the files that a source imports, apart from those that have gaps of their own. A course may split a file. */
+function listHelpers({ path, bytes }: Source, files: FolderContents): Source[] {
+  const imported = listSources(selectImported(new Map([...files, [path, bytes]]), [path]));
+  const withGaps = listVersions(imported).map(({ source }) => source);
+  return imported.filter((each) => !withGaps.includes(each));
+}
+
+function findClosedGaps({ source, originals }: Version, { files, given }: Publication): Solution[] {
+  const { path } = source;
+  const [own, ...inHelpers] = [source, ...listHelpers(source, files)].map(({ bytes }) => listOpenParts(String(bytes)));
+  if (own === undefined) return [{ kind: "syntax error", path }];
+  const open = [own, ...inHelpers].flat();
   const closed = originals.map(({ labs }) => labs.filter((lab) => !open.includes(lab) && !given.includes(lab)));
   // Paxos and VR both call their class Replica, so the closest original counts.
   const [labs] = closed.toSorted((a, b) => a.length - b.length);
@@ -57,7 +72,7 @@ export async function findSolution(publication: Publication): Promise<Solution |
   const versions = listVersions(unknown);
   const [closed] = versions
     .filter(({ source }) => !source.isExcerpt && !publication.isOlder?.(source.path))
-    .flatMap((version) => findClosedGaps(version, given));
+    .flatMap((version) => findClosedGaps(version, publication));
   if (closed !== undefined) return closed;
   for (const program of collectPrograms(files, unknown, versions)) {
     const tests = await listPassedTests(program, given, publication.mayBeStudents ? "auto" : "none");

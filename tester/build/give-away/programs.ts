@@ -44,7 +44,7 @@ function listTargets(): Target[] {
 }
 
 /** Returns these files and what they import. The others stay out, because a second version would get it refused. */
-function selectImported(files: FolderContents, entries: readonly string[]): FolderContents {
+export function selectImported(files: FolderContents, entries: readonly string[]): FolderContents {
   const reached = new Map(entries.filter((path) => files.has(path)).map((path) => [path, files.get(path)!]));
   for (const [importer, bytes] of reached)
     for (const imported of importsOf(bytes.toString("utf8")).filter((name) => name.startsWith("."))) {

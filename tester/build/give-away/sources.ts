@@ -2,6 +2,7 @@
 import { gunzipSync } from "node:zlib";
 import { unzipSync } from "fflate";
 import { parseTar } from "nanotar";
+import { decodeText } from "../../base/text/decode";
 import type { FolderContents } from "../../base/written-folder";
 
 /** No submission has a larger source file. */
@@ -35,7 +36,12 @@ function unpack(path: string, bytes: Buffer): [string, Uint8Array][] {
 function sourcesIn(path: string, bytes: Buffer): Source[] {
   if (/\.(zip|tar|tgz|tar\.gz)$/i.test(path) && !TESTER.test(path))
     return unpack(path, bytes).flatMap(([name, data]) => sourcesIn(`${path}/${name}`, Buffer.from(data)));
-  if (bytes.length > SOURCE_BYTES_MAX || bytes.includes(0)) return [];
+  if (bytes.length > SOURCE_BYTES_MAX) return [];
+  if (bytes.includes(0)) {
+    // Only a text in UTF-16 loses its zeros in decoding.
+    const { text } = decodeText(bytes);
+    return text.includes("\0") ? [] : sourcesIn(path, Buffer.from(text));
+  }
   if (!/\.md$/i.test(path)) return [{ path, bytes }];
   const blocks = [...bytes.toString("utf8").matchAll(CODE_BLOCK)];
   return blocks.map(([, , code]) => ({ path, bytes: Buffer.from(code), isExcerpt: true }));
