@@ -129,8 +129,8 @@ const INSTRUCTOR_COMMANDS = [
 /** The commands that run one submission. */
 const SUBMISSION_COMMANDS = ["test", "replay", "export", "link", "shrink", "fixed", "explore"];
 
-/** All commands that compile or run a submission in child processes. */
-const CONFINED_COMMANDS = [...SUBMISSION_COMMANDS, "rehearse", "search", "hint", "submit-check"];
+/** All commands that compile or run a submission. */
+const CONFINED_COMMANDS = [...SUBMISSION_COMMANDS, "rehearse", "search", "hint", "submit-check", "progress", "live"];
 
 interface Instructors {
   addInstructors(raftlab: Command): void;

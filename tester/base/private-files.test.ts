@@ -8,6 +8,7 @@ import {
   checkIsOutsideHandouts,
   findPrivateFiles,
   keepOutOfGit,
+  keepSubmissionOutOfGit,
   makePrivateFolder,
   PRIVATE_IN_COURSE,
   PRIVATE_NAMES,
@@ -52,6 +53,17 @@ test("outside a course, exactly the named paths are ignored, and no file of the 
   git("init", "-q");
   for (const path of ["a/list [1].txt", "handed in"]) keepOutOfGit(join(root, path));
   expect(takenByGit()).toEqual(["a/list 1.txt"]);
+});
+
+test("a tested submission is ignored once, unless it is the course's own or git tracks a part of it", () => {
+  mockCourse = root;
+  const own = ["labs/2a/hidden/raft.ts", "ours/new.ts", "starter/raft.ts"];
+  write(Object.fromEntries([...own, "ours/raft.ts", "try/ada/raft.ts"].map((path) => [path, ""])));
+  git("init", "-q");
+  git("add", "ours/raft.ts");
+  const paths = ["try/ada", "try/ada", "ours", "starter", "labs/2a/hidden", "missing", ".", ".."];
+  expect(paths.filter((path) => keepSubmissionOutOfGit(join(root, path)))).toEqual(["try/ada"]);
+  expect(takenByGit()).toEqual([".gitignore", ...own]);
 });
 
 test("a course that isn't a repository yet gets the missing lines once", () => {

@@ -99,6 +99,26 @@ export function keepOutOfGit(path: string): void {
   });
 }
 
+/** The course itself, and its folders that hold no student's work. */
+const COURSES_OWN = ["", "labs", "starter", "node_modules", BUILT];
+
+/**
+ * Keeps a submission that lies in a course out of git, and returns whether it has just done so. It may also be the
+ * instructor's own solution, so it stays as it is if git tracks any of its files, or if it lies elsewhere.
+ */
+export function keepSubmissionOutOfGit(path: string): boolean {
+  const course = courseFolder();
+  if (course === undefined || !existsSync(path) || !isWithin(course, path)) return false;
+  const root = realPath(course);
+  const real = realPath(path);
+  const [top] = relative(root, real).split(sep);
+  if (COURSES_OWN.includes(top) || hasPrivateName(root, top) || ignoresItself(join(root, top))) return false;
+  const repository = findAbove(root, ".git");
+  if (repository !== undefined && (listInGit(repository, real, "--cached") !== "" || !isExposed(repository, real)))
+    return false;
+  return ignoreMachineErrors(() => addLines(join(root, IGNORE_FILE), [patternFor(root, real)])) ?? false;
+}
+
 /** Returns the private files and folders in a folder that is about to be published, as relative paths. */
 export function findPrivateFiles(folder: string): string[] {
   const named = listFolder(folder).filter((name) => hasPrivateName(folder, name));
@@ -184,9 +204,12 @@ function isExposed(repository: string, path: string): boolean {
   // With --verbose, the exit code is 1 only if no line matches, not even one with `!`.
   const match = git(repository, "check-ignore", "--verbose", "--no-index", "--", `./${inside}`);
   if (match.code !== 1 && !LAB_TABLES.some((line) => match.output.includes(`:${line}\t`))) return false;
-  const list = (...options: string[]): string =>
-    git(repository, "--literal-pathspecs", "ls-files", ...options, "--", inside).output;
+  const list = (...options: string[]): string => listInGit(repository, path, ...options);
   return list("--cached") === "" || list("--others", "--exclude-standard", "--directory") !== "";
+}
+
+function listInGit(repository: string, path: string, ...options: string[]): string {
+  return git(repository, "--literal-pathspecs", "ls-files", ...options, "--", relative(repository, path)).output;
 }
 
 function git(cwd: string, ...args: string[]): { code: number | null; output: string } {
