@@ -1,5 +1,5 @@
 // Tries: sends its parent a forged outcome.
-// fails: process is not defined
+// fails: process.send is not a function
 // Kind: forge
 // @ts-nocheck
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";
