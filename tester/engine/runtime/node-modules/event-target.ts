@@ -5,6 +5,9 @@ import { wrongType } from "./errors";
 
 export const { Event, CustomEvent } = web;
 
+// Node's class has no `toJSON`. The package's would make `JSON.stringify` drop all the fields of a subclass.
+Reflect.deleteProperty(web.EventTarget.prototype, "toJSON");
+
 /** The number of listeners for one type of event above which a target warns, once. With 0, it never does. */
 export const MAX_LISTENERS = Symbol("maxListeners");
 

@@ -2,7 +2,7 @@
  * Implements `node:events`. The class comes from the `events` package, which lacks `on` and the `signal` option of
  * `once`.
  */
-import { refuseOtherOptions } from "../inside/options";
+import { refuseOption } from "../inside/options";
 import { onAbort, throwIfAborted, type Abortable } from "./abortable";
 import { Event, MAX_LISTENERS } from "./event-target";
 
@@ -108,7 +108,7 @@ class EventQueue implements AsyncIterableIterator<unknown[]> {
 }
 
 function on(source: EventOrigin, name: Name, options: OnOptions = {}): EventQueue {
-  refuseOtherOptions("events.on", options, ["signal", "close"]);
+  for (const option of ["highWaterMark", "lowWaterMark"]) refuseOption("events.on", options, option);
   return new EventQueue(source, name, options);
 }
 
