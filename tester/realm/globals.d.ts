@@ -73,8 +73,8 @@ declare namespace module {}
 /** Not available: use `JSON.stringify` or `TextEncoder`. */
 declare namespace Buffer {}
 
-declare class Event {
-  constructor(type: string, options?: { bubbles?: boolean; cancelable?: boolean; composed?: boolean });
+// This isn't a class, because a program's own global `interface Event` would merge with a class instead of replacing it.
+type Event = {
   readonly type: string;
   readonly target: EventTarget | null;
   readonly currentTarget: EventTarget | null;
@@ -85,7 +85,12 @@ declare class Event {
   preventDefault(): void;
   stopPropagation(): void;
   stopImmediatePropagation(): void;
-}
+};
+
+declare const Event: {
+  new (type: string, options?: { bubbles?: boolean; cancelable?: boolean; composed?: boolean }): Event;
+  readonly prototype: Event;
+};
 
 declare class CustomEvent<Detail = any> extends Event {
   constructor(type: string, options?: ConstructorParameters<typeof Event>[1] & { detail?: Detail });

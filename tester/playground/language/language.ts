@@ -57,7 +57,7 @@ export class EditorLanguage {
     const options = optionsFor("/");
     this.service = ts.createLanguageService({
       getCompilationSettings: () => options,
-      getScriptFileNames: () => [GLOBALS, ...this.names.map(pathOf)],
+      getScriptFileNames: () => [...this.names.map(pathOf), GLOBALS],
       // TypeScript only compares versions to detect a change, so a file's contents can serve as its version.
       getScriptVersion: (path) => system.readFile(path) ?? "",
       getScriptSnapshot: (path) => {

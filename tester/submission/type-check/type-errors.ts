@@ -252,12 +252,13 @@ export function findTypeErrors(
   const role = withoutMissingClasses(required, sources);
   const requiredClassesFile = join(kit, "tester", "submission", "type-check", "required-classes.ts");
   const entries = entriesOf(role, replica).map((file) => OWN_FOLDER + actualFileName(file, sources));
-  const roots = [...entries, requiredClassesFile, INTERFACES_FILE, join(kit, "tester", "realm", "globals.d.ts")];
   const options = optionsFor(kit);
   const host = createRestrictedHost(options, sources, kit, interfacesSource(role));
   // Ambient files declare global types without being imported, so they must be added as roots.
   const ambient = sources.files.filter(isAmbient).map(({ name }) => OWN_FOLDER + name);
-  const program = ts.createProgram([...roots, ...ambient], options, host);
+  // Of two declarations of one name, the first counts. As in an editor, that is the submission's.
+  const globals = join(kit, "tester", "realm", "globals.d.ts");
+  const program = ts.createProgram([...entries, requiredClassesFile, INTERFACES_FILE, ...ambient, globals], options, host);
   const found = collectErrors(program, sources, role, replica, requiredClassesFile);
   if (found.diagnostics.length === 0) return found;
   // If the errors come from untyped JavaScript, replace them with one message that says so.

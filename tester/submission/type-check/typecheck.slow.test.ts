@@ -88,6 +88,17 @@ test("a lib reference is rejected in every reachable file, and its globals stay 
 });
 
 test.each([
+  ['type Event = { kind: "tick" } | { kind: "vote" };', 'const event: Event = { kind: "tick" };'],
+  ["interface Event { term: number }", "const event: Event = { term: 1 };"],
+  ["declare const process: { pid: number } | undefined;", "const pid = process?.pid;"],
+  ["", 'class Tick extends Event { term = 1 } const event: Event = new Tick("a", { cancelable: true });'],
+])("a global of the program's own replaces the tester's: %s %s", async (declaration, use) => {
+  const files = { "raft.ts": `${RAFT}\n${use}`, "types.d.ts": declaration };
+  const { diagnostics } = await withFolder(files, (dir) => findTypeErrors(dir, "raft", DEMANDING.replica, kitRoot()));
+  expect(diagnostics).toEqual([]);
+});
+
+test.each([
   ['/// <reference types="node" />', /loads a package's types, .*: remove the line/],
   ['/// <reference path="/etc/passwd" />', /TS6231: Could not resolve the path/],
   ['/// <reference no-default-lib="true" />', /^$/],
