@@ -258,7 +258,11 @@ export function findTypeErrors(
   const ambient = sources.files.filter(isAmbient).map(({ name }) => OWN_FOLDER + name);
   // Of two declarations of one name, the first counts. As in an editor, that is the submission's.
   const globals = join(kit, "tester", "realm", "globals.d.ts");
-  const program = ts.createProgram([...entries, requiredClassesFile, INTERFACES_FILE, ...ambient, globals], options, host);
+  const program = ts.createProgram(
+    [...entries, requiredClassesFile, INTERFACES_FILE, ...ambient, globals],
+    options,
+    host,
+  );
   const found = collectErrors(program, sources, role, replica, requiredClassesFile);
   if (found.diagnostics.length === 0) return found;
   // If the errors come from untyped JavaScript, replace them with one message that says so.
