@@ -19,7 +19,7 @@ export class EventTarget extends web.EventTarget {
   constructor() {
     super();
     // Prints and pictures of a server's fields list what is enumerable.
-    Object.defineProperty(this, "_listeners", { enumerable: false });
+    Object.defineProperty(this, /* @__KEY__ */ "_listeners", { enumerable: false });
   }
 
   set [MAX_LISTENERS](count: number) {

@@ -114,6 +114,8 @@ const HANDLES_LISTENERS_AND_DISPOSAL = [
     ),
   ),
   "new EventTarget().dispatchEvent({ type: 'a' })",
+  `class Bus extends EventTarget { _listeners = [] } class Change extends Event { _state = "b"; _type = 1; _target = 2 }
+    const t = new Bus(); t.addEventListener("a", (x) => see(x._state, x._target)); t.dispatchEvent(new Change("a"))`,
   "class Log extends EventTarget { entries = [1] } see(JSON.stringify(new Log()), JSON.stringify(signal))",
   "const all = AbortSignal.any([AbortSignal.any([signal])]); signal.onabort = () => see(all.aborted); stop.abort()",
   "stop.abort(); see(signal instanceof EventTarget, signal.reason instanceof DOMException); throw signal.reason",
