@@ -428,6 +428,18 @@ describe("her deadline is the platform's for her", () => {
     expect([ann.entered, bob.entered]).toEqual([20, 14.4]);
   });
 
+  test("typed late days count as typed, whichever member of a team gets an extension", async () => {
+    canvas.assignment.group_category_id = 3;
+    ann.group = bob.group = 1;
+    canvas.submit(ann, earning(1), LATE);
+    Object.assign(ann, { lateStatus: "late", secondsLate: 2 * 86_400 });
+    for (const { id } of [bob, ann]) {
+      canvas.overrides.push({ students: [id], dueAt: day(12) });
+      await threeCommands();
+      expect([ann.entered, bob.entered]).toEqual([16, 16]);
+    }
+  });
+
   test("a custom status waives it", async () => {
     canvas.submit(ann, earning(1), LATE);
     ann.customStatus = 1;

@@ -86,12 +86,15 @@ function listAttempts(
   });
 }
 
-/** Returns a time in the middle of the late day that a grader has typed, so that no grace or clock change moves it. */
+/**
+ * Returns a time in the middle of the late day that a grader has typed, so that no grace or clock change moves it. The
+ * days count from the team's deadline. From a member's own, her extension would make the work later.
+ */
 function typedTimeOf(authors: readonly Student[]): number | undefined {
-  const times = authors.flatMap(({ due, daysLate }) =>
-    due === undefined || daysLate === undefined ? [] : deadlineAt(due) + Math.max(0, daysLate - 0.5) * DAY_MS,
-  );
-  return times.length === 0 ? undefined : Math.min(...times);
+  const days = authors.flatMap(({ due, daysLate }) => (due === undefined ? [] : (daysLate ?? [])));
+  if (days.length === 0) return undefined;
+  const dueMs = Math.max(...authors.flatMap(({ due }) => (due === undefined ? [] : deadlineAt(due))));
+  return dueMs + Math.max(0, Math.min(...days) - 0.5) * DAY_MS;
 }
 
 /** A missing report or video changes no grade. */
