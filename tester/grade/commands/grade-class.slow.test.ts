@@ -131,6 +131,15 @@ test("only the deadline and the extension of the graded lab part count", async (
   expect(await totals({ roster })).toEqual([90, 70]);
 });
 
+test.each([
+  ["2026-12-05 23:59", [100, 70]],
+  ["2026-12-09 23:59", [100, 90]],
+])("--due %s only moves the course's deadline later", async (due, expected) => {
+  jest.replaceProperty(courseSettings().grading, "late", { due: { "2a": "2026-12-07 23:59" }, percentADay: 10 });
+  const roster = rosterWith("login,submitted\nada,2026-12-07 12:00\nbob,2026-12-10 12:00\n");
+  expect(await totals({ roster, due })).toEqual(expected);
+});
+
 test("the adjustments of a shard and of the merged folder both count", async () => {
   const shards = [folderWith({ "adjustments.csv": "submission,add,reason\nada,5,a bug report\n" }), folderWith()];
   for (const [i, out] of shards.entries()) await totals({ out, shard: { number: i + 1, of: 2 } });
