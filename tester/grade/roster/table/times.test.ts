@@ -141,7 +141,7 @@ test("a date counts as written, however far it is from the deadline", () => {
 
 test("an extension that ends before the deadline is reported", () => {
   const { cautions } = new Roster("login,extension\na,2026-12-01\nb,90", RULE);
-  expect(cautions).toEqual(["These extensions end before the deadline, and have no effect: row 2 (a)."]);
+  expect(cautions).toEqual(["These extensions end before the deadline of the class: row 2 (a)."]);
 });
 
 test("without a deadline, submission times are ignored, with a notice", () => {

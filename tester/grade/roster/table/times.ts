@@ -135,7 +135,7 @@ export class RosterTimes {
     );
     return [
       ...listUnder(`These columns look like times or extensions, but have no effect ${why}`, unused),
-      ...listUnder("These extensions end before the deadline, and have no effect", expired.join(", ")),
+      ...listUnder("These extensions end before the deadline of the class", expired.join(", ")),
     ];
   }
 
