@@ -67,6 +67,9 @@ function isMeasured(run: RunReport["run"]): boolean {
  */
 const LEAD_PART_BY_SOURCE = { law: "what", rule: "origin", stalls: "facts", facts: "facts" } as const;
 
+/** The most rows for a breach that the monitor of progress found: what was owed, what came, and what lasted. */
+const OWED_ROWS = 7;
+
 /**
  * The most rows that the best sentences get before the code excerpt gets any. Sentences about stalls (delayed threads)
  * are longer.
@@ -205,13 +208,11 @@ type Claim = [part: keyof Parts, rows?: number | undefined];
 /** Returns the parts' claims, most important first. A part that appears again may grow if rows are left. */
 function listClaims(
   run: RunReport["run"],
-  { violation: { law } }: Failure,
+  { violation: { law, meanwhile } }: Failure,
   { source, sentences }: BestSentences,
   { frame }: Parts,
   width: number,
 ): Claim[] {
-  // A demand's sentence only repeats its title.
-  const violationClaims: Claim[] = law in DEMANDS ? [] : [["what", 4]];
   const measured: Claim[] = isMeasured(run) || source === "law" ? [["compared", 4]] : [];
   // The other facts are in the same part as the best sentences. Limit the first claim to the best sentences, so that
   // the code excerpt gets its rows before the other facts.
@@ -220,6 +221,7 @@ function listClaims(
   return [
     ["law"],
     [LEAD_PART_BY_SOURCE[source], source === "stalls" ? STALLS_ROWS : source === "facts" ? factRows : LEAD_ROWS],
+    ["compared", meanwhile === undefined ? 0 : OWED_ROWS],
     ["printed", 3],
     ["gap"],
     ["firstWarning"],
@@ -237,7 +239,8 @@ function listClaims(
     ["rule", 3],
     ["earlierLab"],
     ["facts", 3],
-    ...violationClaims,
+    // A demand's sentence only repeats its title.
+    ["what", law in DEMANDS ? 0 : 4],
     ["frame", USUAL_FRAME_ROWS],
     ["facts", 6],
     ["rule"],

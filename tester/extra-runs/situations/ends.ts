@@ -60,7 +60,7 @@ const powerCut: End = async (stage) => {
 const kill: End = async (stage, minority) => {
   const { context, situation } = stage;
   const { cluster, rng, servers } = context;
-  stage.step("the same fault strikes again, and all servers are killed");
+  if (minority.length > 0) stage.step(`the same fault strikes ${cluster.name(...minority)} again`);
   takeAway(context, minority, situation.minority);
   await stage.finish();
   await stage.commit(context.traits.compacts ? ENTRIES_MISSED : 1, 0);
@@ -69,6 +69,7 @@ const kill: End = async (stage, minority) => {
     await cluster.sleep(rng.pick([2 * ROUND_TRIP_MS, rng.int(1, 3 * HEARTBEAT_MS)]));
   }
   if (rng.chance(EVENLY)) await stage.write(1, 0);
+  stage.step("all servers are killed");
   cluster.disconnect(...servers);
   cluster.kill(...servers);
   await cluster.sleep(KILL_GRACE_MS + HEARTBEAT_MS);

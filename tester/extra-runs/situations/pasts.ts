@@ -1,5 +1,8 @@
 /** What happens to a cluster before its situation begins. */
 import type { Situation } from "../../engine/trace/situations";
+import { DIMENSIONS } from "../../engine/trace/dimensions";
+import { BURST } from "../audits/stories/ranges/backlog";
+import { SERVERS_MIN } from "../audits/stories/story";
 import { ELECTION_MS, EVENLY, HEARTBEAT_MS, SOMETIMES, type NodeId } from "../scripting/kit";
 import type { Stage } from "./stage";
 
@@ -48,7 +51,10 @@ const backlog: Past = async (stage, leader, size) => {
   const minority = minorityWith(stage, [], leader, size);
   stage.step(`many entries are committed without ${cluster.name(...minority)}`);
   stage.context.keepOnly(stage.context.except(...minority));
-  await stage.commit(cluster.hasService ? 20 : rng.pick([40, 130]), 0);
+  // A log that is saved whole costs too much on more servers, and a snapshot soon replaces it.
+  const isLongest = cluster.size === SERVERS_MIN && !cluster.hasService && !stage.context.traits.compacts;
+  const burst = cluster.hasService ? 20 : isLongest ? BURST : rng.pick([40, BURST]);
+  for (let left = isLongest ? DIMENSIONS.backlog.end : burst; left > 0; left -= burst) await stage.commit(burst, 0);
   return minority;
 };
 

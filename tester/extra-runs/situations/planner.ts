@@ -75,7 +75,11 @@ export function* planSituations(
   const lasting = [0, columnOf("load")]
     .flatMap((column) => combinationsOf(sizes, [columnOf("minority"), column]))
     .map((row) => row.with(columnOf("network"), 0));
-  const wanted = [...rng.shuffle(lasting), ...rng.shuffle(pairsOf(sizes))];
+  // A snapshot's size matters only if a server needs one, as a minority that is alone always does.
+  const transfers = combinationsOf(sizes, [columnOf("network")]).map((row) =>
+    row.with(columnOf("minority"), 0).with(columnOf("snapshot"), 1),
+  );
+  const wanted = [...rng.shuffle(lasting), ...transfers, ...rng.shuffle(pairsOf(sizes))];
   // Much of a situation is skipped in a small cluster, so such a row counts only for the pairs of its size.
   const isSmall = (row: Row): boolean => (serversIn(row) ?? SERVERS_MIN) < SERVERS_MIN;
   const costly = [0, columnOf("commands"), columnOf("snapshot")];

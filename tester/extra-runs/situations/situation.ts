@@ -5,16 +5,16 @@
  */
 import { CALL_DEADLINE_MS } from "../../engine/net/calls";
 import type { Situation } from "../../engine/trace/situations";
-import { HEARTBEAT_MS, SOMETIMES, type NodeId, type ScriptContext } from "../scripting/kit";
+import { ELECTION_MS, HEARTBEAT_MS, SOMETIMES, type NodeId, type ScriptContext } from "../scripting/kit";
 import { ENDS } from "./ends";
 import { bringBack, drawNetwork, failHangingCalls, flap, takeAway } from "./faults";
 import { underLoad } from "./loads";
 import { PASTS } from "./pasts";
 import { COMMAND_BYTES_MAX, SNAPSHOT_BYTES_MAX, Stage } from "./stage";
-import { describeFault, describeReturn } from "./step-texts";
+import { describeFault } from "./step-texts";
 
-/** Longer than a call may hang. */
-const LASTS_MS = CALL_DEADLINE_MS + 3 * HEARTBEAT_MS;
+/** The long time is more than a call may hang, than a steady leader may take, and than traffic takes to be counted. */
+const LASTS_MS = { long: CALL_DEADLINE_MS + 3 * HEARTBEAT_MS, short: 2 * ELECTION_MS };
 
 /** More entries than a short log may keep, or than fit into the state of a service. */
 const ENTRIES_MISSED = { log: 30, service: 8 };
@@ -56,6 +56,14 @@ async function fillStore(stage: Stage): Promise<void> {
     await stage.commit(1, Math.min(left, COMMAND_BYTES_MAX));
 }
 
+/**
+ * Time is what a situation costs, so it is spent where it shows something. The tight limits hold only on the ordinary
+ * network, and not under a service. There, time matters if calls hang, or if reads must add up.
+ */
+function needsLong({ context, situation: { network, minority, load } }: Stage): boolean {
+  return network === "ordinary" && (!context.cluster.hasService || minority === "paused" || load === "reads");
+}
+
 async function letFaultLast(stage: Stage, minority: readonly NodeId[]): Promise<void> {
   const { context, situation } = stage;
   const { cluster, traits } = context;
@@ -68,8 +76,9 @@ async function letFaultLast(stage: Stage, minority: readonly NodeId[]): Promise<
   // Whatever the load, the minority then needs a snapshot.
   if (traits.compacts) await stage.commit(ENTRIES_MISSED[cluster.hasService ? "service" : "log"]);
   await underLoad(stage, async () => {
+    const forMs = LASTS_MS[needsLong(stage) ? "long" : "short"];
     const flaps = situation.minority === "flapping" && minority.length > 0;
-    await (flaps ? flap(context, minority, LASTS_MS) : cluster.sleep(LASTS_MS));
+    await (flaps ? flap(context, minority, forMs) : cluster.sleep(forMs));
     await stage.settle();
   });
   if (situation.load === "idle") await stage.commit(1);
@@ -80,12 +89,12 @@ async function letFaultLast(stage: Stage, minority: readonly NodeId[]): Promise<
 async function letMinorityReturn(stage: Stage, minority: readonly NodeId[]): Promise<void> {
   const { context } = stage;
   const { cluster, rng, traits } = context;
-  const isInterrupted = rng.chance(SOMETIMES);
-  stage.step(describeReturn(cluster.name(...minority), isInterrupted));
+  stage.step(`the fault of ${cluster.name(...minority)} ends`);
   await underLoad(stage, async () => {
     await bringBack(context, minority);
-    if (isInterrupted) {
+    if (rng.chance(SOMETIMES)) {
       await cluster.sleep(rng.int(1, 3 * HEARTBEAT_MS));
+      stage.step(`a brief fault strikes ${cluster.name(...minority)} again`);
       takeAway(context, minority, traits.survivesCrashes ? "down" : "alone");
       await cluster.sleep(HEARTBEAT_MS);
       await bringBack(context, minority);

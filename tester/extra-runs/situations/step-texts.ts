@@ -1,4 +1,4 @@
-/** Words the steps of a situation that depend on its values. */
+/** Words the step of a situation in which its fault lasts. */
 import type { Situation } from "../../engine/trace/situations";
 
 const FATES: Readonly<Record<Situation["minority"], string>> = {
@@ -30,7 +30,7 @@ const SIZES: Readonly<Record<Situation["commands"], string[]>> = {
   large: ["one command has 100 KB"],
 };
 
-/** "for several seconds, S1, S3 are paused, work arrives steadily, and commands have 1 KB" */
+/** "for some seconds, S1, S3 are paused, work arrives steadily, and commands have 1 KB" */
 export function describeFault(
   { minority, network, load, commands, snapshot }: Situation,
   names: string,
@@ -43,10 +43,5 @@ export function describeFault(
     ...(snapshot === "large" ? ["snapshots have up to 250 KB"] : []),
   ];
   const last = facts.pop() ?? "nothing goes wrong";
-  return `for several seconds, ${facts.map((fact) => `${fact}, `).join("")}${facts.length > 0 ? "and " : ""}${last}`;
-}
-
-/** "the fault of S1 ends, strikes once more during the repair, and ends again" */
-export function describeReturn(names: string, isInterrupted: boolean): string {
-  return `the fault of ${names} ends${isInterrupted ? ", another strikes during the repair, and that ends too" : ""}`;
+  return `for some seconds, ${facts.map((fact) => `${fact}, `).join("")}${facts.length > 0 ? "and " : ""}${last}`;
 }

@@ -6,8 +6,8 @@ import type { Period, Reign } from "./premise";
 import { NEVER, type Breach, type MonitoredRun, type Requirement } from "./requirement";
 
 /**
- * A new leader starts a lagging server's repair anew, so it restarts that server's clock. Without snapshots, it may
- * have to step back over all that the load has added, however often that happens, so the debt then lapses.
+ * Without snapshots, a new leader may have to step back over all that the load has added, so it restarts a lagging
+ * server's clock. After this many restarts, the debt lapses, or a script would wait for it forever.
  */
 const RESTARTS_MAX = 3;
 
@@ -95,10 +95,10 @@ export class Agreement implements Requirement {
     const lacking = this.lacking(debt.period, debt.index);
     const isPaidByMajority = setting.majority.isMadeBy(debt.period.members.filter((id) => !lacking.includes(id)));
     const onlyLags = isPaidByMajority || standing.highestApplied > debt.appliedThen;
-    const mayRestart = ++debt.elections <= RESTARTS_MAX;
-    Object.assign(debt, { reign: debt.successor, successor: undefined, index });
-    if (onlyLags && mayRestart) Object.assign(debt, this.startClock(debt.period));
-    return mayRestart || !onlyLags || setting.snapshotEvery !== undefined;
+    Object.assign(debt, { reign: debt.successor, successor: undefined, index, elections: debt.elections + 1 });
+    if (!onlyLags || setting.snapshotEvery !== undefined) return true;
+    Object.assign(debt, this.startClock(debt.period));
+    return debt.elections <= RESTARTS_MAX;
   }
 }
 
