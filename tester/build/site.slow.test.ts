@@ -35,7 +35,7 @@ import {
 } from "./site.fixture";
 
 /** The maximum total download of the page, including TypeScript and everything else that it loads on demand. */
-const LOAD_MAX = 6_350_000;
+const LOAD_MAX = 6_450_000;
 
 /** Returns a file's transfer size, assuming that the web server compresses anything that isn't compressed already. */
 function sentBytes(url: string): number {

@@ -49,7 +49,7 @@ export interface Probe {
   changes?: string | undefined;
   /**
    * For a write or a call: the class or struct of the variable with which `changes`, or else `text`, starts. For a
-   * field of a literal in Go: the literal's struct.
+   * field of a struct's literal: that struct.
    */
   owner?: string | undefined;
   /** Set if that variable is the receiver of its method, as `this` is. */

@@ -33,8 +33,8 @@ export interface Candidacy {
   server: NodeId;
   term: number;
   /**
-   * The timer that began it. With PreVote, that was a round trip earlier. In Go, it may be a message that woke the
-   * server just when that timer was due.
+   * The timer that began it. With PreVote, that was a round trip earlier. With threads, it may be a message that woke
+   * the server just when that timer was due.
    */
   fire: Trigger;
   timeout: Timeout | undefined;
@@ -126,7 +126,7 @@ class TimingReader {
       return { fire: trigger, timeout: wait && measureTimeout(server, wait, trigger, arms.get(trigger.timer)) };
     const ofPreVote = trigger.kind === "return" ? this.requests.get(trigger.call)?.expiry : undefined;
     if (ofPreVote !== undefined) return ofPreVote;
-    // Go runs its due timers in whichever turn wakes it.
+    // A program with threads runs its due timers in whichever turn wakes it.
     const isDue = ({ atUs, delayUs }: EventOf<"arm">): boolean => Math.abs(atUs + delayUs - trigger.atUs) <= JITTER_US;
     const hasRun = this.isRaft && newTerm > term && "call" in trigger && [...arms.values()].some(isDue);
     return hasRun ? { fire: trigger, timeout: undefined } : undefined;

@@ -140,7 +140,7 @@ export class WrittenFields {
     return getOrInsert(this.fields, written, () => this.withEmbeddedStruct(written));
   }
 
-  /** Go's code may leave out an embedded struct: `rf.term` for `Raft.State.term`. */
+  /** Some languages may leave out an embedded struct: `rf.term` for `Raft.State.term`. */
   private withEmbeddedStruct(field: string): string {
     if (this.shown.some((each) => overlap(each, field))) return field;
     const [owner, name, ...rest] = field.split(".");

@@ -59,10 +59,10 @@ const REMARKS: Wording<Remark, Names & { events: readonly TraceEvent[] }> = {
   /** It last cleared one while handling S1's requestVote request. */
   "timer-cleared": ({ message }, names) => `It last cleared one while handling ${describeMessage(message, names)}.`,
 
-  /** … A goroutine locked it at raft.go:80 at 1.000 s, and passed raft.go:84 without unlocking it. */
+  /** … A thread locked it at raft.ts:80 at 1.000 s, and passed raft.ts:84 without unlocking it. */
   "lock-left": (held, names) =>
     `${describeLock(held, names)}, and passed ${formatPlace(held.exit)} without unlocking it.`,
-  /** … A goroutine locked it at raft.go:80 at 1.000 s, and still holds it while it waits at raft.go:84 for a reply. */
+  /** … A thread locked it at raft.ts:80 at 1.000 s, and still holds it while it waits at raft.ts:84 for a reply. */
   "lock-held": ({ holderWait, ...held }, names) =>
     `${describeLock(held, names)}, and still holds it${holderWait ? ` while it waits ${describeHolderWait(holderWait)}` : ""}.`,
 
@@ -89,7 +89,7 @@ function describeMessage({ from, method, kind }: HandledMessage, { name }: Names
   return `${name(from)}'s ${methodName(method)} request${kind === "refused-request" ? ", which it refused" : ""}`;
 }
 
-/** Since 2.000 s, S0 has waited at raft.go:50 for rf.mu. A goroutine locked it at raft.go:80 at 1.000 s */
+/** Since 2.000 s, S0 has waited at raft.ts:50 for rf.mu. A thread locked it at raft.ts:80 at 1.000 s */
 function describeLock({ lock, waiter, isSameThread, taken, atUs }: HeldLock, names: Names): string {
   const who = `${isSameThread ? "The same" : "A"} ${THREAD}`;
   return `${hasWaited(waiter, names)} for ${lock}. ${who} locked it at ${formatPlace(taken)} at ${formatSeconds(atUs)}`;

@@ -24,7 +24,7 @@ test("an old early end and an old tie get their fields", () => {
 test("an old program's clerk runs as a key/value clerk", async () => {
   const client = `export class Clerk { async get(key) { return key; } put() {} append() {} }`;
   const program = await programOf({ "server.ts": "", "client.ts": client }, "kv");
-  const script = program.script.replace(`,${JSON.stringify(KEY_VALUE)},false`, "");
+  const script = program.script.replace(`,${JSON.stringify(KEY_VALUE)},false,false`, "");
   expect(script).toMatch(/=steps;\}\);\}$/);
   const clerk = new LoneServer(upgradeProgram({ ...program, script, service: undefined }));
   expect(await clerk.boot({ role: "clerk" })).toEqual([]);

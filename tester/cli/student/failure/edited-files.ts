@@ -4,7 +4,7 @@ import { isSubstitute } from "../../../submission/substitute-file";
 import { readSubmittedFiles } from "../../course-numbers";
 import { resolveSubmission, unpackToFolder } from "../../submission";
 
-/** A TypeScript replica is one file beside the service. In Go, it is a package, which is a folder. */
+/** A TypeScript replica is one file beside the service. In another language, it may be a folder. */
 function unitOf({ name }: { name: string }): string {
   return name.includes("/") ? posix.dirname(name) : name;
 }

@@ -37,7 +37,7 @@ export function serverTable(run: PageRun, place: number): HTMLElement {
   return element("table", "", row("th", "", names), ...rows);
 }
 
-/** Returns a server's own fields that have writes but no value, such as a timer in Go. */
+/** Returns a server's own fields that have writes but no value, such as a timer. */
 function listUnshownFields({ data, fields }: PageRun, server: NodeId): string[] {
   const written = data.writes?.lists.flatMap(({ node, field }) => (node === server ? field : [])) ?? [];
   return written.filter((field) => !withoutClass(field).includes(".") && !fields.showsPartOf(server, field));

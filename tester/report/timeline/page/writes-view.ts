@@ -23,7 +23,7 @@ function timeOf(run: PageRun, n: number): string {
 function describeTrigger(run: PageRun, n: number): string {
   const place = run.animation.turnStart(run.placeOf(n));
   const event = run.events[place];
-  // All that waited for the pause to end runs now, and in Go, a timer that is due runs in a message's turn.
+  // All that waited for the pause to end runs now, and with threads, a due timer runs in a message's turn.
   if (event.kind === "resume" || event.atUs !== run.events[run.writes.handledAt(n)].atUs) return "after a pause";
   const message = event.kind === "deliver" || event.kind === "return" ? run.messageAt(place) : undefined;
   if (message === undefined) return brief(shown(run.describer.line(event)), MESSAGE_MAX);
