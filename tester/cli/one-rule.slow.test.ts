@@ -114,8 +114,8 @@ test("the playground accepts single files in any encoding, and explains why it r
   expect(readChosenFiles(["log.ts", "notes.md", "broken.zip"].map((name) => ({ name, bytes })))).toEqual({
     files: { "log.ts": BEAT },
     notes: [
-      "Can't open notes.md: not a .ts file.",
       expect.stringMatching(/^broken\.zip is not a submission\. The zip file can't be read/),
+      "Can't open notes.md: not a .ts file.",
     ],
   });
 });

@@ -35,7 +35,7 @@ export type ServiceMistake =
       between: ServiceOperation | undefined;
       read: string;
     }
-  | { kind: "put-appends"; write: ServiceOperation; read: string }
+  | { kind: "put-adds-to-old-value"; write: ServiceOperation; read: string }
   | { kind: "reads-while-cut-off"; get: ServiceOperation }
   | { kind: "reads-while-behind"; applied: number; missed: ServiceOperation }
   | { kind: "reads-after-restore"; restore: TraceEvent; answer: EventOf<"answer"> };
@@ -222,7 +222,7 @@ class Guesses {
   private findPutThatAppended(put: ServiceOperation, { ok }: ServiceOperation): ServiceHint | undefined {
     if (put.invoke.op !== "put" || (ok?.value ?? "").indexOf(put.invoke.value!) <= 0 || !this.isDistinct(put))
       return undefined;
-    return hint("operations-mean-what-they-say", ok!, { kind: "put-appends", write: put, read: ok!.value! });
+    return hint("operations-mean-what-they-say", ok!, { kind: "put-adds-to-old-value", write: put, read: ok!.value! });
   }
 
   /** Detects a get served by a server that is behind, or that restored its state from a snapshot. */

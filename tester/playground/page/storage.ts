@@ -53,7 +53,7 @@ export class PageStorage extends EventTarget {
       },
       store: (changes) => {
         for (const [name, value] of Object.entries(changes)) this.unstored.set(prefix + name, value);
-        if (this.hasUnstored && !this.isWriteDue) void this.write();
+        if (this.hasUnstored && !this.isWriteDue) void this.writePending();
       },
     };
   }
@@ -73,7 +73,7 @@ export class PageStorage extends EventTarget {
     return database;
   }
 
-  private async write(): Promise<void> {
+  private async writePending(): Promise<void> {
     this.isWriteDue = true;
     try {
       // The caller makes its other changes during this wait.

@@ -49,7 +49,7 @@ export type ElectionMistake =
   | { kind: "handler-never-returns"; method: string; calls: number }
   | { kind: "handler-returns-nothing"; method: string }
   | { kind: "timer-reset-by-old-term"; term: number; from: NodeId; otherTerm: number }
-  | { kind: "timer-reset-by-refused-vote"; term: number; from: NodeId }
+  | { kind: "refusal-restarts-the-timer"; term: number; from: NodeId }
   | { kind: "vote-for-older-log"; term: number; candidate: NodeId; reported: LogEnd; known: KnownLogEnd }
   | { kind: "majority-ignored"; term: number; voters: NodeId[] }
   | { kind: "own-vote-unsaved" | "leads-after-restart"; term: number }
@@ -134,7 +134,7 @@ export type SnapshotMistake =
       wrongTerm: number;
     }
   | { kind: "matching-entries-discarded"; index: number; oldEnd: number; newEnd: number }
-  | { kind: "conflicting-entries-kept"; index: number }
+  | { kind: "conflict-outlasts-install"; index: number }
   | { kind: "compaction-changes-entries"; index: number; oldEnd: number; hasFewer: boolean }
   | { kind: "compacts-without-snapshot"; base: number }
   | { kind: "snapshot-ahead-of-log" | "trims-again"; index: number; base: number }

@@ -37,7 +37,7 @@ export const SERVICE_MISTAKES: MistakeWording<ServiceMistake> = {
     return `${logged}, before and after ${describeOperation(between, names)}, and a get reads ${JSON.stringify(brief(read))}`;
   },
   /** a get reads "ax", which has other text before C0's put of "x" */
-  "put-appends": ({ write, read }, names) =>
+  "put-adds-to-old-value": ({ write, read }, names) =>
     `a get reads ${JSON.stringify(brief(read))}, which has other text before ${describeOperation(write, names)}`,
   /** S0 replies to C0's get of "k" while it is cut off */
   "reads-while-cut-off": ({ get }, names) =>

@@ -54,7 +54,7 @@ export const ELECTION_MISTAKES: MistakeWording<ElectionMistake> = {
   "timer-reset-by-old-term": ({ term, from, otherTerm }, { server, name }) =>
     `${server}, in term ${term}, clears a timer and sets a new one when it receives a message from ${name(from)} with term ${otherTerm}`,
   /** S0 refuses to vote for S1 in term 2, but clears a timer and sets a new one */
-  "timer-reset-by-refused-vote": ({ term, from }, { server, name }) =>
+  "refusal-restarts-the-timer": ({ term, from }, { server, name }) =>
     `${server} refuses to vote for ${name(from)} in term ${term}, but clears a timer and sets a new one`,
   /** S0 has saved index 2 (term 1), but votes in term 2 for S1, whose request says its log ends at index 1 (term 1) */
   "vote-for-older-log": ({ term, candidate, reported, known }, { server, name }) =>

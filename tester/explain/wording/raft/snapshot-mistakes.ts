@@ -20,7 +20,7 @@ export const SNAPSHOT_MISTAKES: MistakeWording<SnapshotMistake> = {
   "matching-entries-discarded": ({ index, oldEnd, newEnd }, { server }) =>
     `${server} installs a snapshot up to index ${index} and discards ${entriesText(newEnd + 1, oldEnd)}, although its log matches the snapshot`,
   /** S0 keeps entries after index 5, although its entry at that index has a different term than the snapshot */
-  "conflicting-entries-kept": ({ index }, { server }) =>
+  "conflict-outlasts-install": ({ index }, { server }) =>
     `${server} keeps entries after index ${index}, although its entry at that index has a different term than the snapshot`,
   /** S0 had saved entries up to index 7 and compacts its log up to index 5, but saves fewer entries after that index */
   "compaction-changes-entries": ({ index, oldEnd, hasFewer }, { server }) =>

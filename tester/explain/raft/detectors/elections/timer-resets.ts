@@ -49,7 +49,7 @@ export class TimerResets extends Detector {
       this.blame(
         "timer-reset-by-the-right-things",
         trigger,
-        { kind: "timer-reset-by-refused-vote", term, from },
+        { kind: "refusal-restarts-the-timer", term, from },
         { term },
       );
     }

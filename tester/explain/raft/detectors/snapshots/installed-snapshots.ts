@@ -63,7 +63,7 @@ export class InstalledSnapshots extends Detector {
     if (ownTerm === term && lastIndex(logAfter) < lastIndex(logBefore)) {
       this.blame("snapshot-replaces-its-prefix", save, discardedEntries(logBefore, logAfter), { index });
     } else if (ownTerm !== undefined && ownTerm !== term && lastIndex(logAfter) > index) {
-      this.blame("snapshot-replaces-its-prefix", save, { kind: "conflicting-entries-kept", index }, { index });
+      this.blame("snapshot-replaces-its-prefix", save, { kind: "conflict-outlasts-install", index }, { index });
     }
   }
 }
