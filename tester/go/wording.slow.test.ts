@@ -18,7 +18,7 @@ const ABOUT_TYPESCRIPT =
 const NEVER_FOR_GO = new RegExp(
   [
     "\\.(test|fixture|d)\\.ts$",
-    "/(px|vr)[-/]",
+    "/(px|vr)[-/.]",
     "^tester/(build|dev|released|playground|live|history|realm)/",
     "^tester/cli/(instructor|live|own|library)/",
     "^tester/course/(added|course|lab-law|service)\\.ts",

@@ -1,3 +1,4 @@
+/** The requirement on a service: its clerks get their answers. */
 import { answerLimitMs, countOutstanding } from "../../engine/cluster/time-limits";
 import type { EventOf } from "../../engine/trace/event";
 import { withTransferMs } from "./agreement";

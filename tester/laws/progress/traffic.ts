@@ -1,3 +1,4 @@
+/** The limits on messages (docs/students/limits.md#messages). */
 import { BACK_OFF_MAX_MS, SETTLE_MS } from "../../engine/cluster/bounds";
 import { COPIES_MAX, COUNTED_SECONDS, heartbeatLimit } from "../../engine/cluster/idle-limits";
 import { PIECE_BYTES } from "../../engine/cluster/time-limits";
