@@ -197,7 +197,7 @@ describe("idle traffic", () => {
       (a, b) => a.atMs - b.atMs,
     );
     const events = all.map((each, i): TimedEventData => ({ kind: "send", call: i + 1, ...each }));
-    return breachIn([...IN_STEP, ...before, ...events], 6_600, { requires: ["heartbeats"] });
+    return breachIn([...IN_STEP, ...before, ...events], 6_600, { requires: ["heartbeats"], without: ["agreement"] });
   }
 
   test.each([
@@ -207,6 +207,15 @@ describe("idle traffic", () => {
     [100, '["c 1"]', "at most 3 messages from S0 to S2 in 3 s with an applied command:"],
   ])("of a request every %d ms with %s", (everyMs, args, expected) => {
     expect(breachWith(everyMs, args)?.expected.replace(/:.*/, ":")).toBe(expected);
+  });
+
+  test.each([
+    [1, "traffic"],
+    [10, undefined],
+  ])("is limited after %d commands in one instant: %s", (count, demand) => {
+    const indexes = Array.from({ length: count }, (_, i) => i + 2);
+    const burst = indexes.flatMap((index) => accept(0, index)).map((event) => at(50, event));
+    expect(breachWith(10, "{}", burst)?.demand).toBe(demand);
   });
 
   test("may be twice as high to a server that doesn't answer, and luck may explain more", () => {

@@ -15,6 +15,9 @@ const RETRIES_MS = CALL_DEADLINE_MS + BACK_OFF_MAX_MS;
 /** A larger snapshot may take more requests than the limits allow for. */
 const SMALL_SNAPSHOT_BYTES = 10 * PIECE_BYTES;
 
+/** Each of this many commands in one instant may make a leader resend the others, in small batches. */
+const BURST_MIN = 10;
+
 interface Count {
   period: Period;
   reign: Reign;
@@ -88,11 +91,19 @@ export class Traffic implements Requirement {
     const recent = this.countCommandsFrom(sinceUs - (isAnswered ? SETTLE_MS : RETRIES_MS) * 1_000);
     const commands = Math.max(recent, (this.run.premise.commandOf(reign, "last")?.index ?? 0) - applied);
     const isIdle = isAnswered && this.run.standing.busyAtUs + SETTLE_MS * 1_000 <= sinceUs;
-    if (!isIdle && this.run.standing.largestSnapshotBytes > SMALL_SNAPSHOT_BYTES) return undefined;
+    if (!isIdle && this.mayNeedMore(commands)) return undefined;
     const most = (isAnswered ? 1 : 2) * heartbeatLimit(COUNTED_SECONDS).most + REQUESTS_A_COMMAND * commands;
     if (sent.length > most) return broken({ name: isAnswered ? "most" : "retries", commands }, most);
     const copies = isIdle ? this.countCopies(sent) : 0;
     return copies > COPIES_MAX ? broken({ name: "copies" }, COPIES_MAX, copies) : undefined;
+  }
+
+  /** Whether a large snapshot, or a burst among the last `commands`, may take more requests than the limits allow. */
+  private mayNeedMore(commands: number): boolean {
+    const { accepted, largestSnapshotBytes } = this.run.standing;
+    const counted = accepted.slice(Math.max(0, accepted.length - commands));
+    const hasBurst = counted.some(({ atUs }, i) => counted.at(i + BURST_MIN - 1)?.atUs === atUs);
+    return hasBurst || largestSnapshotBytes > SMALL_SNAPSHOT_BYTES;
   }
 
   private countCommandsFrom(fromUs: number): number {
