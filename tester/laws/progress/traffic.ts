@@ -90,12 +90,16 @@ export class Traffic implements Requirement {
     if (sent.length < least) return broken({ name: "least" }, least);
     const recent = this.countCommandsFrom(sinceUs - (isAnswered ? SETTLE_MS : RETRIES_MS) * 1_000);
     const commands = Math.max(recent, (this.run.premise.commandOf(reign, "last")?.index ?? 0) - applied);
-    const isIdle = isAnswered && commands === 0 && this.run.standing.busyAtUs + SETTLE_MS * 1_000 <= sinceUs;
+    const isIdle = isAnswered && this.wasIdle(sinceUs, commands);
     if (!isIdle && this.mayNeedMore(commands)) return undefined;
     const most = (isAnswered ? 1 : 2) * heartbeatLimit(COUNTED_SECONDS).most + REQUESTS_A_COMMAND * commands;
     if (sent.length > most) return broken({ name: isAnswered ? "most" : "retries", commands }, most);
     const copies = isIdle ? this.countCopies(sent) : 0;
     return copies > COPIES_MAX ? broken({ name: "copies" }, COPIES_MAX, copies) : undefined;
+  }
+
+  private wasIdle(sinceUs: number, commands: number): boolean {
+    return commands === 0 && this.run.standing.busyAtUs + SETTLE_MS * 1_000 <= sinceUs;
   }
 
   /** Whether a large snapshot, or a burst among the last `commands`, may take more requests than the limits allow. */
