@@ -30,7 +30,7 @@ withGo("a Raft for odd cluster sizes gets full points in its scope, and --beyond
   expect(tested.code).toBe(0);
   expect((await on("progress")).stdout).toMatch(/^2A +\[=+\] 100 /m);
   const beyond = await on("test", "2a", "--beyond", "--jobs", "1", "--no-shrink");
-  expect(beyond.stdout).toMatch(/^Beyond your course: 3 of 5 passed$/m);
+  expect(beyond.stdout).toMatch(/^Beyond your course: 4 of 6 passed$/m);
   expect(beyond.stdout).not.toMatch(/^(Fix|Lab 2A:) /m);
 });
 

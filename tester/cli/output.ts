@@ -52,6 +52,8 @@ export interface Screen {
   parts: number;
   /** Whether saved runs from earlier failures are replayed. One that fails needs a row that says so. */
   hasSavedRuns?: boolean;
+  /** Set with `--beyond`, where even a graded test runs only for the extra runs that the course leaves out. */
+  isBeyond?: boolean | undefined;
   /** The protocol that runs. A `todo` in its files may be mentioned above the failure. */
   protocol: string;
 }
@@ -96,7 +98,7 @@ export function createTerminalReport(
     numbers: editionLabNumbers(edition),
     hiddenPoints: hiddenTestPoints,
     // The optional tests that go beyond what the course requires.
-    beyond: (lab) => testsOutsideScope(lab).map(({ name }) => name),
+    beyond: (lab) => [...testsOutsideScope(lab), ...(screen?.isBeyond ? scenariosOf(lab) : [])].map(({ name }) => name),
     isOnline: isInPlayground,
     onFirstFailure: (failure) => saveLastShown({ token: failure.shown!.token, impl }),
     hasHint: offersHint,

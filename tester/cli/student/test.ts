@@ -167,6 +167,7 @@ export async function test(
     footer: watched?.footer,
     parts: labsIn(scenarios).length,
     hasSavedRuns: savedRuns.length > 0,
+    isBeyond: options.beyond,
     protocol,
   };
   const report = createTerminalReport(impl, { verbose: options.verbose === true, printsAll: options.all }, screen);
