@@ -70,10 +70,6 @@ function outcomeOf(text: string): RunOutcome {
 function diagnosisOf(text: string): Diagnosis {
   return {
     broken: [{ rule: "one-vote-a-term", ...RULES["one-vote-a-term"], servers: [0], n: 1, atUs: 1, what: text }],
-    story: [
-      { n: 1, atUs: 1, text },
-      { n: 2, atUs: 1, text },
-    ],
     waiting: [{ server: 0, sinceUs: 1, text }],
     hidden: [text],
     readAgain: text,

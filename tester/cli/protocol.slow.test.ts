@@ -45,7 +45,7 @@ describe("a program with a class and methods of its own, under `plain`", () => {
     const runReport = explain({ shown: failed.shown!, trace: failed.trace });
     expect(runReport.diagnosis).toMatchObject({ broken: [], hidden: [], readAgain: "" });
     const text = renderFailure(runReport, { paint: createPaint(false), impl: "mine" });
-    expect(text).toContain("S1 is leader of term 2");
+    expect(text).toContain("S1 leads term 2");
     expect(text).toContain("replay plain:2a/two-servers/1 --impl mine");
     expect(renderRunPage(withRunReport(failed), impl, { script: "", style: "" })).toContain("plain:2a/two-servers/1");
   });

@@ -69,17 +69,7 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
     "linearizability/register",
     "linearizability/search-hints",
   ],
-  protocols: [
-    "*",
-    "px/law-words",
-    "px/message",
-    "px/message-words",
-    "px/numbers",
-    "raft/dialects/dialect",
-    "vr/message",
-    "vr/message-words",
-    "vr/numbers",
-  ],
+  protocols: ["*", "px/law-words", "px/message", "px/numbers", "raft/dialects/dialect", "vr/message", "vr/numbers"],
   course: ["*"],
   run: [
     "*",

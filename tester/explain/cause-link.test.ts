@@ -29,6 +29,6 @@ test.each<[string, EventData[], boolean]>([
   const events = all.map((event, n) => ({ ...event, n, atUs: n }));
   const run = { ...FAILED, violation: { ...VIOLATION, n: events.length - 1 } };
   const broken = { rule: "one-vote-a-term", ...RULES["one-vote-a-term"], servers: [0], n: 1, atUs: 1, what: "S0 errs" };
-  const report = runReportOf(run, { broken: [broken], story: [], waiting: [], hidden: [], readAgain: "" });
+  const report = runReportOf(run, { broken: [broken], waiting: [], hidden: [], readAgain: "" });
   expect(isAnotherMistake(report, events)).toBe(expected);
 });

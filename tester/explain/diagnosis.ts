@@ -1,7 +1,7 @@
 /**
  * The types of a diagnosis: what the trace of a failed run shows about its cause. A law is an invariant that the tester
  * checks, and it decides the verdict. A diagnosis only explains that verdict, by naming the protocol rules that a
- * server broke and by listing facts and key events. These types hold finished sentences, which wording/ makes from the
+ * server broke and by listing facts. These types hold finished sentences, which wording/ makes from the
  * data of the finders (finding.ts).
  */
 import type { NodeId, TraceEvent } from "../engine/trace/event";
@@ -64,6 +64,13 @@ export interface Broken extends Rule {
   /** The events whose source lines the report shows, most relevant first. Defaults to event `n`. */
   ranAt?: number[] | undefined;
   subcase?: Subcase | undefined;
+  /** The log index or term that it is about. It is compared with the index or term of the violation. */
+  index?: number | undefined;
+  term?: number | undefined;
+  /** The number of an earlier event that it refers to. */
+  earlier?: number | undefined;
+  /** Set if `what` is the violation's own message. */
+  repeatsViolation?: boolean | undefined;
 }
 
 /** An observation from the trace. It names no cause, so it is true whatever the bug is. */
@@ -83,13 +90,6 @@ export interface Fact {
   /** The API method that `text` mentions, as in `Rule.method`. */
   method?: Rule["method"];
   subcase?: Subcase | undefined;
-}
-
-/** One line of the report's narrative: an event that led to the violation, described in `text`. */
-export interface KeyEvent {
-  n: number;
-  atUs: number;
-  text: string;
 }
 
 /** For a liveness failure: what a server was waiting for when the run ended, and since when. */
@@ -115,13 +115,6 @@ export interface Explanation {
   facts?: Fact[] | undefined;
   /** If the voters have changed: who they were, and which change was open or lost. */
   voters?: string | undefined;
-  /** At most twelve events that led to the violation, in order. */
-  story: KeyEvent[];
-  /**
-   * Set if the key events are complete even when few. Otherwise the report replaces a short list with the run's last
-   * events.
-   */
-  isStoryWhole?: true | undefined;
   /** One item for each server if the run failed to make progress. Otherwise empty. */
   waiting: ServerWait[];
   /** A sentence for each part of the submission's messages or saved state that the tester can't read. */

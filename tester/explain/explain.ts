@@ -2,21 +2,19 @@
  * Builds the report on a run, including the diagnosis of why it failed. This is the commands' only entry point to the
  * diagnosis: they explain a result here, and then pass it to report/ for printing.
  */
-import type { TraceEvent, EventOf } from "../engine/trace/event";
-import { EventDescriber } from "../engine/trace/event-describer";
+import type { TraceEvent } from "../engine/trace/event";
 import { Trace } from "../engine/trace/trace";
 import type { Violation } from "../laws/violation";
 import { findStartOfWait } from "../run/order/beginning";
 import type { RunOutcome } from "../run/outcome";
 import type { ScenarioResult, SuiteResult } from "../run/result";
-import type { Explanation, Broken } from "./diagnosis";
+import type { Explanation } from "./diagnosis";
 import { traceOf } from "./parsed-trace";
 import { adviceFor } from "./read-again";
 import type { RunReport } from "./run-report";
 import { explainRun } from "./service/explain-service";
-import { hasCauseBesidesStalls, findStallEvents } from "./stalled-run";
+import { hasCauseBesidesStalls } from "./stalled-run";
 import { runReportOf } from "./wording/failure";
-import { toLines } from "./wording/story/key-events";
 import { explainOwnError, reportWithoutTrace, withAbsentServers, withScope } from "./wording/trace-notes";
 
 /**
@@ -98,15 +96,9 @@ function buildDiagnosedReport(
 ): RunReport {
   const found = diagnoseSafely(events, violation, states);
   const isCausedByStalls = run.stalls !== undefined && !hasCauseBesidesStalls(found, events, run.stallAt);
-  const explanation = isCausedByStalls ? explainStalls(events, found.broken) : found;
+  const explanation = isCausedByStalls ? { broken: found.broken, waiting: [], hidden: [] } : found;
   const diagnosis = { ...explanation, ...adviceFor(explanation, events) };
   return runReportOf(isCausedByStalls || run.stalls === undefined ? run : { ...run, stalls: undefined }, diagnosis);
-}
-
-/** Tells the stalls in place of the key events and the facts, and keeps the broken rules. */
-function explainStalls(events: readonly TraceEvent[], broken: Broken[]): Explanation {
-  const describer = new EventDescriber([], (events[0] as EventOf<"run">).servers);
-  return { broken, story: toLines(findStallEvents(events), describer), waiting: [], hidden: [] };
 }
 
 /** The diagnosis parses data that the submission wrote. If that throws, the failure must still be reported. */

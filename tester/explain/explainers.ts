@@ -12,27 +12,21 @@ import { dialects, protocolIn } from "../protocols/protocols";
 import type { Dialect } from "../protocols/raft/dialects/dialect";
 import type { Broken, Explanation, Explainer } from "./diagnosis";
 import { brokenInWholeRun, splitIntoGroups } from "./groups";
-import { rankKeyEvents } from "./key-events";
 import * as px from "./px/diagnose";
 import * as raft from "./raft/diagnose";
 import { isAboutProgress } from "./ranking";
 import { findingsBeforeStalls } from "./stalled-run";
 import { findTimingMistake, findEarlyCandidate } from "./timing";
 import { TIMING_RULES } from "./timing-rule";
-import { TraceIndex } from "./trace-index";
 import * as vr from "./vr/diagnose";
-import { tellKeyEvents } from "./wording/story/key-events";
 import { TIMING_MISTAKES, TIMING_FACTS } from "./wording/timing";
 import { namesIn, toBrokenRule, toFact } from "./wording/wording";
 
 const EXPLAINERS: Readonly<Partial<Record<string, Explainer>>> = { raft, vr, px };
 
-/** The fallback for a protocol without an explainer. It lists what happened but names no rule. */
+/** The fallback for a protocol without an explainer. It names no rule. */
 const FALLBACK_EXPLAINER: Explainer = {
-  diagnose(events, violation) {
-    const run = new TraceIndex(events);
-    return { broken: [], story: tellKeyEvents(rankKeyEvents(run, undefined, violation), run), waiting: [], hidden: [] };
-  },
+  diagnose: () => ({ broken: [], waiting: [], hidden: [] }),
   brokenRules: () => [],
 };
 
@@ -71,12 +65,7 @@ function allowingForStalls(explainer: Explainer): Explainer {
     diagnose: (events, violation) => {
       const found = explainer.diagnose(events, violation);
       const { facts, waiting } = isAboutProgress(violation) ? found : { facts: [], waiting: [] };
-      return {
-        ...FALLBACK_EXPLAINER.diagnose(events, violation),
-        broken: keepReliable(found.broken, events),
-        facts,
-        waiting,
-      };
+      return { broken: keepReliable(found.broken, events), facts, waiting, hidden: [] };
     },
     brokenRules: (events) => keepReliable(explainer.brokenRules(events), events),
   };

@@ -14,13 +14,8 @@ export interface Finding<Rule extends string = string, Mistake = unknown> extend
   rule: Rule;
   /** What the first of `servers` did, as data. wording/ has a sentence for each kind. */
   mistake: Mistake;
-  /** The log index or term that the finding is about. It is compared with the index or term of the violation. */
-  index?: number;
-  term?: number;
   /** If set, the finding is certain only if the same event also broke the law with this name. */
   provenBy?: string;
-  /** The number of an earlier event that the finding refers to. */
-  earlier?: number;
   /** Set if the server has already lost its unsaved state, so the finding matters even without another crash. */
   isMissed?: true;
   /** Set if the server only failed to act, which can't violate a safety law. */

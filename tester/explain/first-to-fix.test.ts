@@ -24,7 +24,7 @@ function failure({ certain, perhaps, fact, throws, isAudit }: FailureKind): Expl
   const isHint = certain === undefined || undefined;
   const broken = rule === undefined ? [] : [{ ...event, rule, words: rule, isHint }];
   const facts = fact === undefined ? [] : [{ kind: "count", text: fact }];
-  const runReport = runReportOf(shown, { broken, facts, story: [], waiting: [], hidden: [], readAgain: "" });
+  const runReport = runReportOf(shown, { broken, facts, waiting: [], hidden: [], readAgain: "" });
   return { ...resultWith([shown], { verdict: "fail" }), runReport };
 }
 

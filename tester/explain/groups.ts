@@ -41,7 +41,7 @@ function translateStates(view: GroupView, places: readonly number[], states: rea
 export function brokenInWholeRun(broken: Broken, { view, places }: GroupTrace): Broken {
   const servers = broken.servers.map((id) => view.nodeOf(id));
   const ranAt = broken.ranAt && { ranAt: broken.ranAt.map((n) => places[n]) };
-  return { ...broken, servers, n: places[broken.n], ...ranAt };
+  return { ...broken, servers, n: places[broken.n], earlier: broken.earlier && places[broken.earlier], ...ranAt };
 }
 
 /** Translates a fact in the same way. */

@@ -49,7 +49,7 @@ function adviceAfter(lab: string, prepare: (trace: TraceBuilder) => void) {
   prepare(trace);
   const { n } = trace.violation("agreement");
   const broken = [{ ...RULES["majority-commits"], rule: "majority-commits", servers: [0], n, atUs: 0, what: "" }];
-  return adviceFor({ broken, story: [], waiting: [], hidden: [] }, trace.events);
+  return adviceFor({ broken, waiting: [], hidden: [] }, trace.events);
 }
 
 test("an earlier lab is named only if its tests have all that the run had used", () => {

@@ -24,10 +24,6 @@ const DIAGNOSIS: Diagnosis = {
     { ...broken, what: "S0 votes twice" },
     { ...broken, n: 3, what: "S2 votes twice, too" },
   ],
-  story: [
-    { n: 1, atUs: 1_000, text: "S0 boots" },
-    { n: 2, atUs: 1_000, text: "S0 votes twice" },
-  ],
   waiting: [{ server: 1, sinceUs: 500, text: "has heard nobody" }],
   hidden: ["Its saved state can't be read."],
   readAgain: "labs/2a/README.md",
@@ -37,7 +33,6 @@ const DIAGNOSES: Record<string, Diagnosis | undefined> = {
   "a rule broken for certain": DIAGNOSIS,
   "a guess": { ...DIAGNOSIS, broken: DIAGNOSIS.broken.map((each) => ({ ...each, isHint: true as const })) },
   "no rule broken": { ...DIAGNOSIS, broken: [] },
-  "a single key event": { ...DIAGNOSIS, story: DIAGNOSIS.story.slice(1) },
 };
 const CASES = Object.entries(DIAGNOSES).flatMap(([name, diagnosis]) =>
   ["one-leader-a-term", "submission", "budget"].map((law) => [law, name, diagnosis] as const),

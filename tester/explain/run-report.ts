@@ -6,7 +6,7 @@ import type { Displayed } from "../base/text/displayed";
 import type { Shown } from "../base/text/shown";
 import type { RunOutcome } from "../run/outcome";
 import type { Violation } from "../run/result";
-import type { Diagnosis, KeyEvent } from "./diagnosis";
+import type { Diagnosis } from "./diagnosis";
 
 /** The first rule of the protocol that was broken, or that may have been. */
 export interface FirstBrokenRule {
@@ -47,8 +47,6 @@ export interface Failure {
   absent?: Shown | undefined;
   /** The event, other than the violation, near which the cause lies: where a wait began, or a write that went wrong. */
   causeAt?: number | undefined;
-  /** The events under "What led to this". If this is empty, the report shows `before` instead. */
-  story: readonly Displayed<KeyEvent>[];
   /** The last events before the failure, one line each. */
   before: readonly Shown[];
   /** A line for each server that was waiting for something at the end. Empty if the cause is certain. */

@@ -1,5 +1,5 @@
 /**
- * Decides whether a failed run's stalls are its cause, and finds its key events if they are. A stall is a delay that
+ * Decides whether a failed run's stalls are its cause. A stall is a delay that
  * the tester imposes on one thread, to expose a race.
  *
  * A stall is named only if the run passes without stalls, and a slow network couldn't have had the same effect
@@ -53,18 +53,4 @@ export function hasCauseBesidesStalls(
   if (broken.some(({ n, isHint }) => !isHint && n < stallAt)) return true;
   if (facts.some(({ kind }) => REPEATING_FACTS.includes(kind))) return true;
   return facts.some(({ at }) => at !== undefined) && findStallSpans(events).length > STALLS_MAX;
-}
-
-/** The key events are the start and the end of the last stalls, and the latest change of their servers in between. */
-export function findStallEvents(events: readonly TraceEvent[]): TraceEvent[] {
-  const cited = findStallSpans(events)
-    .slice(-STALLS_MAX)
-    .flatMap(({ stall, end }) => {
-      const own = events.slice(stall.n, end?.n).filter((event) => "server" in event && event.server === stall.server);
-      const changes = ["state", "apply"].flatMap((changeKind) =>
-        own.filter(({ kind }) => kind === changeKind).slice(-1),
-      );
-      return [stall, ...changes, ...(end === undefined ? [] : [end])];
-    });
-  return [...new Set(cited)].sort((a, b) => a.n - b.n);
 }

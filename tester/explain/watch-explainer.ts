@@ -8,7 +8,6 @@ import { majorityIn } from "../protocols/protocols";
 import type { Explainer, Rule, Broken } from "./diagnosis";
 import type { Finding, Hint } from "./finding";
 import { findForeignSnapshot } from "./foreign-snapshot";
-import { rankKeyEvents } from "./key-events";
 import { activityOfLastBoot } from "./last-boot";
 import { collectMessageFacts } from "./message-facts";
 import { isAboutProgress, rankFindings } from "./ranking";
@@ -16,7 +15,6 @@ import { guessServiceMistake } from "./service/hints";
 import type { SharedMistake } from "./shared-mistake";
 import { TraceIndex } from "./trace-index";
 import { MESSAGE_FACTS } from "./wording/run-facts";
-import { tellKeyEvents } from "./wording/story/key-events";
 import type { WatchWording } from "./wording/watch-wording";
 import { namesIn, toBrokenRule, toFact } from "./wording/wording";
 
@@ -82,7 +80,6 @@ export function createWatchExplainer<
       return {
         broken: wordAll(broken, events),
         facts: collectMessageFacts(run, violation).map((fact) => toFact(MESSAGE_FACTS, fact, run)),
-        story: tellKeyEvents(rankKeyEvents(run, broken[0], violation), run, wording.messages),
         waiting,
         hidden: protocol.hasUnreadableMessages(watch) ? [wording.unreadable] : [],
       };

@@ -1,7 +1,7 @@
 import type { Law } from "../laws/law";
 import type { Differences } from "../engine/cluster/protocol-differences";
 import type { ProtocolInterface } from "../engine/runtime/entries";
-import type { MessageWords } from "../engine/trace/event-describer";
+import type { Numbers } from "../engine/trace/numbers";
 import type { Voting } from "../engine/trace/majority";
 
 /** Titles and sources for laws and demands, keyed by name. */
@@ -19,8 +19,8 @@ export interface Protocol extends ProtocolInterface {
    * replies without weighting them, so a dialect with weighted votes must list those in its `without` field.
    */
   voting?: Voting;
-  /** Describes the protocol's messages for display. The default is generic wording, such as `S0 calls METHOD on S1`. */
-  words?: MessageWords;
+  /** The protocol's names for a term and an index. The default is Raft's. */
+  numbers?: Numbers;
   /** The topic of each RPC method, for filtering logs. */
   topics: Readonly<Partial<Record<string, "vote" | "log">>>;
   /** The protocol's own laws, in addition to the general ones (laws/laws.ts). */

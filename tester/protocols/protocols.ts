@@ -45,10 +45,13 @@ export function majorityIn(events: readonly TraceEvent[]): Majority {
 }
 
 /** Returns the laws of a protocol and a lab part, worded as in the protocol's papers. */
-export function lawsOf({ laws, lawWords, words }: Protocol, labLaws: readonly Law[] = []): readonly Law[] {
+export function lawsOf(
+  { laws, lawWords, numbers = RAFT_NUMBERS }: Protocol,
+  labLaws: readonly Law[] = [],
+): readonly Law[] {
   const all = combineLaws(laws, labLaws);
   if (lawWords === undefined) return all;
-  return all.map((law) => rewordLaw(law, lawWords, words?.numbers ?? RAFT_NUMBERS));
+  return all.map((law) => rewordLaw(law, lawWords, numbers));
 }
 
 /**

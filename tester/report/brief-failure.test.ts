@@ -65,7 +65,7 @@ test("a long heading loses its source before its servers", () => {
 test("the event behind a guess has a label", () => {
   const rule = "one-vote-a-term" as const;
   const guess = { rule, ...RULES[rule], servers: [1], n: 4, atUs: 0, what: "S1 votes", isHint: true as const };
-  const report = runReportOf(FAILED, { broken: [guess], story: [], waiting: [], hidden: [], readAgain: "" });
+  const report = runReportOf(FAILED, { broken: [guess], waiting: [], hidden: [], readAgain: "" });
   expect(renderBriefFailure(report, PLAIN, 8).join("\n")).toMatch(/Observed:\n.*S1 votes/);
 });
 

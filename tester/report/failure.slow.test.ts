@@ -38,7 +38,7 @@ test("a failure report lists law, time, servers, problem, events, output, hint, 
   Timeline:  .raftlab/failures/2a-initial-election-7.html`);
 });
 
-test("a diagnosis adds the first broken rule, the events leading to it and suggested reading", () => {
+test("a diagnosis adds the first broken rule and suggested reading", () => {
   const diagnosis: Diagnosis = {
     broken: [
       {
@@ -49,10 +49,6 @@ test("a diagnosis adds the first broken rule, the events leading to it and sugge
         atUs: 1_190_000,
         what: "S1, having voted for S0, votes for S2",
       },
-    ],
-    story: [
-      { n: 30, atUs: 911_000, text: "S0 is leader of term 3" },
-      { n: 40, atUs: 1_190_000, text: "S1, having voted for S0, votes for S2" },
     ],
     waiting: [{ server: 1, sinceUs: 1_190_000, text: "in term 3, has heard S0 last" }],
     hidden: ["What is saved can't be read."],
@@ -70,9 +66,9 @@ test("a diagnosis adds the first broken rule, the events leading to it and sugge
         §5.2, Figure 2 (RequestVote 2))
     1.190 s  S1, having voted for S0, votes for S2.
 
-  What led to this:
-    0.911 s  S0 is leader of term 3
-    1.190 s  S1, having voted for S0, votes for S2
+  Last events:
+    0.911 s  S0 becomes leader of term 3
+    1.190 s  S1 votes for S2 in term 3
 
   What the servers printed:
     1.203 s  S2: won with 2 votes
@@ -108,7 +104,7 @@ test("an exception shows the student's stack frames, and the replay command name
 
 test("if the cause is uncertain, the report lists waiting servers and common causes", () => {
   const waiting = [{ server: 1, sinceUs: 1_190_000, text: "in term 3, has heard S0 last" }];
-  const text = renderFailure(runReportOf(FAILED, { broken: [], story: [], waiting, hidden: [], readAgain: "" }), plain);
+  const text = renderFailure(runReportOf(FAILED, { broken: [], waiting, hidden: [], readAgain: "" }), plain);
   expect(text).toContain("  At the end:\n    S1  since 1.190 s  in term 3, has heard S0 last\n");
   expect(text).toContain("  Often: votedFor isn't kept for the whole term.\n");
 });
@@ -203,7 +199,7 @@ test("a full report repeats its best sentence below the code, where a small term
 test("a short report of an exceeded limit keeps the limit and the count", () => {
   const violation = { ...VIOLATION, law: "traffic", expected: "at most 90 messages", got: "118 messages" };
   const facts = [{ kind: "traffic", text: "S0 sent many requests." }];
-  const diagnosis = { broken: [], facts, story: [], waiting: [], hidden: [], readAgain: "" };
+  const diagnosis = { broken: [], facts, waiting: [], hidden: [], readAgain: "" };
   const lines = renderBriefFailure(runReportOf({ ...FAILED, violation }, diagnosis), plain, 8);
   expect(lines.join("\n")).toMatch(/at most 90 messages\n.*118 messages/);
 });

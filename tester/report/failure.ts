@@ -9,7 +9,6 @@
 import type { ScenarioResult, SmallerRun } from "../run/result";
 import { fitToWidth } from "./terminal/wrap";
 import { cutShown, line, paragraph, shown, shownLine, type Shown } from "../base/text/shown";
-import { formatSeconds } from "../engine/trace/event";
 import type { Failure, RunReport } from "../explain/run-report";
 import { linkCommand, replayCommand } from "./run-commands";
 import type { CodeContext } from "./code-context";
@@ -178,29 +177,16 @@ export function collectFacts(
 }
 
 /**
- * Returns a heading and its lines: the key events that the diagnosis picked (`story`), or else the run's last events.
+ * Lists what led to the failure: a counterexample's whole run, or else the numbered steps. The run's last events stand
+ * in for fewer than two steps, and follow steps that say little.
  */
-function listKeyEvents({ story, before }: Failure): [Shown, readonly Shown[]] {
-  if (story.length === 0) return [line`Last events`, before];
-  return [line`What led to this`, story.map(({ atUs, text }) => line`${formatSeconds(atUs)}  ${text}`)];
-}
-
-/**
- * Lists what led to the failure: a counterexample's whole run, or else the numbered steps. With fewer than two steps,
- * it lists the diagnosis's key events instead. If the diagnosis has none, it adds the run's last events.
- */
-function narrativeSection(failure: Failure, { codeContext = {}, paint, width = WIDTH }: FailureOptions): Shown[] {
-  const { narrative, tell } = codeContext;
+function narrativeSection(failure: Failure, options: FailureOptions): Shown[] {
+  const { codeContext: { narrative, tell } = {}, paint, width = WIDTH } = options;
   if (narrative !== undefined) return [EMPTY, line`  The whole run:`, ...renderNarrativeLines(narrative, width)];
-  const steps = tell?.().steps ?? [];
-  const events = listSection(...listKeyEvents(failure), paint, width);
-  if (steps.length < 2) return events;
-  return [
-    EMPTY,
-    line`  What led to this:`,
-    ...renderStepLines(steps, width),
-    ...(failure.story.length === 0 ? events : []),
-  ];
+  const { steps = [], isSparse } = tell?.() ?? {};
+  const lastEvents = listSection(line`Last events`, failure.before, paint, width);
+  if (steps.length < 2) return lastEvents;
+  return [EMPTY, line`  What led to this:`, ...renderStepLines(steps, width), ...(isSparse ? lastEvents : [])];
 }
 
 /** Returns the code frame, in at most `rows` rows. */
@@ -220,7 +206,9 @@ function reminderLines(run: RunReport["run"], failure: Failure, { codeContext }:
   return [line`  In short: ${sentences[0]}${source === "rule" ? "." : ""}`];
 }
 
-function failureLines(run: RunReport["run"], failure: Failure, options: FailureOptions): Shown[] {
+function failureLines(runReport: RunReport, options: FailureOptions): Shown[] {
+  const { run, failure } = runReport;
+  if (failure === undefined) return [];
   const { paint, warnings = [], width = WIDTH } = options;
   const { what, frames, compared } = violationLines(failure.violation, options);
   const narrative = options.codeContext?.narrative;
@@ -269,8 +257,8 @@ export function smallerLine({ token }: SmallerRun, impl: string): Shown {
 }
 
 /** Returns {@link renderFailure} without its commands, for a run that has no token to replay. */
-export function renderFailureWithoutCommands({ run, failure }: RunReport, options: FailureOptions): Shown {
-  return paragraph(failure === undefined ? [] : failureLines(run, failure, options));
+export function renderFailureWithoutCommands(runReport: RunReport, options: FailureOptions): Shown {
+  return paragraph(failureLines(runReport, options));
 }
 
 /**
@@ -279,9 +267,9 @@ export function renderFailureWithoutCommands({ run, failure }: RunReport, option
  * starts with a blank line and has no trailing newline.
  */
 export function renderFailure(runReport: RunReport, options: FailureOptions): Shown {
-  const { run, failure } = runReport;
+  const { run } = runReport;
   const { impl, timeline, isOnline } = options;
-  const lines = failure === undefined ? [] : failureLines(run, failure, options);
+  const lines = failureLines(runReport, options);
   // Commands are never wrapped, because users copy them.
   lines.push(EMPTY, replayLine(run.token, impl));
   if (options.smaller !== undefined) lines.push(smallerLine(options.smaller, impl));

@@ -11,7 +11,6 @@ test("an outline keeps the law, rule, times and servers", () => {
     broken: [
       { rule: "one-vote-a-term", ...RULES["one-vote-a-term"], servers: [1], n: 40, atUs: 1_190_000, what: SECRET },
     ],
-    story: [{ n: 30, atUs: 911_000, text: SECRET }],
     waiting: [{ server: 1, sinceUs: 1, text: SECRET }],
     hidden: [],
     readAgain: "labs/2a/README.md, «What to build»",

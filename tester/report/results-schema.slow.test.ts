@@ -29,6 +29,9 @@ test("a diagnosis with facts matches the schema", () => {
   );
   const read = resultsSchema.parse(JSON.parse(JSON.stringify(results)));
   expect(read.scenarios[0].runs[0].diagnosis?.facts).toMatchObject([{ kind: "no-candidate" }]);
+  expect(read.scenarios[0].runs[0].diagnosis!.story.at(-1)).toMatchObject({
+    text: expect.stringContaining(shown.violation.what),
+  });
 });
 
 test("results with submission errors and an internal error match the schema", () => {

@@ -45,7 +45,7 @@ const eventPosition = { n: count, atUs: count };
 
 /**
  * The explanation of a failed run: the protocol's rules that were `broken` (`isHint` if only suspected), observed
- * `facts`, the key events (`story`), and what each server was `waiting` for at the end.
+ * `facts`, the steps that led to the failure (`story`), and what each server was `waiting` for at the end.
  */
 const diagnosisSchema = z.strictObject({
   broken: z.array(
@@ -63,6 +63,7 @@ const diagnosisSchema = z.strictObject({
   ),
   facts: z.array(z.strictObject({ kind: z.string(), text: z.string() })).optional(),
   story: z.array(z.strictObject({ ...eventPosition, text: z.string() })),
+  /** Only in stored files. */
   isStoryWhole: z.literal(true).optional(),
   waiting: z.array(z.strictObject({ server: count, sinceUs: count, text: z.string() })),
   /** The parts of the messages or the saved state that the tester couldn't interpret. */

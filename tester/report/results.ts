@@ -11,6 +11,7 @@ import type { RunOutcome } from "../run/outcome";
 // Import only the type, so that the schema library is loaded only by code that reads such a file.
 import type { Results } from "./results-schema";
 import { scoreLabs } from "./lab-scores";
+import { buildCodeContext } from "./code-context";
 
 export interface ResultsContext {
   kit: KitIdentity;
@@ -20,6 +21,7 @@ export interface ResultsContext {
 }
 
 type StoredRun = Results["scenarios"][number]["runs"][number];
+type StoredDiagnosis = NonNullable<StoredRun["diagnosis"]>;
 
 /** Drops the fields that the run's position in the file implies, and those that only the grader or a page needs. */
 function toStoredRun({ lab, scenario, logsLines, prints, performance, ...run }: RunOutcome): StoredRun {
@@ -35,13 +37,22 @@ function collectExecutedLines(result: ExplainedResult): StoredRun["ran"] {
   return events.length === 0 ? undefined : events;
 }
 
-/** Leaves out the fields that only guide the code frame, and writes each wait as one line. */
-function toStoredDiagnosis({ runReport }: ExplainedResult): StoredRun["diagnosis"] {
+/** Returns the steps that led to the failure, and the faults between them. */
+function toStoredStory(result: ExplainedResult): StoredDiagnosis["story"] {
+  const steps = buildCodeContext(result).tell?.().steps ?? [];
+  const rows = steps.flatMap((step) => (step.faults ? [step.faults, step] : step));
+  return rows.map(({ n, atUs, text }) => ({ n, atUs, text }));
+}
+
+/** Leaves out the fields that only guide the code frame and the narrative, and writes each wait as one line. */
+function toStoredDiagnosis(result: ExplainedResult): StoredDiagnosis | undefined {
+  const { runReport } = result;
   if (runReport?.diagnosis === undefined) return undefined;
   const { broken, facts, waiting } = runReport.diagnosis;
   return {
     ...runReport.diagnosis,
-    broken: broken.map(({ subcase: _, method: __, ...rest }) => rest),
+    broken: broken.map(({ subcase, method, index, term, earlier, repeatsViolation, ...rest }) => rest),
+    story: toStoredStory(result),
     facts: facts?.map(({ kind, text }) => ({ kind, text })),
     waiting: waiting.map((wait) => ({ server: wait.server, sinceUs: wait.sinceUs, text: formatWait(wait) })),
   };

@@ -43,13 +43,13 @@ const EVENTS: EventData[] = [
 
 test("lists roles, faults, commands and the actions of the servers involved, up to the violation", () => {
   expect(describeLastEvents(traceOf(EVENTS), violation(11, 1), 3)).toEqual([
-    "0.000 s  tester: agree on it",
-    "1.000 s  S0 is leader of term 1",
+    "0.000 s  Test step: agree on it",
+    "1.000 s  S0 leads term 1",
     "2.000 s  S1 is in term 1",
-    "5.000 s  tester: cut S0 → S1",
-    "6.000 s  tester: crash S2",
+    "5.000 s  The link S0 → S1 is cut",
+    "6.000 s  S2 crashes",
     "7.000 s  S0 accepts a command at index 4 in term 1",
-    `9.000 s  S1 applies index 4: "${"y".repeat(56)}…"`,
+    `9.000 s  S1 applies "${"y".repeat(40)}…" at index 4`,
   ]);
 });
 
@@ -57,7 +57,7 @@ test("keeps only the last lines", () => {
   const steps = Array.from({ length: 100 }, (_, i): EventData => ({ kind: "step", text: `step ${i}` }));
   const lines = describeLastEvents(traceOf(steps), violation(99), 3);
   expect(lines).toHaveLength(12);
-  expect(lines.at(-1)).toBe("99.000 s  tester: step 99");
+  expect(lines.at(-1)).toBe("99.000 s  Test step: step 99");
   expect(describeLastEvents(traceOf(steps), violation(1_000), 3)).toEqual(lines);
 });
 
@@ -79,8 +79,8 @@ test("entries applied at the same time share one line, and the service's snapsho
   trace.record(2_000_000, { kind: "snapshot", server: 0, index: 4, snapshot: "" });
   expect(describeLastEvents(trace, violation(5, 0, 1), 3)).toEqual([
     "1.000 s  S0 applies indices 1 to 4",
-    "1.000 s  S1 applies index 1: 1",
-    "2.000 s  the service gives S0 a snapshot of everything up to index 4",
+    "1.000 s  S1 applies 1 at index 1",
+    "2.000 s  S0 is given a snapshot up to index 4",
   ]);
 });
 
@@ -108,13 +108,13 @@ test("lists restarts, mid-event crashes, snapshots and the requests of the clerk
     { kind: "ok", server: 3, operation: 3, value: "v" },
   ];
   expect(describeLastEvents(traceOf(events), violation(8, 0, 3), 3)).toEqual([
-    "1.000 s  tester: crash S0 mid-event, after 2 of 5 actions",
-    "2.000 s  tester: restart S0",
-    "3.000 s  S0 applies a snapshot of everything up to index 20",
+    "1.000 s  S0 crashes mid-event",
+    "2.000 s  S0 restarts",
+    "3.000 s  S0 applies a snapshot up to index 20",
     '4.000 s  C0 calls append("k", "v")',
-    "5.000 s  C0 gets a reply",
+    "5.000 s  C0 returns",
     '7.000 s  C0 calls get("k")',
-    '8.000 s  C0 gets a reply: "v"',
+    '8.000 s  C0 returns "v"',
   ]);
 });
 

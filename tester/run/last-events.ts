@@ -5,8 +5,12 @@ import { withoutColors } from "../base/text/colors";
 import type { Violation } from "../laws/violation";
 import { protocolIn } from "../protocols/protocols";
 import { nameOf, formatSeconds, type EventOf, type TraceEvent } from "../engine/trace/event";
-import { EventDescriber } from "../engine/trace/event-describer";
+import { RAFT_NUMBERS } from "../engine/trace/numbers";
+import { isIdle, sentenceOf, type NodeEvent, type Vocabulary } from "../engine/trace/sentences";
+import { isMethodCall } from "../engine/trace/method-calls";
 import type { Trace } from "../engine/trace/trace";
+
+type ListedEvent = NodeEvent | EventOf<"fault" | "step">;
 
 /** The maximum number of lines for the events before a violation, and for the servers' output. */
 const LINES_MAX = 12;
@@ -17,18 +21,19 @@ const LOG_LINES = 40;
  * entries.
  */
 export function describeLastEvents(trace: Trace, violation: Violation, servers: number): string[] {
-  const describer = new EventDescriber([], servers, protocolIn(trace.events).words);
+  const { numbers = RAFT_NUMBERS } = protocolIn(trace.events);
+  const words: Vocabulary = { name: (node) => nameOf(node, servers), numbers };
   /** The latest event comes first. */
-  const bursts: TraceEvent[][] = [];
+  const bursts: ListedEvent[][] = [];
   for (let n = Math.min(violation.n, trace.events.length - 1); n >= 0; n--) {
     const event = trace.events[n];
-    if (!isRelevant(event, violation) || describer.sentence(event) === undefined) continue;
+    if (!isRelevant(event, violation)) continue;
     const next = bursts.at(-1);
     if (next !== undefined && isFollowedBy(event, next.at(-1)!)) next.push(event);
     else if (bursts.length < LINES_MAX) bursts.push([event]);
     else break;
   }
-  const lines = bursts.reverse().flatMap((burst) => formatBurst(burst.reverse(), describer, servers));
+  const lines = bursts.reverse().flatMap((burst) => formatBurst(burst.reverse(), words));
   return lines.slice(-LINES_MAX);
 }
 
@@ -49,19 +54,19 @@ function isFollowedBy(event: TraceEvent, next: TraceEvent): boolean {
   );
 }
 
-function formatBurst(burst: readonly TraceEvent[], describer: EventDescriber, servers: number): string[] {
+function formatBurst(burst: readonly ListedEvent[], words: Vocabulary): string[] {
   const first = burst[0];
   const last = burst.at(-1)!;
-  const summary = burst.length < BURST_MIN ? undefined : summarizeBurst(first, last, servers);
-  const sentences = summary === undefined ? burst.map((event) => describer.sentence(event)!) : [summary];
+  const summary = burst.length < BURST_MIN ? undefined : summarizeBurst(first, last, words);
+  const sentences = summary === undefined ? burst.map((event) => sentenceOf(event, words)) : [summary];
   return sentences.map((sentence) => `${formatSeconds(first.atUs)}  ${sentence}`);
 }
 
-function summarizeBurst(first: TraceEvent, last: TraceEvent, servers: number): string | undefined {
+function summarizeBurst(first: TraceEvent, last: TraceEvent, { name }: Vocabulary): string | undefined {
   if (first.kind === "apply" && last.kind === "apply")
-    return `${nameOf(last.server, servers)} applies indices ${first.index} to ${last.index}`;
+    return `${name(last.server)} applies indices ${first.index} to ${last.index}`;
   if (first.kind !== "started" || last.kind !== "started") return undefined;
-  return `${nameOf(last.server, servers)} accepts commands at indices ${first.index} to ${last.index} in term ${last.term}`;
+  return `${name(last.server)} accepts commands at indices ${first.index} to ${last.index} in term ${last.term}`;
 }
 
 /**
@@ -81,10 +86,14 @@ export function formatLastPrints({ events }: { events: readonly TraceEvent[] }, 
 }
 
 /** Whether an event is worth listing. Some kinds are listed only for the servers that the violation names. */
-function isRelevant(event: TraceEvent, { servers }: Violation): boolean {
+function isRelevant(event: TraceEvent, { servers }: Violation): event is ListedEvent {
   switch (event.kind) {
-    case "send":
-    case "answer":
+    case "fault":
+      return !isIdle(event);
+    case "boot":
+      return event.incarnation > 1;
+    case "started":
+      return event.isLeader;
     case "start":
       return false;
     case "state":
@@ -95,6 +104,6 @@ function isRelevant(event: TraceEvent, { servers }: Violation): boolean {
     case "ok":
       return servers.includes(event.server);
     default:
-      return true;
+      return isMethodCall(event) || ["step", "crash", "pause", "resume", "stall", "unstall"].includes(event.kind);
   }
 }

@@ -161,7 +161,7 @@ describe("the verdict", () => {
     );
     expect(outcome).toMatchObject({ verdict: "fail", violation: { law: "elected-by-a-majority" } });
     expect(outcome.violation!.n).toBe(trace.events.length - 1);
-    expect(outcome.story.at(-1)).toMatch(/^0\.0\d\d s {2}S\d is leader of term 1$/);
+    expect(outcome.story.at(-1)).toMatch(/^0\.0\d\d s {2}S\d leads term 1$/);
   });
 
   test("is not-started for an unimplemented stub", async () => {

@@ -53,11 +53,5 @@ test("with the answer form present, the tester reports the failure but not the r
   const kept = await run(text, "2a", "duelling-candidates");
   expect(kept.shown!.violation!.what).toBe(open.shown!.violation!.what);
   const { diagnosis, failure } = explain({ shown: kept.shown!, trace: kept.trace });
-  expect([diagnosis, failure!.rule, failure!.often, failure!.readAgain, failure!.story]).toEqual([
-    undefined,
-    "",
-    "",
-    "",
-    [],
-  ]);
+  expect([diagnosis, failure!.rule, failure!.often, failure!.readAgain]).toEqual([undefined, "", "", ""]);
 });

@@ -50,7 +50,7 @@ export function rowOf(mutant: Mutant, result: ExplainedResult | undefined): Row 
 
 function wordsBesideEvents({ run, failure }: RunReport): number {
   const violation = { ...failure!.violation, evidence: [] };
-  const bare = { ...failure!, story: [], before: [], waiting: [], logs: [], violation };
+  const bare = { ...failure!, before: [], waiting: [], logs: [], violation };
   const text = renderFailure({ run, failure: bare }, { impl: "starter", paint: createPaint(false) });
   return text.trim().split(/\s+/).length;
 }

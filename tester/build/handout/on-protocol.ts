@@ -21,8 +21,8 @@ export function adaptCodeToProtocol(protocol: string, code: string): string {
 
 /** Puts the protocol's name in place of Raft's, except in the titles of the Raft paper and of the manual's page. */
 function adaptProseToProtocol(protocol: string, prose: string): string {
-  const { title = protocol, words } = protocolOf(protocol);
-  return useProtocolWords(prose, words?.numbers ?? RAFT_NUMBERS)
+  const { title = protocol, numbers } = protocolOf(protocol);
+  return useProtocolWords(prose, numbers ?? RAFT_NUMBERS)
     .replace(/\bRaft\b(?!\s+(paper|in TypeScript))/g, title)
     .replace(/\bLab 2\b/g, `Lab ${protocol.toUpperCase()}`);
 }

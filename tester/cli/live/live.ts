@@ -65,7 +65,7 @@ export async function live(options: LiveCommandOptions): Promise<number> {
   };
   const onEffect = (node: NodeId, effect: Effect): void => {
     if (effect[0] === "throw" && toThrown(effect).todo !== undefined) return end(toThrown(effect));
-    const description = describeEffect(effect, protocolOf(program.protocol).words?.numbers);
+    const description = describeEffect(effect, protocolOf(program.protocol).numbers);
     if (description !== undefined) printEvent(node, description);
   };
   const gone = (node: NodeId, how: string): void => {

@@ -2,6 +2,7 @@ import { FAULT_VERBS, type Fault } from "./event";
 import { EventDescriber, describeExpected } from "./event-describer";
 import { buildFaultEvent } from "./fault-text";
 import { runEvent } from "./run-event.fixture";
+import { describeFault } from "./sentences";
 import { Trace } from "./trace";
 
 /** The examples assume three servers. Stored traces contain these texts, so the reader must always accept them. */
@@ -50,16 +51,27 @@ test("an unparsable fault is rejected instead of silently skipped", () => {
   expect(() => Trace.parse(jsonl.replace(" → S1", ""))).toThrow("line 2 is not event 1 of a trace");
 });
 
-test.each<[Fault, string | undefined]>([
-  [{ verb: "hold", messages: "messages from S1 to S1" }, "tester: hold messages from S1 to itself"],
-  [{ verb: "hold", messages: "messages from S1 to S1, S2" }, "tester: hold messages from S1 to S1, S2"],
+test.each<[Fault, string, string]>([
+  [
+    { verb: "hold", messages: "messages from S1 to S1" },
+    "hold messages from S1 to itself",
+    "The network holds back messages from S1 to itself",
+  ],
+  [
+    { verb: "hold", messages: "messages from S1 to S1, S2" },
+    "hold messages from S1 to S1, S2",
+    "The network holds back messages from S1 to S1, S2",
+  ],
   [
     { verb: "release", count: 0, messages: "messages to S1", isAbandoned: false },
-    "tester: stop holding messages to S1",
+    "stop holding messages to S1",
+    "The hold ends",
   ],
-  [{ verb: "echo", count: 0, everyMs: 5 }, undefined],
-])("a reader is told of %j as %j", (fault, sentence) => {
-  expect(new EventDescriber([], 3).sentence({ n: 1, atUs: 0, ...buildFaultEvent(fault, 1, 3) })).toBe(sentence);
+])("a reader is told of %j as %j, in a new trace and in a stored one", (fault, line, sentence) => {
+  const trace = traceWith(fault);
+  const describer = new EventDescriber([], 3);
+  for (const event of [trace.events[1], Trace.parse(trace.jsonl()).events[1]])
+    expect([describer.line(event), describeFault(event as Fault, describer)]).toEqual([line, sentence]);
 });
 
 test.each([

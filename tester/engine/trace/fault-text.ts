@@ -15,7 +15,13 @@ import { nameOf, type Fault, type FaultEventData, type FaultVerb, type EventData
  */
 export function buildFaultEvent(fault: Fault, number: number, servers: number): FaultEventData {
   const names = (nodes: readonly NodeId[]): string => nodes.map((node) => nameOf(node, servers)).join(", ");
-  return { kind: "fault", ...fault, fault: number, text: describeFault(fault, names) };
+  return { kind: "fault", ...withSelfNamed(fault), fault: number, text: describeFault(fault, names) };
+}
+
+/** The stored text must keep saying `from S1 to S1`, but the field that readers are shown says `from S1 to itself`. */
+function withSelfNamed(fault: Fault): Fault {
+  if (!("messages" in fault)) return fault;
+  return { ...fault, messages: fault.messages.replace(/ from (\w+) to \1$/, " from $1 to itself") };
 }
 
 function describeFault(fault: Fault, names: (nodes: readonly NodeId[]) => string): string {
@@ -45,7 +51,7 @@ function describeFault(fault: Fault, names: (nodes: readonly NodeId[]) => string
 export function restoreFaultFields<Stored extends EventData>(stored: Stored, servers: number): Stored | undefined {
   if (stored.kind !== "fault") return stored;
   const fault = parseFault(stored, servers);
-  return fault && { ...stored, ...fault };
+  return fault && { ...stored, ...withSelfNamed(fault) };
 }
 
 function parseFault({ verb, text }: { verb: FaultVerb; text: string }, servers: number): Fault | undefined {

@@ -3,14 +3,11 @@ import type { TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import type { Violation } from "../../laws/violation";
 import type { Broken, Explanation } from "../diagnosis";
-import { rankKeyEvents } from "../key-events";
 import { wordRaftFact } from "../wording/raft/facts";
 import { RAFT_MISTAKES } from "../wording/raft/mistakes";
 import { UNREADABLE_PARTS } from "../wording/raft/unreadable-parts";
 import { describeVoterHistory } from "../wording/raft/voter-facts";
 import { wordRaftWait } from "../wording/raft/waits";
-import { tellKeyEvents } from "../wording/story/key-events";
-import { messageWordsIn } from "../wording/story/raft-messages";
 import { word, toBrokenRule } from "../wording/wording";
 import { findCauses, findBrokenRules } from "./findings";
 import { RULES } from "./rule";
@@ -25,7 +22,6 @@ export function diagnose(
     broken: broken.map((finding) => toBrokenRule(finding, RULES, RAFT_MISTAKES, world)),
     facts: facts.map((fact) => wordRaftFact(fact, world)),
     voters: voters && describeVoterHistory(voters, world),
-    story: tellKeyEvents(rankKeyEvents(world, broken[0], violation), world, messageWordsIn(world)),
     waiting: waits.map((wait) => wordRaftWait(wait, world)),
     hidden: unreadable.map((part) => word(UNREADABLE_PARTS, part, world)),
   };

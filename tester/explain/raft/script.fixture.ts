@@ -14,9 +14,8 @@
  * - `define NAME` starts a block with `$key` parameters, and `use NAME key=value` inserts it. `repeat N` repeats a
  *   statement.
  * - `subcases a | b` runs the case once for each subcase, and `(x|y)` gives each subcase its own text.
- * - `rules` prints the broken rules, and `diagnose LAW show=broken,story,facts` prints parts of the diagnosis. Below
- *   the sentence of each broken rule stands its finding: the kind of mistake, its fields, and the events that it
- *   cites.
+ * - `rules` prints the broken rules, and `diagnose LAW show=broken,facts` prints parts of the diagnosis. Below the
+ *   sentence of each broken rule stands its finding: the kind of mistake, its fields, and the events that it cites.
  */
 import type { EventData, NodeId } from "../../engine/trace/event";
 import { parseJson } from "../../engine/trace/json-text";
@@ -201,13 +200,12 @@ class ScriptPlayer {
     const atUs = violation.atUs + 1_000 * s.number("laterMs", "0");
     const link = s.text("from", "") === "" ? undefined : { from: s.number("from"), to: s.number("to") };
     const ending = { ...violation, atUs, traffic: link && ({ bound: "upper", link } as const) };
-    const { facts = [], story, waiting, hidden } = diagnose(this.trace.events, ending);
+    const { facts = [], waiting, hidden } = diagnose(this.trace.events, ending);
     const parts = s.text("show", "broken").split(",");
     const { world, broken } = findCauses(this.trace.events, ending);
     if (parts.includes("broken")) this.list(s, broken, world);
     if (parts.includes("broken") || parts.includes("facts"))
       this.output.push(...facts.map(({ kind, text }) => `fact ${kind}: ${text}`));
-    if (parts.includes("story")) this.output.push(...story.map((each) => `${each.atUs / 1_000} ms: ${each.text}`));
     if (parts.includes("hidden")) this.output.push(...hidden);
     if (!parts.includes("waiting")) return;
     this.output.push(...waiting.map((wait) => `since ${wait.sinceUs / 1_000} ms: S${wait.server} ${formatWait(wait)}`));

@@ -1,6 +1,6 @@
 /**
- * Explains a failed run. It starts with the protocol's own diagnosis. If the run has clients, it adds facts and key
- * events about the service, because messages between replicas don't explain what a client saw.
+ * Explains a failed run. It starts with the protocol's own diagnosis. If the run has clients, it adds facts about
+ * the service, because messages between replicas don't explain what a client saw.
  */
 import type { TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
@@ -13,22 +13,14 @@ import { collectStopFacts } from "../stop-facts";
 import { wordStopFact } from "../wording/run-facts";
 import { SERVICE_FACTS } from "../wording/clerks/facts";
 import { describeLayer } from "../wording/clerks/layers";
-import { selectClientEvents } from "../wording/story/client-events";
 import { namesIn, toFact } from "../wording/wording";
 import { collectServiceFacts } from "./facts";
 import { SERVICE_RULES } from "./hints";
-import { diagnoseLayers, hasLayers, isAboutReplicas } from "./layers";
+import { diagnoseLayers, hasLayers } from "./layers";
 import { collectLabelFacts } from "./request-facts";
 import { ServiceRun } from "./service-run";
 
-/** The demands that limit a size or a duration. No single event explains their failure. */
-const LIMIT_DEMANDS: readonly string[] = ["state-size", "snapshot-size", "no-snapshot", "operation-speed"];
-
-/**
- * Diagnoses a failed run. If the replicas are at fault, or a stack trace shows the place, it keeps the protocol's key
- * events. Otherwise it replaces them (`story`) with what the failing client did. An "invoke" event is the start of a
- * client's operation, and a rule with `isHint` is only a guess.
- */
+/** Diagnoses a failed run. An "invoke" event starts a client's operation, and a rule with `isHint` is only a guess. */
 export function explainRun(
   events: readonly TraceEvent[],
   violation: Violation,
@@ -48,10 +40,7 @@ export function explainRun(
     ...labelFacts.map((fact) => toFact(SERVICE_FACTS, fact, run)),
     ...(blamesService ? [] : wordServiceFacts(run, violation)),
   ];
-  const isLimit = LIMIT_DEMANDS.includes(violation.law);
-  const isReplicaFailure = isAboutReplicas(events, violation) || (first !== undefined && !blamesService && !isLimit);
-  if (isReplicaFailure || violation.frames.length > 0) return { ...replicas, broken, facts };
-  return { ...replicas, broken, facts, story: isLimit ? [] : selectClientEvents(run, violation), isStoryWhole: true };
+  return { ...replicas, broken, facts };
 }
 
 /** Returns the protocol's diagnosis. The facts about an error or an exceeded budget come first. */

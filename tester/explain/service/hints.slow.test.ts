@@ -149,10 +149,6 @@ class ClientTrace {
     return this.diagnosis("operations-end", owing);
   }
 
-  listKeyEvents(law = "linearizable"): string[] {
-    return this.diagnosis(law).story.map(({ text }) => text);
-  }
-
   private diagnosis(law: string, owing: number[] = []): Explanation {
     const overrun = { kind: "overrun", server: 0, budget: "events", limit: 200_000, unit: "", hint: "" } as const;
     if (law === "budget") this.trace.record(this.trace.events.at(-1)!.atUs, overrun);
@@ -175,7 +171,7 @@ class ClientTrace {
   }
 }
 
-test("a stale read's hint and key events name the write that it missed", () => {
+test("a stale read's hint names the write that it missed", () => {
   const clients = new ClientTrace();
   clients.append(1, "(one)");
   clients.get(2, "");
@@ -183,10 +179,6 @@ test("a stale read's hint and key events name the write that it missed", () => {
   expect(clients.describeFirst()).toBe(
     'S2 replies to the get when it has applied only up to index 0, although C0\'s append of "(one)" is at index 1',
   );
-  expect(clients.listKeyEvents()).toEqual([
-    'S0 applies C0\'s append of "(one)" at index 1',
-    'C0\'s get request to S2 gets {"value":""}',
-  ]);
 });
 
 test("an applied write that is missing from a reply is reported as a fact, without guessing a rule", () => {
@@ -477,11 +469,4 @@ test("a clerk that retries without a pause is reported long before it is overdue
   expect(clients.facts("budget")[0]).toMatch(
     /^C0 .* 250 requests for it, to S0\. S0 last replied with {"isAbsent":true}/,
   );
-});
-
-test("a request that is on its way when the run ends isn't said to be lost", () => {
-  const clients = new ClientTrace();
-  clients.refusedGet(3);
-  clients.sends({});
-  expect(clients.listKeyEvents("operation")).toEqual(["C0's write request to S0 gets {} (3 times)"]);
 });

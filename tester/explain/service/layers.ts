@@ -27,7 +27,7 @@ export interface LayeredExplanation {
   explanation: Explanation;
 }
 
-const EMPTY_EXPLANATION: Explanation = { broken: [], story: [], waiting: [], hidden: [] };
+const EMPTY_EXPLANATION: Explanation = { broken: [], waiting: [], hidden: [] };
 
 function includesAny({ view }: GroupTrace, servers: readonly NodeId[]): boolean {
   return servers.some((id) => view.group.servers.includes(id));
@@ -38,11 +38,10 @@ function diagnoseGroup(group: GroupTrace, violation: Violation): Explanation {
   const { view, events, places } = group;
   const n = places.filter((place) => place <= violation.n).length - 1;
   const servers = violation.servers.filter((id) => includesAny(group, [id])).map((id) => view.numberOf(id));
-  const { broken, facts = [], story, waiting, hidden } = diagnose(events, { ...violation, n, servers }, group.states);
+  const { broken, facts = [], waiting, hidden } = diagnose(events, { ...violation, n, servers }, group.states);
   return {
     broken: broken.map((each) => brokenInWholeRun(each, group)),
     facts: facts.map((fact) => factInWholeRun(fact, group)),
-    story: story.map((line) => ({ ...line, n: places[line.n] })),
     waiting: waiting.map((wait) => ({ ...wait, server: view.nodeOf(wait.server) })),
     hidden,
   };

@@ -50,7 +50,7 @@ function buildFailure(
     storm: describeStorm(run),
     origin,
     layer: shown(diagnosis?.layer ?? ""),
-    before: diagnosis?.isStoryWhole ? [] : before,
+    before,
     logs,
     ...readDiagnosis(rawViolation, origin, diagnosis, run.stats.servers),
     often:
@@ -68,12 +68,12 @@ function buildFailure(
  * Returns the first rule of the diagnosis. If the student's code raised an error, returns the rule only if it is
  * certain.
  */
-function originOf({ law, what }: Violation, diagnosis: Diagnosis | undefined): FirstBrokenRule | undefined {
+function originOf({ law }: Violation, diagnosis: Diagnosis | undefined): FirstBrokenRule | undefined {
   const first = diagnosis?.broken[0];
   if (first === undefined) return undefined;
   const isCertain = first.isHint !== true;
   if (!isCertain && SELF_EXPLAINING_LAWS.has(law)) return undefined;
-  const addsInformation = first.what !== what.replace(/\.$/, "");
+  const addsInformation = !first.repeatsViolation;
   return { isCertain, n: first.n, at: formatSeconds(first.atUs), what: shown(first.what), addsInformation };
 }
 
@@ -90,10 +90,7 @@ function describeStorm({ storm, stats, violation }: RunOutcome): Failure["storm"
 
 const FACTS_MAX = 3;
 
-type DiagnosisFields = Pick<
-  Failure,
-  "rule" | "earlierLab" | "facts" | "voters" | "story" | "waiting" | "hidden" | "readAgain"
->;
+type DiagnosisFields = Pick<Failure, "rule" | "earlierLab" | "facts" | "voters" | "waiting" | "hidden" | "readAgain">;
 
 /** Returns the fields of a failure that come from the diagnosis. */
 function readDiagnosis(
@@ -102,20 +99,16 @@ function readDiagnosis(
   diagnosis: Diagnosis | undefined,
   servers: number,
 ): DiagnosisFields {
-  if (diagnosis === undefined)
-    return { rule: line``, facts: [], story: [], waiting: [], hidden: [], readAgain: line`` };
-  const { story, hidden, readAgain } = escapeDeep(diagnosis);
+  if (diagnosis === undefined) return { rule: line``, facts: [], waiting: [], hidden: [], readAgain: line`` };
+  const { hidden, readAgain } = escapeDeep(diagnosis);
   const { facts = [], voters, waiting } = diagnosis;
   const isSelfExplaining = SELF_EXPLAINING_LAWS.has(law);
   const isCertain = origin?.isCertain === true;
-  const hasKeyEvents = story.length > 1 || diagnosis.isStoryWhole === true;
-  const showsKeyEvents = hasKeyEvents && (origin !== undefined || diagnosis.broken.length === 0);
   return {
     rule: formatLayerAndRule(origin, diagnosis),
     earlierLab: earlierLabLine(diagnosis),
     facts: facts.slice(0, isCertain ? 1 : FACTS_MAX).map(({ text }) => shown(text)),
     ...(voters !== undefined && { voters: shown(voters) }),
-    story: showsKeyEvents ? story : [],
     waiting: (isCertain ? [] : waiting).map((wait) => {
       return line`${nameOf(wait.server, servers)}  since ${formatSeconds(wait.sinceUs)}  ${shown(formatWait(wait))}`;
     }),

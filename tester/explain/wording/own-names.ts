@@ -35,7 +35,6 @@ export function withOwnNames({ run, diagnosis }: RunTexts): RunTexts {
       ...diagnosis,
       broken: diagnosis.broken.map((each) => renameIn(each, "words", "what")),
       facts: diagnosis.facts?.map((each) => renameIn(each, "text")),
-      story: diagnosis.story.map((each) => renameIn(each, "text")),
       waiting: diagnosis.waiting.map((each) => ({
         ...renameIn(each, "text"),
         background: each.background && rename(each.background),

@@ -2,7 +2,6 @@
 import { counted } from "../../base/text/counted";
 import { listed } from "../../base/text/shown";
 import type { EventOf } from "../../engine/trace/event";
-import { messageWords } from "../../protocols/px/message-words";
 import type { PaxosMistake, PaxosSymptom, Proposed } from "../px/mistakes";
 import { SHARED_MISTAKES } from "./shared-mistakes";
 import type { WatchWording } from "./watch-wording";
@@ -75,7 +74,6 @@ const SYMPTOMS: MistakeWording<PaxosSymptom> = {
 
 export const PAXOS_WORDING: WatchWording<PaxosMistake | PaxosSymptom> = {
   mistakes: { ...SHARED_MISTAKES, ...MISTAKES, ...SYMPTOMS },
-  messages: messageWords,
   unreadable: "The tester can't read some messages, because their fields differ from those in starter/px.",
   /** has promised ballot 3; applied up to slot 7 */
   standing({ change, applied }) {

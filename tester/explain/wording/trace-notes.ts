@@ -58,5 +58,5 @@ export function reportWithoutTrace(run: RunOutcome): RunReport {
 
 /** The explanation of a run whose diagnosis threw. */
 export function explainOwnError(error: unknown): Explanation {
-  return { broken: [], story: [], waiting: [], hidden: [`raftlab can't analyze this run: ${String(error)}`] };
+  return { broken: [], waiting: [], hidden: [`raftlab can't analyze this run: ${String(error)}`] };
 }

@@ -3,7 +3,6 @@ import { counted } from "../../base/text/counted";
 import { listed } from "../../base/text/shown";
 import { brief } from "../../engine/trace/brief";
 import { formatSeconds } from "../../engine/trace/event";
-import { messageWords } from "../../protocols/vr/message-words";
 import type { VrMistake, Participation, VrSymptom } from "../vr/mistakes";
 import { SHARED_MISTAKES } from "./shared-mistakes";
 import type { WatchWording } from "./watch-wording";
@@ -112,7 +111,6 @@ const SYMPTOMS: MistakeWording<VrSymptom> = {
 
 export const VR_WORDING: WatchWording<VrMistake | VrSymptom> = {
   mistakes: { ...SHARED_MISTAKES, ...MISTAKES, ...SYMPTOMS },
-  messages: messageWords,
   unreadable: "The tester can't read some messages, because their names differ from those in starter/vr.",
   /** primary of view 3; executed operations up to 7 */
   standing({ change, applied }) {

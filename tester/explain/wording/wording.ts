@@ -33,7 +33,7 @@ export function word<Found extends { kind: string }, Context>(
 
 /** Words a finding as the report shows it, together with the text of its rule. */
 export function toBrokenRule<RuleName extends string, Mistake extends { kind: string }>(
-  { rule, servers, n, atUs, mistake, isHint, ranAt, subcase }: Finding<RuleName, Mistake>,
+  { rule, servers, n, atUs, mistake, isHint, ranAt, subcase, index, term, earlier }: Finding<RuleName, Mistake>,
   rules: Readonly<Record<RuleName, Rule>>,
   wording: NoInfer<MistakeWording<Mistake>>,
   { name }: Names,
@@ -47,6 +47,10 @@ export function toBrokenRule<RuleName extends string, Mistake extends { kind: st
     n,
     atUs,
     what,
+    index,
+    term,
+    earlier,
+    repeatsViolation: mistake.kind === "violation",
     ...(isHint && { isHint }),
     ...(ranAt && { ranAt }),
     ...(subcase && { subcase }),

@@ -6,7 +6,7 @@ import { showsBehaviors } from "../../laws/shows-its-point";
 import type { Protocol } from "../protocol";
 import { electedByAMajority } from "../raft/laws/elected-by-a-majority";
 import { lawWords } from "./law-words";
-import { messageWords } from "./message-words";
+import { numbers } from "./numbers";
 import { behaviors } from "./behaviors";
 import { replica } from "./replica";
 
@@ -26,5 +26,5 @@ export const px: Protocol = {
   topics: { prepare: "vote", accept: "log", decide: "log" },
   laws: [electedByAMajority, onlyStartedCommandsOr(NO_OP), showsBehaviors(behaviors)],
   lawWords,
-  words: messageWords,
+  numbers,
 };

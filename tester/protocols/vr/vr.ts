@@ -3,7 +3,7 @@ import { begunByAMajority } from "./begun-by-a-majority";
 import { showsBehaviors } from "../../laws/shows-its-point";
 import type { Protocol } from "../protocol";
 import { lawWords } from "./law-words";
-import { messageWords } from "./message-words";
+import { numbers } from "./numbers";
 import { behaviors } from "./behaviors";
 import { replica } from "./replica";
 
@@ -22,5 +22,5 @@ export const vr: Protocol = {
   topics: { startViewChange: "vote", doViewChange: "vote", startView: "vote", prepare: "log", commit: "log" },
   laws: [begunByAMajority, showsBehaviors(behaviors)],
   lawWords,
-  words: messageWords,
+  numbers,
 };

@@ -83,8 +83,8 @@ test("a step back undoes a step forward, and each has a caption", () => {
     player.stepTurn(direction as 1 | -1);
     return describeTurn(animation, player.cursor.place);
   });
-  const arrival = "S1 receives “heartbeat t1” from S0";
-  expect(captions).toEqual([arrival, "S0 receives “success t1” from S1", arrival]);
+  const arrival = "S1 gets “heartbeat t1” from S0";
+  expect(captions).toEqual([arrival, "S0 gets “success t1” from S1", arrival]);
 });
 
 describe("an animated SVG", () => {

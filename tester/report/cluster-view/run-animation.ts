@@ -19,6 +19,7 @@ import { MessageTracker, type DrawnMessage } from "./messages";
 import { FLIGHT_MS, Pace } from "./pace";
 import { StatesOverTime } from "./states";
 import { IntervalIndex, type EventInterval } from "./interval-index";
+import { RAFT_NUMBERS, type Numbers } from "../../engine/trace/numbers";
 
 /** A message in flight. The event numbers in `message` are indices into the animation's events. */
 export interface Flight extends EventInterval {
@@ -53,7 +54,7 @@ export interface AnimatedGroup {
 }
 
 /** The events that don't change the picture by themselves. A period with only such events is idle. */
-const ROUTINE_KINDS = new Set("send deliver answer return noreply lose arm disarm fire save log".split(" "));
+export const ROUTINE_KINDS = new Set("send deliver answer return noreply lose arm disarm fire save log".split(" "));
 /** The tester's actions. Each gets `ACTION_MS` of screen time, so that the reader can see it. */
 const ACTION_KINDS = new Set("fault crash pause resume start invoke".split(" "));
 const ACTION_MS = 300;
@@ -68,6 +69,7 @@ const ENTRY_KINDS = new Set(["start", "invoke", "apply"]);
 export class RunAnimation {
   /** How this protocol's states and messages are read and labeled. */
   readonly picture: Picture;
+  readonly numbers: Numbers;
   readonly events: TraceEvent[] = [];
   readonly pace = new Pace();
   readonly states: StatesOverTime;
@@ -104,6 +106,7 @@ export class RunAnimation {
   ) {
     const all = Array.from({ length: servers }, (_, id) => id);
     this.picture = pictureOf(protocol);
+    this.numbers = this.picture.numbers ?? RAFT_NUMBERS;
     this.states = new StatesOverTime(this.picture.servers(servers));
     this.applied = new AppliedLogs(servers);
     this.kinds = new ClientKinds(servers);

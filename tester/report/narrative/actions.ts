@@ -41,6 +41,10 @@ function actionOf(item: NarratedRun["items"][number]): Action | [] {
   return node === undefined || item.kind === "pause" ? [] : { node, cause: item, effects: [] };
 }
 
+export function eventsOfActions(actions: readonly Action[]): TraceEvent[] {
+  return actions.flatMap(({ cause, effects }) => [cause, ...effects]);
+}
+
 /** Whether the node acted without input from outside, such as on its own timer. */
 export function isUnprompted({ cause }: Action): boolean {
   return isTrigger(cause) && isSpontaneous(cause);

@@ -8,10 +8,11 @@
 import { counted } from "../../base/text/counted";
 import { Links } from "../../engine/net/links";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
+import { formatBriefCall } from "../../engine/trace/sentences";
 import { describeAbsentServers } from "../../explain/wording/absences";
 import { leadersAtEnd } from "../../explain/trace-index";
 import type { Action } from "./actions";
-import { formatBriefCall, Narrator } from "./narrator";
+import { Narrator } from "./narrator";
 import type { NarratedRun } from "./narrated-run";
 import { DIMENSIONS } from "../../engine/trace/dimensions";
 import { slow } from "../../engine/net/profile";

@@ -7,7 +7,7 @@
 import { listed } from "../../base/text/shown";
 import { Links } from "../../engine/net/links";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
-import { describeTesterAction } from "../cluster-view/captions";
+import { describeFault } from "../../engine/trace/sentences";
 import { findConnectedSides } from "../cluster-view/cuts";
 import type { Arrow, Sign, NarrativeRow } from "./step";
 import type { NarratedRun } from "./narrated-run";
@@ -82,7 +82,8 @@ export class Faults {
    * its held messages. `oneWay` has an arrow for each link that is cut in one direction only.
    */
   private describeNetwork(n: number, nodes: readonly NodeId[]): { texts: string[]; oneWay: Arrow[] } {
-    const { name } = this.run;
+    const { run } = this;
+    const { name } = run;
     const faults = this.faultEvents.filter((event): event is EventOf<"fault"> => event.kind === "fault" && event.n < n);
     const links = new Links();
     for (const fault of faults) links.apply(fault);
@@ -100,12 +101,12 @@ export class Faults {
     const holds = faults.filter(({ verb }) => verb === "hold");
     const releases = faults.filter((fault) => fault.verb === "release");
     const releaseText = releases.at(-1)?.isAbandoned ? "The network drops the held messages" : "The hold ends";
-    const holdText = holds.length > releases.length ? describeTesterAction(holds.at(-1)!, name)! : releaseText;
+    const holdText = holds.length > releases.length ? describeFault(holds.at(-1)!, run) : releaseText;
     return {
       texts: [
         linkSentences.join(". ") ||
-          (this.includesAllServers(nodes) ? "All links work" : "The links among these nodes work"),
-        `The network becomes ${profile}`,
+          (this.includesAllServers(nodes) ? describeFault({ verb: "heal" }, run) : "The links among these nodes work"),
+        describeFault({ verb: "network", profile }, run),
         holdText,
       ],
       oneWay: closed.filter(({ from, to }) => links.isOpen(to, from)).map((link) => ({ ...link, look: "cut" })),
@@ -121,8 +122,7 @@ export class Faults {
     const { run } = this;
     const alone = sides.filter(({ length }) => length === 1).flat();
     const only = alone.length === 1 && this.includesAllServers(sides.flat()) ? "Only " : "";
-    if (alone.length >= sides.length - 1)
-      return `${only}${run.names(alone)} ${alone.length > 1 ? "are" : "is"} cut off`;
-    return `The network splits into ${listed(sides.map((side) => `{${side.map(run.name).join(", ")}}`))}`;
+    if (alone.length >= sides.length - 1) return only + describeFault({ verb: "disconnect", nodes: alone }, run);
+    return describeFault({ verb: "partition", sides }, run);
   }
 }

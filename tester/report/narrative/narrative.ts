@@ -1,7 +1,6 @@
 /**
  * Writes the narrative of a counterexample (a short list of steps that reproduces a failure): numbered sentences that
- * cover its whole trace, much as the Raft paper explains its Figure 8. Names in this folder call the narrative a
- * "story".
+ * cover its whole trace, much as the Raft paper explains its Figure 8.
  *
  * The trace is cut into actions (one input at a node, and its effects), which are grouped into passages. Each passage
  * becomes one line. After the counterexample's own steps comes the final check, in which the tester ends all faults and
@@ -11,7 +10,7 @@ import { findSituation } from "../../engine/trace/edit";
 import { formatSeconds, type EventOf, type TraceEvent } from "../../engine/trace/event";
 import { FINAL_CHECK } from "../../engine/trace/steps";
 import { messagePhrasesIn } from "../../explain/wording/story/message-phrases";
-import { collectActions } from "./actions";
+import { collectActions, eventsOfActions } from "./actions";
 import { describeHealedCluster, summarizeWait, type NarrativeLine } from "./ending";
 import { Narrator } from "./narrator";
 import { groupIntoPassages, type Passage } from "./passages";
@@ -102,15 +101,12 @@ function shortenPassages(passages: readonly Passage[], maxLines: number, mistake
   const faults = middle.filter(isFault).slice(-FAULTS_MAX);
   const retained: Passage[] = [];
   for (const passage of middle) {
-    if (faults.includes(passage) || hasEvent(passage, mistakeAt)) retained.push(passage);
+    if (faults.includes(passage) || eventsOfActions(passage.actions).some(({ n }) => n === mistakeAt))
+      retained.push(passage);
     else if (retained.at(-1)?.kind === "omitted") retained.at(-1)!.actions.push(...passage.actions);
     else retained.push({ kind: "omitted", actions: [...passage.actions] });
   }
   return passages.toSpliced(first, middle.length, ...retained);
-}
-
-function hasEvent({ actions }: Passage, n: number | undefined): boolean {
-  return actions.some(({ cause, effects }) => [cause, ...effects].some((event) => event.n === n));
 }
 
 function isFault({ actions }: Passage): boolean {

@@ -9,21 +9,19 @@
  * `election` is "ask" for a vote request and "probe" for a pre-vote. `run.numbers` has the protocol's words for a term
  * and an index.
  */
-import { abridge } from "../../base/text/abridge";
 import { counted } from "../../base/text/counted";
 import { listed } from "../../base/text/shown";
 import { brief, truncateToDifference } from "../../engine/trace/brief";
-import { isEndless, type EventOf, type TraceEvent } from "../../engine/trace/event";
-import { formatCall, formatResult } from "../../engine/trace/operations";
-import { THREAD } from "../../engine/trace/stalls";
+import type { EventOf, TraceEvent } from "../../engine/trace/event";
+import { clauseOf, formatBriefCall, formatBriefValue, VALUE_MAX } from "../../engine/trace/sentences";
 import { formatConfiguration } from "../../engine/trace/configurations";
 import { parseVoterChange } from "../../engine/trace/voters";
 import { leadersAtEnd } from "../../explain/trace-index";
-import { delayedRequestsOf, isFinalSendOrSave, isUnprompted, type Action } from "./actions";
+import { groupNote } from "../cluster-view/captions";
+import { delayedRequestsOf, eventsOfActions, isFinalSendOrSave, isUnprompted, type Action } from "./actions";
 import { findVoters, findElectionWin, type Passage } from "./passages";
 import type { Arrival, NarratedRun } from "./narrated-run";
 
-const VALUE_MAX = 44;
 /** A reply that takes longer than this is described as coming "later". */
 const PROMPT_REPLY_US = 50_000;
 /** The most clauses about the effects of one action. */
@@ -41,17 +39,6 @@ export function condenseClauses(clauses: readonly string[]): string[] {
   return [`does ${starts[all.length - lastClauses.length]} other things`, ...lastClauses];
 }
 
-export function formatBriefCall(invoke: EventOf<"invoke">): string {
-  return formatCall(invoke, (text) => brief(text, 20));
-}
-
-/** Shortens JSON: removes the quotes around its keys, and then drops whole values. Only a lone string is truncated. */
-export function formatBriefValue(json: string): string {
-  const text = json.replace(/([{,])"(\w+)":/g, "$1$2:");
-  const short = abridge(text, ({ length }) => length <= VALUE_MAX);
-  return /\w/.test(short) ? short : brief(text, VALUE_MAX);
-}
-
 export class Narrator {
   /** The number of the step that mentions each event. */
   private readonly stepNumbers = new Map<TraceEvent | undefined, number>();
@@ -67,8 +54,7 @@ export class Narrator {
     private readonly skipped = 0,
   ) {
     for (const [i, { actions }] of passages.entries())
-      for (const { cause, effects } of actions)
-        for (const event of [cause, ...effects]) this.stepNumbers.set(event, i + 1);
+      for (const event of eventsOfActions(actions)) this.stepNumbers.set(event, i + 1);
   }
 
   /** Returns a passage's sentences. Each kind of passage, except `omitted`, is handled by the method with its name. */
@@ -100,7 +86,7 @@ export class Narrator {
     const hasPreVote = actions.some(({ cause }) => "call" in cause && run.request(cause).election === "probe");
     const votes = `the ${vote}${voters.length > 1 ? "s" : ""} of ${run.names(voters)}`;
     return [
-      `${run.name(win.server)} ${wins} ${win.term} with ${votes}${hasPreVote ? " after a pre-vote" : ""}${this.rivalSuffix(win)}`,
+      `${run.name(win.server)}${groupNote(run.run.facts.groups ?? [], win.server)} ${wins} ${win.term} with ${votes}${hasPreVote ? " after a pre-vote" : ""}${this.rivalSuffix(win)}`,
       ...[...this.describeChoice(win), ...this.describeApplies(last)].map((clause) => `It ${clause}`),
     ];
   }
@@ -120,7 +106,7 @@ export class Narrator {
       return reply === undefined ? `${receivers} (no reply)` : `${receivers} (${formatBriefValue(reply)})`;
     });
     const [{ cause }] = actions;
-    const call = cause.kind === "invoke" ? ` calls ${formatBriefCall(cause)}. It` : "";
+    const call = cause.kind === "invoke" ? ` ${clauseOf(cause, run)}. It` : "";
     const more = tries.length > CLAUSES_MAX ? ["more"] : [];
     return [`${run.name(ends[0].server)}${call} tries ${listed([...tries.slice(0, CLAUSES_MAX), ...more])}`];
   }
@@ -169,39 +155,22 @@ export class Narrator {
         return [this.describeLoss(cause)];
       case "start":
         return [this.describeCommands(action)];
-      case "invoke":
-        return [`calls ${formatBriefCall(cause)}`];
-      case "snapshot":
-        return [`is given a snapshot up to ${this.run.numbers.index} ${cause.index}`];
-      case "boot":
-        return [cause.incarnation > 1 ? "restarts" : "boots"];
-      case "crash":
-        return [cause.cut > 0 ? "crashes in the middle of an event" : "crashes"];
-      case "unstall": {
-        const stall = this.run.eventsOf("stall").find((each) => each.stall === cause.stall);
-        return [`continues the stalled ${THREAD}${this.stepReference(stall)}`];
-      }
-      case "throw":
+      case "step":
         return [
-          isEndless(cause.error) ? "never finishes that event" : `has an error (${brief(cause.error.text, 100)})`,
+          cause.hastens === undefined ? "has a slow service for a while" : "draws only low random numbers for a while",
         ];
-      case "overrun":
-        return [`exceeds the limit on ${cause.budget}`];
       default:
-        return [this.describeTesterAction(cause)];
+        return [clauseOf(cause, this.run) + this.causeSuffix(cause)];
     }
   }
 
-  private describeTesterAction(event: TraceEvent): string {
-    const { kind } = event;
-    if (kind === "step")
-      return event.hastens === undefined
-        ? "has a slow service for a while"
-        : "draws only low random numbers for a while";
-    if (kind !== "kill") return `gets a call to ${kind}()`;
+  /** Returns what the rest of the run adds to an event's own clause, or "". */
+  private causeSuffix(cause: TraceEvent): string {
+    const { run } = this;
+    if (cause.kind === "unstall")
+      return this.stepReference(run.eventsOf("stall").find(({ stall }) => stall === cause.stall));
     // The tester may cut the links before it kills the servers.
-    const isCut = this.run.events[this.run.startOfKills].kind === "fault";
-    return isCut ? "is killed, and what it sends is lost" : "is killed";
+    return cause.kind === "kill" && run.events[run.startOfKills].kind === "fault" ? ", and what it sends is lost" : "";
   }
 
   /** Returns a phrase such as " from step 4", or "" if no visible step mentions the event. */
@@ -289,14 +258,11 @@ export class Narrator {
       if (effect === firstApply) return this.describeApplies(action);
       if (effect.kind === "state") return this.state(effect, action);
       if (effect.kind === "answer" && effect.to !== effect.server) return this.answer(effect, action);
-      if (effect.kind === "applySnapshot") return `applies a snapshot up to ${this.formatIndices([effect.index])}`;
-      if (this.isKeyOutput(effect) || isFinalSendOrSave(this.run, effect)) return this.describeSendOrSave(effect);
-      if (effect.kind !== "ok") return [];
-      const result = formatResult(effect);
-      return result === undefined ? "returns" : `returns ${formatBriefValue(result)}`;
+      if (effect.kind === "applySnapshot" || effect.kind === "ok") return clauseOf(effect, this.run);
+      return this.isKeyOutput(effect) || isFinalSendOrSave(this.run, effect) ? this.describeSendOrSave(effect) : [];
     });
-    const stalls = action.effects.filter((effect) => effect.kind === "stall");
-    return condenseClauses([...clauses, ...stalls.map(({ place }) => `has a ${THREAD} stalled at ${place}`)]);
+    const stalls = action.effects.filter(({ kind }) => kind === "stall");
+    return condenseClauses([...clauses, ...stalls.map((stall) => clauseOf(stall, this.run))]);
   }
 
   /**
@@ -309,8 +275,8 @@ export class Narrator {
   }
 
   private describeSendOrSave(effect: TraceEvent): string {
-    if (effect.kind !== "send") return "saves its state";
     const { run } = this;
+    if (effect.kind !== "send") return clauseOf(effect, run);
     const isLost = run.eventsOfCall("lose", effect).length > 0 && run.eventsOfCall("deliver", effect).length === 0;
     return `sends its ${run.request(effect).text} to ${run.name(effect.to)}${isLost ? " (it is lost)" : ""}`;
   }
@@ -331,8 +297,7 @@ export class Narrator {
         index === last.index && command !== last.command && run.groupOf(node).includes(server),
     );
     const key = ownApplies.find((apply) => this.keyEvents.has(apply));
-    if (other === undefined && key !== undefined)
-      return [`applies ${formatBriefValue(key.command)} at ${this.formatIndices([key.index])}`];
+    if (other === undefined && key !== undefined) return [clauseOf(key, run)];
     if (other === undefined) return [`applies ${this.formatIndices(ownApplies.map(({ index }) => index))}`];
     const [mine, theirs] = truncateToDifference(last.command, other.command, VALUE_MAX);
     return [
@@ -377,8 +342,8 @@ export class Narrator {
     const { run } = this;
     const term = `${run.numbers.term} ${state.term}`;
     if (state.isLeader)
-      return [`now says that it leads ${term}${this.rivalSuffix(state)}`, ...this.describeChoice(state)];
-    if (cause.kind === "boot") return `is in ${term}`;
+      return [`now says that it ${clauseOf(state, run)}${this.rivalSuffix(state)}`, ...this.describeChoice(state)];
+    if (cause.kind === "boot") return clauseOf(state, run);
     const before = run.stateBefore(state.server, state);
     const requests = run.turnOf(state)?.effects.flatMap((each) => (each.kind === "send" ? run.request(each) : []));
     if (requests?.some((each) => each.election === "ask" && each.term === state.term))

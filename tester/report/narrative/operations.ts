@@ -5,9 +5,9 @@
 import { brief } from "../../engine/trace/brief";
 import type { EventOf } from "../../engine/trace/event";
 import { argumentsOf, formatResult, isWrite } from "../../engine/trace/operations";
+import { formatBriefValue } from "../../engine/trace/sentences";
 import type { TraceIndex } from "../../explain/trace-index";
 import type { Violation } from "../../laws/violation";
-import { formatBriefValue } from "./narrator";
 import type { OperationBar } from "./step";
 
 interface Operation {

@@ -4,11 +4,11 @@
  */
 import { serverOf, type EventOf, type TraceEvent } from "../../engine/trace/event";
 import { formatResult } from "../../engine/trace/operations";
+import { formatBriefCall, formatBriefValue, sentenceOf } from "../../engine/trace/sentences";
 import { isTrigger, partOf } from "../../engine/trace/turns";
-import { groupNote } from "../cluster-view/captions";
 import { isUnprompted, type Action } from "./actions";
 import { buildDrawing } from "./drawing";
-import { formatBriefCall, Narrator, formatBriefValue } from "./narrator";
+import { Narrator } from "./narrator";
 import { findVoters, findElectionWin, type Passage } from "./passages";
 import type { NarrativeStep } from "./step";
 import { isArrival, type NarratedRun } from "./narrated-run";
@@ -18,10 +18,6 @@ const FAULT_KINDS: readonly TraceEvent["kind"][] = ["crash", "pause", "resume", 
 
 function callOf(event: TraceEvent): number | undefined {
   return "call" in event ? event.call : undefined;
-}
-
-function capitalize(word: string): string {
-  return word[0].toUpperCase() + word.slice(1);
 }
 
 /**
@@ -78,22 +74,16 @@ export class Outline {
     const narrator = new Narrator(run, this.passages, keyEvents, skipped);
     return this.passages.map((part) => {
       const { event, actions } = part;
-      const override = this.textOverrides
-        .get(event.n)
-        ?.replace(/(?<!\.)$/, ".")
-        .replace(/^(the|an?) /, capitalize);
       const sentence =
-        override ??
+        this.textOverrides.get(event.n) ??
         this.describeCompletedOperation(actions) ??
         (narrator.narrate(part) || this.describeQuietTurn(part.start));
-      // Each replica group counts its own terms, so an election names the group after its first word: "S1 (G1) wins".
-      const note = part.kind === "election" ? groupNote(run.run.facts.groups ?? [], serverOf(event)) : "";
       const nodes = actions.slice(-1).map(({ node }) => node);
       return {
         n: event.n,
         atUs: event.atUs,
         kind: "event",
-        text: `${part.start.kind === "resume" ? `${run.name(part.start.server)} resumes. ` : ""}${sentence.replace(" ", `${note} `)}`,
+        text: part.start.kind === "resume" ? `${sentenceOf(part.start, run)}. ${sentence}` : sentence,
         nodes,
         ...buildDrawing(run, actions, keyEvents),
       };

@@ -8,6 +8,7 @@
  */
 import { listed } from "../../base/text/shown";
 import type { EventOf, TraceEvent } from "../../engine/trace/event";
+import { formatBriefValue } from "../../engine/trace/sentences";
 import type { Turn } from "../../engine/trace/turns";
 import { findFailingRequest } from "../../explain/service/failing-request";
 import { RequestEntries } from "../../explain/service/request-entries";
@@ -16,7 +17,6 @@ import { UNDER_WAY_US } from "../../explain/trace-index";
 import { describeRequest } from "../../explain/wording/clerks/operations";
 import type { Violation } from "../../laws/violation";
 import type { NarratedRun } from "./narrated-run";
-import { formatBriefValue } from "./narrator";
 
 /** What happens to a request in one turn of a server. */
 export interface RequestStep {

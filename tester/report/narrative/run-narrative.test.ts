@@ -1,5 +1,5 @@
 import { runReportOf } from "../../explain/wording/failure";
-import type { Broken, KeyEvent } from "../../explain/diagnosis";
+import type { Broken } from "../../explain/diagnosis";
 import type { Violation } from "../../laws/violation";
 import { FAILED, VIOLATION } from "../../run/result.fixture";
 import { RunBuilder } from "../cluster-view/run.fixture";
@@ -8,12 +8,7 @@ import { buildRunNarrative } from "./run-narrative";
 import { renderStepLines } from "./narrative-text";
 
 /** Tells a run that ends in a violation. */
-function tell(
-  { events }: RunBuilder,
-  violation: Partial<Violation> = {},
-  cause?: Partial<Broken>,
-  story: KeyEvent[] = [],
-) {
+function tell({ events }: RunBuilder, violation: Partial<Violation> = {}, cause?: Partial<Broken>) {
   const { n, atUs } = events[events.length - 1];
   const outcome = {
     ...FAILED,
@@ -21,7 +16,7 @@ function tell(
     stats: { ...FAILED.stats, servers: 3 },
   };
   const rule = { rule: "a-rule", words: "a rule", source: "", servers: [1], n, atUs, what: "S1 errs" };
-  const diagnosis = { broken: cause ? [{ ...rule, ...cause }] : [], story, waiting: [], hidden: [], readAgain: "" };
+  const diagnosis = { broken: cause ? [{ ...rule, ...cause }] : [], waiting: [], hidden: [], readAgain: "" };
   const runReport = runReportOf(outcome, diagnosis);
   const told = buildRunNarrative(runReport, events);
   return { ...told, runReport, texts: told.steps.map(({ text }) => text), kinds: told.steps.map(({ kind }) => kind) };
@@ -47,12 +42,24 @@ function faultsOf(act: (run: RunBuilder) => unknown) {
   return tell(run).steps.at(-1)!.faults;
 }
 
+test("a story has the earlier event that the broken rule refers to, and the history of its entry", () => {
+  const run = new RunBuilder();
+  const earlier = applies(run, 1, "first", 5);
+  applies(run, 2, "other", 7);
+  const n = applies(run, 1, "second", 6);
+  applies(run, 0, "b");
+  const told = (cause: Partial<Broken>) => tell(run, {}, { n, ...cause }).texts.join(" ");
+  expect(told({})).not.toMatch(/first|other/);
+  expect(told({ earlier })).toContain('S1 applies "first" at index 5.');
+  expect(told({ index: 7 })).toContain('S2 applies "other" at index 7.');
+});
+
 test("a story has the cause, the event that the failure contradicts and the failure, and at most ten steps", () => {
   const run = new RunBuilder();
   applies(run, 2, "a");
-  const keyEvents = Array.from({ length: 30 }, (_, i) => ({ n: applies(run, 1, "x", i + 2), atUs: 0, text: "" }));
+  const others = Array.from({ length: 30 }, (_, i) => applies(run, 1, "x", i + 2));
   applies(run, 0, "b");
-  const { texts, kinds } = tell(run, { servers: [2, 0] }, { n: keyEvents[20].n }, keyEvents);
+  const { texts, kinds } = tell(run, { servers: [2, 0] }, { n: others[20] });
   expect(texts.length).toBeLessThanOrEqual(10);
   expect(texts).toContain('S2 applies "a" at index 1.');
   expect(texts[kinds.indexOf("cause")]).toBe('S1 applies "x" at index 22.');

@@ -14,11 +14,12 @@ import { isAboutReplicas } from "../../explain/service/layers";
 import { findStartOfWait } from "../../run/order/beginning";
 import { missesRate } from "../../run/outcome";
 import { ClientKinds } from "../cluster-view/client-kinds";
-import type { Action } from "./actions";
+import { eventsOfActions } from "./actions";
 import { buildDrawing } from "./drawing";
 import { Faults } from "./faults";
 import { buildOperationBars } from "./operations";
 import { Outline } from "./outline";
+import { findRelatedEvents } from "./related-events";
 import { RequestNarrative } from "./request-narrative";
 import { selectEssentialEvents, selectFillerEvents, type Blame } from "./selection";
 import type { NarrativeStep } from "./step";
@@ -32,6 +33,8 @@ export interface RunNarrative {
   operations?: ReturnType<typeof buildOperationBars>;
   /** For a counterexample, whose steps are the whole run: what they leave out. */
   legend?: string | undefined;
+  /** Set if little is known about what led to the failure, so that the steps say little. */
+  isSparse?: boolean;
   /** Tells the steps again for a reader who won't see the first `skipped`, so that no text refers to those. */
   textsWithout?: ((skipped: number) => string[]) | undefined;
 }
@@ -95,53 +98,61 @@ function narratePassingRun(run: NarratedRun): RunNarrative {
   return withFaults(run, new Outline(run, [...wins, run.events.at(-1)!]), new Faults(run));
 }
 
-/**
- * Builds the steps, and then marks the special ones: the cause or suspect, the step in which the code frame's line ran,
- * and the violation. If two marks fall on one step, the later one overrides the earlier. A failure's `origin` is the
- * first rule of the protocol that was broken, or may have been.
- */
+/** Tells a counterexample in full, and any other run by a choice of its events. */
 function narrateFailingRun(run: NarratedRun, runReport: RunReport, context: Context): RunNarrative {
-  const { site, narrative } = context;
+  const blame = findBlame(run, runReport, context.site);
+  const { violation, diagnosis, followsRequest, related } = blame;
+  const { indexOf, ...narrative } = context.narrative
+    ? narrateCounterexample(context.narrative, blame)
+    : narrateSelectedEvents(run, blame, context);
+  for (const [event, mark] of listMarks(run, runReport, blame))
+    Object.assign(narrative.steps[indexOf(event)] ?? {}, mark);
+  const isSparse = diagnosis === undefined || (!followsRequest && related.length < 2);
+  return { ...narrative, isSparse, operations: buildOperationBars(run, violation) };
+}
+
+/** A failure's `origin` is the first rule of the protocol that was broken, or may have been. */
+function findBlame(run: NarratedRun, runReport: RunReport, site: Site | undefined): Blame {
+  const { diagnosis, failure } = runReport;
   const violation = runReport.run.violation!;
-  const {
-    origin,
-    violation: { what },
-  } = runReport.failure!;
   const end = run.events[violation.n] ?? run.events.at(-1)!;
-  const code = site && run.events[site.n];
-  const originEvent = origin && run.events[origin.n];
+  const origin = failure!.origin && run.events[failure!.origin.n];
   // An `unmet` event only marks where the tester stopped waiting, so it doesn't show when things went wrong.
-  const ruleEvent = originEvent?.kind === "unmet" ? undefined : originEvent;
-  const cause = ruleEvent ?? (site && findSuspectEvent(run, site, end));
-  const start = missesRate(runReport.run) ? findStartOfWait(run.events) : undefined;
-  const blame: Blame = { violation, diagnosis: runReport.diagnosis, end, cause, code, start };
-  const runNarrative =
-    narrative === undefined ? narrateSelectedEvents(run, blame, context) : narrateCounterexample(narrative, blame);
-  const mark = (event: TraceEvent | undefined, change: Partial<NarrativeStep>): unknown =>
-    event && Object.assign(runNarrative.steps[runNarrative.indexOf(event)] ?? {}, change);
-  // A thread may be stalled far from the mistake that the stall brings out.
-  if (ruleEvent || !runReport.run.stalls) mark(cause, { kind: "suspect", nodes: serversOf(cause) });
-  if (ruleEvent)
-    mark(ruleEvent, {
-      n: ruleEvent.n,
-      atUs: ruleEvent.atUs,
-      kind: kindOfOrigin(run, runReport),
-      finding: `${origin!.what}.`,
-    });
-  mark(code, { hasCode: true });
-  const nodes = "server" in end ? [end.server] : violation.servers;
-  mark(end, { n: end.n, atUs: end.atUs, kind: "violation", nodes, finding: what });
+  const rule = origin?.kind === "unmet" ? undefined : origin;
+  const followsRequest = shouldFollowRequest(run, runReport);
   return {
-    steps: runNarrative.steps,
-    lanes: runNarrative.lanes,
-    legend: runNarrative.legend,
-    textsWithout: runNarrative.textsWithout,
-    operations: buildOperationBars(run, violation),
+    violation,
+    diagnosis,
+    end,
+    rule,
+    cause: rule ?? (site && findSuspectEvent(run, site, end)),
+    code: site && run.events[site.n],
+    start: missesRate(runReport.run) ? findStartOfWait(run.events) : undefined,
+    followsRequest,
+    related: findRelatedEvents(run, runReport, followsRequest && violation.frames.length === 0),
   };
 }
 
-function serversOf(event: TraceEvent | undefined): NodeId[] {
-  return event && "server" in event ? [event.server] : [];
+type Mark = [TraceEvent, Partial<NarrativeStep>];
+
+/**
+ * Lists the special events: the cause or suspect, the one in which the code frame's line ran, and the violation. If two
+ * fall on one step, the later mark overrides the earlier.
+ */
+function listMarks(run: NarratedRun, runReport: RunReport, { violation, end, rule, cause, code }: Blame): Mark[] {
+  const failure = runReport.failure!;
+  const marks: Mark[] = [];
+  // A thread may be stalled far from the mistake that the stall brings out.
+  if (cause && (rule || !runReport.run.stalls))
+    marks.push([cause, { kind: "suspect", nodes: "server" in cause ? [cause.server] : [] }]);
+  if (rule)
+    marks.push([
+      rule,
+      { n: rule.n, atUs: rule.atUs, kind: kindOfOrigin(run, runReport), finding: `${failure.origin!.what}.` },
+    ]);
+  if (code) marks.push([code, { hasCode: true }]);
+  const nodes = "server" in end ? [end.server] : violation.servers;
+  return [...marks, [end, { n: end.n, atUs: end.atUs, kind: "violation", nodes, finding: failure.violation.what }]];
 }
 
 function kindOfOrigin({ events }: NarratedRun, runReport: RunReport): NarrativeStep["kind"] {
@@ -162,12 +173,12 @@ function findSuspectEvent(run: NarratedRun, { n, isUnmarked }: Site, end: TraceE
   return hasNoLeader && state && run.stateBefore(state.server, state)?.isLeader ? state : undefined;
 }
 
-type IndexedNarrative = RunNarrative & { indexOf(event: TraceEvent): number };
+type IndexedNarrative = RunNarrative & { indexOf: (event: TraceEvent) => number };
 
 /** Adds events, the most important first, as long as the narrative fits on a screen. */
 function narrateSelectedEvents(run: NarratedRun, blame: Blame, context: Context): IndexedNarrative {
   const { end, cause, code } = blame;
-  const request = shouldFollowRequest(run, blame) ? new RequestNarrative(run, blame.violation, code) : undefined;
+  const request = blame.followsRequest ? new RequestNarrative(run, blame.violation, code) : undefined;
   const texts = collectTextOverrides(blame, request, context);
   let outline = new Outline(run, [end, cause ?? end, code ?? end], texts);
   const faults = new Faults(run);
@@ -196,9 +207,20 @@ function narrateSelectedEvents(run: NarratedRun, blame: Blame, context: Context)
  * Whether the narrative should follow a client's request. If the replicas are known to be at fault, requests explain
  * little.
  */
-function shouldFollowRequest({ events }: NarratedRun, { violation, diagnosis }: Blame): boolean {
+function shouldFollowRequest({ events }: NarratedRun, { run, diagnosis }: RunReport): boolean {
   const isCertain = diagnosis?.broken[0] !== undefined && diagnosis.broken[0].isHint !== true;
-  return !isCertain && events.some(({ kind }) => kind === "invoke") && !isAboutReplicas(events, violation);
+  return !isCertain && events.some(({ kind }) => kind === "invoke") && !isAboutReplicas(events, run.violation!);
+}
+
+/**
+ * Makes a step's sentence of a law's own text, which may be a fragment, and starts with its time if it is evidence. A
+ * course can write its own laws, and they return only text.
+ */
+function quoteLaw(text: string | undefined): string | undefined {
+  return text
+    ?.replace(/^[\d.]+ s +/, "")
+    .replace(/(?<!\.)$/, ".")
+    .replace(/^[ta](?=he |n? )/, (first) => first.toUpperCase());
 }
 
 /** Returns the sentences that replace the narrator's, by event number. */
@@ -207,13 +229,10 @@ function collectTextOverrides(
   request: RequestNarrative | undefined,
   { stuck, isLocked }: Context,
 ): Map<number, string | undefined> {
-  // The violation has its own line for each event that it cites as evidence. Use that line without its leading time.
-  const texts = new Map(
-    (violation.evidenceAt ?? []).map((n, i) => [n, violation.evidence?.[i]?.replace(/^[\d.]+ s +/, "")]),
-  );
+  const texts = new Map(violation.evidenceAt?.map((n, i) => [n, quoteLaw(violation.evidence?.[i])]));
   // A law about a reply may notice it only at the server's next input, which has nothing to do with it.
   const isUnrelatedEvent = !("server" in end) || (request !== undefined && isTrigger(end));
-  texts.set(end.n, isUnrelatedEvent ? violation.what : undefined);
+  texts.set(end.n, isUnrelatedEvent ? quoteLaw(violation.what) : undefined);
   // Work from the least important step to the most important one, whose text then wins.
   for (const { turn, text } of request?.steps.toReversed() ?? [])
     for (const { n } of [turn.trigger, ...turn.effects]) texts.set(n, text);
@@ -245,13 +264,11 @@ function chooseLanes(run: NarratedRun, steps: readonly NarrativeStep[]): NodeId[
 
 /** A counterexample is short enough to be narrated in full, and its lines refer to each other by number. */
 function narrateCounterexample({ run, lines, legend }: Narrative, { violation, end }: Blame): IndexedNarrative {
-  const eventsOf = (actions: readonly Action[]): TraceEvent[] =>
-    actions.flatMap(({ cause, effects }) => [cause, ...effects]);
-  const hasEnd = lines.some(({ actions }) => eventsOf(actions).includes(end));
+  const hasEnd = lines.some(({ actions }) => eventsOfActions(actions).includes(end));
   const all = hasEnd ? lines : [...lines, { text: brief(violation.what, 300), actions: [] }];
   let n = 0;
   const steps = all.map(({ text, actions }): NarrativeStep => {
-    n = Math.max(n, ...eventsOf(actions).map((event) => event.n));
+    n = Math.max(n, ...eventsOfActions(actions).map((event) => event.n));
     const nodes = actions.slice(-1).map(({ node }) => node);
     return { n, atUs: run.events[n].atUs, text, kind: "event", nodes, ...buildDrawing(run, actions, new Set([end])) };
   });
@@ -260,7 +277,7 @@ function narrateCounterexample({ run, lines, legend }: Narrative, { violation, e
     const candidates = turn === undefined || isTrigger(event) ? [event] : [event, turn.trigger];
     return event === end && !hasEnd
       ? lines.length
-      : lines.findIndex(({ actions }) => eventsOf(actions).some((each) => candidates.includes(each)));
+      : lines.findIndex(({ actions }) => eventsOfActions(actions).some((each) => candidates.includes(each)));
   };
   return { steps, lanes: chooseLanes(run, steps), legend, indexOf };
 }

@@ -2,8 +2,8 @@
  * Chooses the events of a failed run that explain the failure, and orders them by importance. run-narrative.ts turns as
  * many as fit on a screen into the numbered steps of the run's narrative.
  *
- * The violation says which law failed. The diagnosis has the rules of the protocol that were `broken`, observed
- * `facts`, and its own list of key events (`story`). An event's `n` is its index in the trace.
+ * The violation says which law failed. The diagnosis has the rules of the protocol that were `broken`, and
+ * observed `facts`. An event's `n` is its index in the trace.
  */
 import { serverOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { parseVoterChange } from "../../engine/trace/voters";
@@ -18,10 +18,16 @@ export interface Blame {
   diagnosis: Diagnosis | undefined;
   /** The event at which the run failed. It is an `unmet` event if required progress didn't come in time. */
   end: TraceEvent;
-  /** The event of the first broken rule, or else the one in the code frame. */
+  /** The event of the first broken rule. */
+  rule: TraceEvent | undefined;
+  /** That event, or else the one in the code frame. */
   cause: TraceEvent | undefined;
   /** The event in which the code frame's line ran. */
   code: TraceEvent | undefined;
+  /** Whether the narrative follows a client's request. */
+  followsRequest: boolean;
+  /** See related-events.ts. */
+  related: readonly TraceEvent[];
   /** If the run is a series of failovers: the start of the last one, which stands for the others. */
   start?: TraceEvent | undefined;
 }
@@ -49,11 +55,10 @@ export function selectEssentialEvents(run: NarratedRun, blame: Blame): TraceEven
 }
 
 /**
- * Returns the events that pad a short narrative: the diagnosis's key events near the cause, then the last signs of
+ * Returns the events that pad a short narrative: the related events near the cause, then the last signs of
  * progress.
  */
-export function selectFillerEvents(run: NarratedRun, { diagnosis, end, cause = end }: Blame): TraceEvent[] {
-  const keyEvents = (diagnosis?.story ?? []).flatMap(({ n }) => run.events[n] ?? []);
+export function selectFillerEvents(run: NarratedRun, { related, end, cause = end }: Blame): TraceEvent[] {
   // Adding `end.n` ranks every event of the cause's server before those of other servers.
   const distance = (event: TraceEvent): number =>
     Math.abs(event.n - cause.n) + (serverOf(event) === serverOf(cause) ? 0 : end.n);
@@ -62,7 +67,7 @@ export function selectFillerEvents(run: NarratedRun, { diagnosis, end, cause = e
     ...Map.groupBy(progress.reverse(), (event) => `${event.kind} ${serverOf(event)}`).values(),
   ];
   const all = [
-    ...keyEvents.sort((a, b) => distance(a) - distance(b)),
+    ...related.toSorted((a, b) => distance(a) - distance(b)),
     ...latestByKindAndServer.map(([event]) => event),
   ];
   return all.filter(({ n }) => n <= end.n).slice(0, FILLER_MAX);
@@ -95,14 +100,12 @@ function contradictedEvents(run: NarratedRun, { violation, end }: Blame): MaybeE
 }
 
 /** Returns the events that the law, the first broken rule and the first fact refer to. */
-function citedEvents(run: NarratedRun, { violation, diagnosis, cause }: Blame): MaybeEvents {
+function citedEvents(run: NarratedRun, { violation, diagnosis, cause, related }: Blame): MaybeEvents {
   // `ranAt` has the events whose source lines show the broken rule, and `at` those behind the fact.
   const { ranAt = [] } = diagnosis?.broken[0] ?? {};
   const { at = [] } = diagnosis?.facts?.[0] ?? {};
-  // The diagnosis lists what the blamed server did before, such as its first vote.
-  const earlierAtServer = (diagnosis?.story ?? []).filter(
-    ({ n }) => cause !== undefined && n < cause.n && serverOf(run.events[n]) === serverOf(cause),
-  );
+  // What the blamed server did before, such as its first vote.
+  const earlierAtServer = related.filter((each) => cause && each.n < cause.n && serverOf(each) === serverOf(cause));
   const lists = [ranAt, at, earlierAtServer.map(({ n }) => n).reverse(), (violation.evidenceAt ?? []).toReversed()];
   const eventsAt = (numbers: readonly number[]): TraceEvent[] => numbers.flatMap((n) => run.events[n] ?? []);
   return lists.flatMap((numbers) =>

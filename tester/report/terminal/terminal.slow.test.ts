@@ -42,7 +42,6 @@ function failureOf({ a, b, c, d, lines, frames, isHint }: SampleTexts): Explaine
   const runReport = runReportOf(run, {
     broken: [{ ...event, rule: "a", words: d, source: "", servers: [0], what: c, isHint: isHint || undefined }],
     facts: lines.map((text) => ({ kind: "count", text })),
-    story: lines.map((text) => ({ ...event, text })),
     waiting: lines.map((text) => ({ server: 0, sinceUs: 0, text })),
     hidden: lines,
     readAgain: a,

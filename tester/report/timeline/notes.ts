@@ -3,7 +3,6 @@
  * event).
  */
 import type { ObservedState } from "../../explain/server-state";
-import { formatCall, formatResult } from "../../engine/trace/operations";
 import { perMethod } from "../../engine/trace/method-calls";
 import type { EventDescriber } from "../../engine/trace/event-describer";
 import type { TraceEvent } from "../../engine/trace/event";
@@ -42,15 +41,8 @@ function shortLabelOf(event: TraceEvent, { numbers }: EventDescriber): string | 
   return undefined;
 }
 
-/** Returns the full text of a label that `EventDescriber` would truncate mid-value. The page shortens it to fit. */
-function wholeLabel(event: TraceEvent): string | undefined {
-  if (event.kind === "invoke") return formatCall(event);
-  if (event.kind === "ok") return `= ${formatResult(event) ?? "ok"}`;
-  return event.kind === "start" ? `start(${event.command})` : undefined;
-}
-
 function noteOf(event: TraceEvent, describer: EventDescriber): Note | undefined {
-  const text = wholeLabel(event) ?? describer.label(event);
+  const text = describer.label(event);
   const noteKind = event.kind === "boot" && event.incarnation > 1 ? "trouble" : NOTE_KINDS[event.kind];
   return text === undefined || noteKind === undefined
     ? undefined

@@ -31,10 +31,6 @@ const DIAGNOSIS: Diagnosis = {
   broken: [
     { rule: "one-vote-a-term", ...RULES["one-vote-a-term"], servers: [1], n: 450, atUs: 1, what: "S1 votes twice" },
   ],
-  story: [
-    { n: 20, atUs: 1, text: "S1 votes for S0" },
-    { n: 450, atUs: 1, text: "S1 votes twice" },
-  ],
   waiting: [],
   hidden: [],
   readAgain: "labs/2a/README.md",

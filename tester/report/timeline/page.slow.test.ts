@@ -388,7 +388,7 @@ describeIf(hasChromium, "no Chromium")("in Chromium", () => {
     const { n, atUs } = events[events.length - 1];
     const outcome = { ...FAILED, violation: { ...VIOLATION, n, atUs }, stats: { ...FAILED.stats, servers: 5 } };
     const broken = [{ rule: "a-rule", words: "a rule", source: "", servers: [1], n: 90, atUs: 0, what: "S1 errs" }];
-    const runReport = runReportOf(outcome, { broken, story: [], waiting: [], hidden: [], readAgain: "" });
+    const runReport = runReportOf(outcome, { broken, waiting: [], hidden: [], readAgain: "" });
     const long = `send("<img src=x>", ${"argument, ".repeat(25)}last);`;
     const within = { name: "start", first: 1, last: 30 };
     const site = { file: "raft.ts", source: Array<string>(30).fill(long), within, line: 15, n: 90, when: "on S1" };

@@ -7,10 +7,13 @@
  * code, in a section for each function.
  */
 import { shouldThrowHiddenErrors } from "../../base/fault";
-import { formatSeconds, serverOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
+import { formatSeconds, serverOf, type NodeId } from "../../engine/trace/event";
+import { RAFT_NUMBERS } from "../../engine/trace/numbers";
+import { clauseOf, type Vocabulary } from "../../engine/trace/sentences";
 import type { Site } from "../../explain/locate/site";
 import type { LoggedTurn } from "../../explain/replay/logged-turns";
 import type { Recording } from "../../explain/replay/recording";
+import { protocolIn } from "../../protocols/protocols";
 import { buildFrame, type FrameLine } from "../html-frame";
 import type { NarrativeStep } from "../narrative/step";
 import { collectEndLines, withoutClutter } from "./end-lines";
@@ -91,10 +94,11 @@ function codeOnNode(recording: Recording, ends: readonly MessageEnd[], site: Sit
     site && lists.find((_, i) => lists.length === ends.length && ends[i].turn === recording.lines.turnAt(site.n));
   const frame = site && frameSection(site, linesOfSiteTurn ?? []);
   if (frame === undefined) markFocus(sections.at(-1)!, last, recording.events);
+  const { numbers = RAFT_NUMBERS } = protocolIn(recording.events);
   const name = (node: NodeId): string => recording.nameOf(node);
   return {
     n: last.event.n,
-    title: `${name(last.turn.server)} ${ends.map((end) => describeEnd(end, name)).join(", and then ")}`,
+    title: `${name(last.turn.server)} ${ends.map((end) => describeEnd(end, { name, numbers })).join(", and then ")}`,
     when: [...new Set([times[0], times.at(-1)])].join(" to "),
     sections: [
       ...(frame ? [frame, ...sections.flat().filter((each) => !isInFrame(each, frame))] : sections.flat()),
@@ -140,35 +144,9 @@ function groupByFunction(lines: readonly EndLine[], time: string | undefined): C
   });
 }
 
-function describeEnd({ event, turn }: MessageEnd, name: (node: NodeId) => string): string {
-  const trigger = turn.trigger ?? event;
-  if (event.kind === "send") return `sends the request to ${name(event.to)}`;
-  if (event.kind === "apply") return `applies index ${event.index}`;
-  if (event.kind === "applySnapshot") return "applies a snapshot";
-  if (event.kind === "answer") {
-    const isPrompt = trigger.kind === "deliver" && trigger.call === event.call;
-    return isPrompt ? `gets ${name(event.to)}'s request, and replies` : `replies to ${name(event.to)}`;
-  }
-  return describeTrigger(trigger, name);
-}
-
-function describeTrigger(trigger: TraceEvent, name: (node: NodeId) => string): string {
-  switch (trigger.kind) {
-    case "deliver":
-      return `gets ${name(trigger.from)}'s request`;
-    case "return":
-      return `gets ${name(trigger.from)}'s reply`;
-    case "noreply":
-      return `gets no reply from ${name(trigger.to)}`;
-    case "fire":
-      return "runs after a timer";
-    case "boot":
-      return "starts";
-    case "start":
-      return "gets a command";
-    case "invoke":
-      return "begins an operation";
-    default:
-      return "runs";
-  }
+/** Says what a node does at its end of a message: `gets S0's request, and replies`. */
+function describeEnd({ event, turn: { trigger = event } }: MessageEnd, words: Vocabulary): string {
+  if (event.kind === "answer" && trigger.kind === "deliver" && trigger.call === event.call)
+    return `${clauseOf(trigger, words)}, and replies`;
+  return clauseOf(["send", "answer", "apply", "applySnapshot"].includes(event.kind) ? event : trigger, words);
 }

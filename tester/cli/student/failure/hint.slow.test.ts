@@ -48,7 +48,7 @@ test("a README's hint is offered for a broken rule, but not for a mere observati
   const rule = { rule: "majority-elects", words: "", source: "", servers: [0], n: 0, atUs: 0, what: "S0 errs" };
   const hintsWith = (broken: Broken[], readAgain = "labs/2a/README.md"): Shown[] => {
     const facts = [{ kind: "votes", text: "" }];
-    const runReport = runReportOf({ ...FAILED }, { broken, facts, story: [], waiting: [], hidden: [], readAgain });
+    const runReport = runReportOf({ ...FAILED }, { broken, facts, waiting: [], hidden: [], readAgain });
     return computeHints({ runReport, trace: trace.jsonl() })!.hints.flat();
   };
   expect(hintsWith([rule])[0]).toMatch(/ \(labs\/2a\/README.md, hint \d+\)$/);

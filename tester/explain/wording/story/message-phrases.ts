@@ -66,7 +66,7 @@ function phraseRaftRequest(send: EventOf<"send">, world: World | undefined): Req
 }
 
 /** Whether the program itself calls a request a pre-vote: in its method's name, in a flag or in a value. */
-export function isCalledPreVote({ method, args }: EventOf<"send">): boolean {
+function isCalledPreVote({ method, args }: EventOf<"send">): boolean {
   const labels = Object.entries(parseFields(args)).map(([name, value]) => (value === true ? name : value));
   return [method, ...labels].some((word) => typeof word === "string" && /pre[-_]?vote|^(is_?)?pre$/i.test(word));
 }

@@ -8,7 +8,6 @@ import { brief } from "../../../engine/trace/brief";
 import type { EventOf, NodeId } from "../../../engine/trace/event";
 import { parseFields } from "../../../engine/trace/json-text";
 import { parseReply, parseRequest, type PaxosRequest, type SlotCommand } from "../../../protocols/px/message";
-import { formatSlots } from "../../../protocols/px/message-words";
 import type { TraceIndex } from "../../trace-index";
 import { methodText, type ProtocolPhrases, type ReplyPhrase, type RequestPhrase } from "./phrases";
 
@@ -21,6 +20,15 @@ export const paxosPhrases: ProtocolPhrases = {
   reply: phraseReply,
   choice: describeChoice,
 };
+
+/** Returns `slot 3`, `slots 3 to 5`, or `3 slots from 3 to 9` if there are gaps. */
+function formatSlots(commands: readonly SlotCommand[]): string {
+  const slots = [...new Set(commands.map(({ slot }) => slot))].sort((a, b) => a - b);
+  const [first] = slots;
+  const last = slots.at(-1)!;
+  if (first === last) return `slot ${first}`;
+  return `${last - first < slots.length ? "slots" : `${slots.length} slots from`} ${first} to ${last}`;
+}
 
 function describeCommand({ command }: SlotCommand): string {
   return command === "null" ? "a no-op" : brief(command, COMMAND_MAX);

@@ -7,7 +7,7 @@ import { compareCauses } from "./same-cause";
 function breaking(rules: readonly string[]): RunReport {
   const event = { words: "", source: "", servers: [0], n: 1, atUs: 0, what: "" };
   const broken = rules.map((rule) => ({ ...event, rule: rule[0], isHint: rule.endsWith("?") || undefined }));
-  return runReportOf(FAILED, { broken, story: [], waiting: [], hidden: [], readAgain: "" });
+  return runReportOf(FAILED, { broken, waiting: [], hidden: [], readAgain: "" });
 }
 
 test.each([

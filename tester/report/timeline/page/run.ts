@@ -10,7 +10,7 @@ import { methodName, type NodeId, type TraceEvent } from "../../../engine/trace/
 import { nodeOf, splitIntoSpans, type Span } from "../../../engine/trace/turns";
 import { findStallSpans } from "../../../engine/trace/stalls";
 import type { DrawnMessage } from "../../cluster-view/messages";
-import { RunAnimation } from "../../cluster-view/run-animation";
+import { ROUTINE_KINDS, RunAnimation } from "../../cluster-view/run-animation";
 import { IntervalIndex, type EventInterval } from "../../cluster-view/interval-index";
 import { nodesIn } from "../../nodes";
 import { AllFields } from "../all-fields";
@@ -39,12 +39,8 @@ export interface TimelineSelection {
   line?: FileLine;
 }
 
-/**
- * `ROUTINE_KINDS` are the events of a cluster that only exchanges heartbeats. `IGNORED_KINDS` are those among them that
- * don't affect whether two turns look alike.
- */
+/** The routine events that don't affect whether two turns look alike. */
 const IGNORED_KINDS = new Set(["arm", "disarm", "fire", "noreply"]);
-const ROUTINE_KINDS = new Set([...IGNORED_KINDS, "send", "deliver", "answer", "return", "lose", "save", "log"]);
 
 /** A run, with the lookup tables that the page needs. A "place" is an index into `events`. */
 export class PageRun {
@@ -72,7 +68,7 @@ export class PageRun {
     this.events = data.events;
     this.servers = data.servers;
     this.steps = toPlayerSteps(data);
-    this.describer = new EventDescriber(this.events, this.servers, this.animation.picture);
+    this.describer = new EventDescriber(this.events, this.servers, this.animation.numbers);
     this.turns = splitIntoSpans(this.events);
     this.turnOf = new Int32Array(this.events.length);
     this.turns.forEach(({ first, last }, turn) => this.turnOf.fill(turn, first, last + 1));
