@@ -76,7 +76,7 @@ function addMeasurements(tools: Command): void {
   tools
     .command("trust")
     .description("run a campaign, and write the trust page")
-    .option("--minutes <n>", "the budget of wrong, correct and fakes, including earlier runs", positive, TRUST_MINUTES)
+    .option("--minutes <n>", "the time budget, including earlier runs", positive, TRUST_MINUTES)
     .addOption(
       new Option("--only <series>", "run only one series").choices([
         "wrong",

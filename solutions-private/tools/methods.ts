@@ -2,9 +2,9 @@
 
 export const METHODS: Readonly<Record<string, string>> = {
   trust: `
-There are six series. wrong, correct and fakes share the minutes. salts, fixes
-and walks then run until they have 20 programs, 30 pairs and 50,000 walks,
-which takes up to a few CPU hours. \`make trust\` takes MINUTES and ONLY.
+Six series share the minutes. salts, fixes and walks end sooner if they have 20
+programs, 30 pairs and 50,000 extra runs, which takes up to a few CPU hours.
+\`make trust\` takes MINUTES and ONLY.
 
 The exit code is 1 for a defect in the kit. Warnings don't count, nor do bugs
 that are caught only in later parts.

@@ -3,10 +3,11 @@ import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { EVIDENCE_FILE, POINTS_FILE, WALKS_FILE, type Checkout } from "./evidence";
+import { README_FILE } from "./headline";
 import { PAGE_FILE } from "./page";
 
 /** A campaign writes these files itself, so they don't count as changes when it continues. */
-const OWN_FILES = [EVIDENCE_FILE, POINTS_FILE, WALKS_FILE, PAGE_FILE];
+const OWN_FILES = [EVIDENCE_FILE, POINTS_FILE, WALKS_FILE, PAGE_FILE, README_FILE];
 
 /** Returns git's output, or undefined if git fails or isn't installed. */
 function git(cwd: string, ...args: string[]): string | undefined {

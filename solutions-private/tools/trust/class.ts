@@ -1,11 +1,11 @@
-/** Reports the errors of the walks on correct programs, and extrapolates them to a class. */
+/** Reports the errors of the extra runs on correct programs, and extrapolates them to a class. */
 import { walkEventsOf } from "../../../tester/course/scenario";
 import { sumBy } from "../../../tester/base/sum";
 import { counted } from "../../../tester/base/text/counted";
 import { labNames, labsAbout, scenariosOf } from "../../../tester/course/registry";
 import { thousands } from "../bank/markdown";
 import { upperBound } from "./bound";
-import type { Evidence, Origin, WalksEvidence } from "./evidence";
+import { countRuns, type Evidence, type Origin, type WalksEvidence } from "./evidence";
 
 const STUDENTS = 300;
 
@@ -18,18 +18,19 @@ function extrapolate(errors: number, trials: number, trialsPerGrade: number, nou
   return `**${expected} ${noun} (at most ${thousands(bound)})**`;
 }
 
-export function walksText({ programs, labs, walks, audits, charges, warnings }: Walks): string {
+export function walksText({ programs, labs, walks, situations, audits, charges, warnings }: Walks): string {
   const omitted = labNames().filter((lab) => !labs.includes(lab) && scenariosOf(lab).some(walkEventsOf));
   const except = omitted.length === 0 ? "" : `, except ${omitted.join(", ").toUpperCase()}`;
   const errors = `**${counted(charges.length, "false charge")}** and ${counted(warnings.length, "false warning")}`;
-  return `${programs} correct programs ran **${thousands(walks)} walks** and ${thousands(audits)} audits with new seeds, in every lab part that has walks${except}. They gave ${errors}. Only the tests that have walks ran, so most audits are measured only by the first table.`;
+  return `${programs} correct programs ran ${thousands(walks)} walks, ${thousands(situations)} situations and ${thousands(audits)} audits with new seeds, in every lab part that has walks${except}. They gave ${errors}. Only the tests that have walks ran, so most audits are measured only by the first table.`;
 }
 
-export function classText({ labs }: Pick<Evidence, "labs">, { walks, audits, charges, warnings }: Walks): string {
+export function classText({ labs }: Pick<Evidence, "labs">, walked: Walks): string {
+  const { charges, warnings } = walked;
   const parts = labsAbout("raft").map((lab) => labs[lab]);
   if (parts.some(({ grades }) => grades === 0)) return "Too few correct programs ran to extrapolate to a class.";
   const each = Math.round(sumBy(parts, ({ extraRuns, grades }) => extraRuns / grades));
-  const runs = walks + audits;
-  return `A grade of Labs 2 and 3 averages ${thousands(each)} [walks and audits](how-grades-work.md#audits-and-walks). If audits err as often as walks, **a class of ${STUDENTS}**
+  const runs = countRuns(walked);
+  return `A grade of Labs 2 and 3 averages ${thousands(each)} [extra runs](how-grades-work.md#audits-and-walks). If they err as often as this sample's, **a class of ${STUDENTS}**
 correct programs can expect ${extrapolate(charges.length, runs, each, "false charges")} and ${extrapolate(warnings.length, runs, each, "false warnings")} from them.`;
 }

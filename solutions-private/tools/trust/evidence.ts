@@ -8,9 +8,7 @@ import { sumBy } from "../../../tester/base/sum";
 export const EVIDENCE_FILE = "solutions-private/evidence/trust.json";
 export const POINTS_FILE = "solutions-private/evidence/points.json";
 export const WALKS_FILE = "solutions-private/evidence/walks.json";
-const REPORTED_BUGS_FILE = "solutions-private/evidence/reported-bugs.json";
 const PROGRESS_BUGS_FILE = "solutions-private/evidence/reported-progress-bugs.json";
-const LEARNERS_FILE = "solutions-private/evidence/learners.json";
 
 /** The kinds of error that a campaign counts, named and ordered as on the trust page. */
 export const ERRORS = {
@@ -62,7 +60,7 @@ export type Origin = z.infer<typeof originSchema>;
 
 const evidenceSchema = originSchema.extend({
   format: z.literal("raftlab/trust/2"),
-  /** The time that these samples took, including earlier invocations. */
+  /** The time that the campaign took, including earlier invocations. */
   minutes: z.number(),
   /** The size of the bank. `wrong` includes the `indistinguishable` programs. */
   bank: z.strictObject({ wrong: count, indistinguishable: count, correct: count, fakes: count }),
@@ -103,7 +101,9 @@ const walksSchema = originSchema.extend({
   /** The number of correct programs that ran, and the lab parts in which they did. */
   programs: count,
   labs: z.array(z.string()),
+  /** The walks with random faults. */
   walks: count,
+  situations: count,
   /** The audits of those walks, and of the test runs that they followed. */
   audits: count,
   /** The program and the token of each error. A seed gives at most one charge, and one warning for each law. */
@@ -111,10 +111,14 @@ const walksSchema = originSchema.extend({
   warnings: z.array(z.string()),
 });
 
-/** How often walks and audits err on correct programs. */
+/** How often extra runs err on correct programs. */
 export type WalksEvidence = z.infer<typeof walksSchema>;
 
-export type WalksSample = Pick<WalksEvidence, "walks" | "audits" | "charges" | "warnings">;
+export type WalksSample = Pick<WalksEvidence, "walks" | "situations" | "audits" | "charges" | "warnings">;
+
+export function countRuns({ walks, situations, audits }: WalksSample): number {
+  return walks + situations + audits;
+}
 
 function read(file: string): unknown {
   return JSON.parse(readFileSync(join(kitRoot(), file), "utf8"));
@@ -133,34 +137,15 @@ export function readWalks(): WalksEvidence {
 }
 
 const reportedBugSchema = z.object({
-  kind: z.string(),
   caught: z.boolean(),
-  /** The stated requirement that a run showed it to break. Only the sample about progress has this field. */
-  breaks: z.string().nullish(),
+  /** The stated requirement that a run showed it to break, if any. */
+  breaks: z.string().nullable(),
 });
 
 /** A bug from a public report, and whether it lost points in its own lab part when it first ran. */
 export type ReportedBug = z.infer<typeof reportedBugSchema>;
 
-/** Returns the latest sample of each kind of bug. */
+/** Returns this release's sample of bugs about progress. */
 export function readReportedBugs(): ReportedBug[] {
-  const casesIn = (file: string): ReportedBug[] =>
-    z.object({ cases: z.array(reportedBugSchema) }).parse(read(file)).cases;
-  return [...casesIn(REPORTED_BUGS_FILE).filter(({ kind }) => kind === "safety"), ...casesIn(PROGRESS_BUGS_FILE)];
-}
-
-const learnersSchema = z.object({
-  /** `screen` says whether the first screen shows the mistake. A commit without a failed test has none. */
-  commits: z.array(
-    z.object({ repository: z.string(), screen: z.enum(["yes", "partly", "no", "misleading"]).optional() }),
-  ),
-  /** Failures whose screens don't hold the mistake, as read on their pages. */
-  pages: z.array(z.object({ found: z.boolean(), writesHelped: z.boolean(), falseStatement: z.string().nullable() })),
-});
-
-/** How the reports did on the unfinished commits of public learners. */
-export type LearnersEvidence = z.infer<typeof learnersSchema>;
-
-export function readLearners(): LearnersEvidence {
-  return learnersSchema.parse(read(LEARNERS_FILE));
+  return z.object({ cases: z.array(reportedBugSchema) }).parse(read(PROGRESS_BUGS_FILE)).cases;
 }

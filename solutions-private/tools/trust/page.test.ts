@@ -3,15 +3,23 @@ import { join } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { labNames } from "../../../tester/course/registry";
 import { classText, walksText } from "./class";
-import { readEvidence, readPoints, readWalks, sumOf } from "./evidence";
+import { readEvidence, readPoints, readReportedBugs, readWalks, sumOf } from "./evidence";
+import { headline, README_FILE, withHeadline } from "./headline";
 import { defectsIn, PAGE_FILE, rowsOf, trustPage } from "./page";
 import { describeUnseenWork } from "./unseen";
 
 /** The formatter pads the cells of a table. */
 const unpadded = (text: string): string => text.replace(/ +/g, " ").replace(/-{3,}/g, "---");
 
-const NO_LEARNERS = { commits: [], pages: [] };
-const WALKED = { programs: 5, labs: ["2a"], walks: 9_000, audits: 1_000, charges: [], warnings: ["one"] };
+const WALKED = {
+  programs: 5,
+  labs: ["2a"],
+  walks: 6_000,
+  situations: 3_000,
+  audits: 1_000,
+  charges: [],
+  warnings: ["one"],
+};
 
 test("the page matches the evidence, regardless of the kit's current hash", () => {
   const page = readFileSync(join(kitRoot(), PAGE_FILE), "utf8");
@@ -22,39 +30,19 @@ test("the first figures are on work that the tests hadn't seen", () => {
   const [first] = trustPage(readEvidence(), readPoints(), readWalks()).split("\n## ").slice(1);
   expect(first).toMatch(/^On work that the tests hadn't seen/);
   const bugs = [
-    { kind: "safety", caught: true },
-    { kind: "progress", caught: true, breaks: "A leader stays." },
-    { kind: "progress", caught: false, breaks: "A leader stays." },
-    { kind: "progress", caught: false, breaks: null },
+    { caught: true, breaks: "A leader stays." },
+    { caught: false, breaks: "A leader stays." },
+    { caught: false, breaks: null },
   ];
-  expect(describeUnseenWork(bugs, NO_LEARNERS)).toMatch(
-    /Safety bugs.*1 of 1.*\n.*progress.*1 of 3.*\n.*requirement.*1 of 2/,
-  );
+  expect(describeUnseenWork(bugs)).toMatch(/requirement.*1 of 2.*\n.*All.*1 of 3/);
+  expect(headline(bugs, WALKED)).toMatch(/1 of 2.*0 false charges\*\* in 10,000 extra runs/);
 });
 
-test("the figures for learners count only the commits that fail", () => {
-  const text = describeUnseenWork([], {
-    commits: [
-      { repository: "a/raft", screen: "yes" },
-      { repository: "a/raft", screen: "partly" },
-      { repository: "a/raft" },
-      { repository: "b/raft", screen: "misleading" },
-    ],
-    pages: [
-      { found: true, writesHelped: false, falseStatement: null },
-      { found: false, writesHelped: false, falseStatement: "A value is wrong." },
-    ],
-  });
-  expect(text).toMatch(/of 2 public learners.*1 of 3.*\n.*with the page.*1 of 2/);
-  expect(text).toMatch(/4 commits.*, 1 got a misleading screen.*helped on 0 of the pages, and 1 had a false/);
-});
-
-test("the figure for public solutions is the sum of their evidence", () => {
-  const evidence = readFileSync(join(kitRoot(), "solutions-private/evidence/public-solutions.md"), "utf8");
-  const rows = evidence.split("\n").map((row) => row.split("|").map((cell) => cell.trim()));
-  const failed = rows.flatMap(([, , , count, , verdict]) => Array(Number(count) || 0).fill(verdict));
-  const trueCount = failed.filter((verdict) => verdict === "true").length;
-  expect(describeUnseenWork([], NO_LEARNERS)).toContain(`**${trueCount} of ${failed.length}**`);
+test("the README has the page's first figures, and a campaign replaces them", () => {
+  const readme = readFileSync(join(kitRoot(), README_FILE), "utf8");
+  const figures = headline(readReportedBugs(), readWalks());
+  expect(readme).toContain(figures);
+  expect(withHeadline(readme, "New figures.")).toBe(readme.replace(figures, "New figures."));
 });
 
 test("findings are summed, and a check that didn't run has no bound", () => {
@@ -88,7 +76,9 @@ test("a class's figures follow from the rates and the runs of one grade", () => 
 });
 
 test("the walks' figures name the lab parts whose walks didn't run", () => {
-  expect(walksText(WALKED)).toMatch(/9,000 walks.* except 2B, .*4C, 5A, 6A.*0 false charges\*\* and 1 false warning\./);
+  expect(walksText(WALKED)).toMatch(
+    /6,000 walks, 3,000 situations.* except 2B, .*4C, 5A, 6A.*0 false charges\*\* and 1 false warning\./,
+  );
   expect(walksText({ ...WALKED, labs: [...labNames()] })).not.toContain("except");
 });
 

@@ -6,7 +6,6 @@ import {
   ERROR_NAMES,
   ERRORS,
   EVIDENCE_FILE,
-  readLearners,
   readReportedBugs,
   TOLERATED,
   type Evidence,
@@ -15,6 +14,7 @@ import {
   type WalksEvidence,
   WALKS_FILE,
 } from "./evidence";
+import { headline } from "./headline";
 import { SALTS, STEADY_POINTS } from "./points";
 import { describeUnseenWork } from "./unseen";
 
@@ -76,13 +76,15 @@ function describeCoverage({ labs }: Evidence): string {
 
 export function trustPage(evidence: Evidence, points: PointsEvidence, walks: WalksEvidence): string {
   const { bank, correctPrograms } = evidence;
+  const bugs = readReportedBugs();
   const origins = new Set([evidence, walks, points].map(describeOrigin));
   const grades = Object.values(evidence.labs).map((each) => each.grades);
   return `# How far you can trust the tests
 
-A tester can pass a buggy program, or fail a correct one. Expect this one to miss many bugs that only slow or stall a cluster, or make its messages too large.
+A tester can pass a buggy program, or fail a correct one. ${headline(bugs, walks)}
+Expect them to miss many bugs that only slow a cluster or enlarge its messages.
 
-${describeUnseenWork(readReportedBugs(), readLearners())}
+${describeUnseenWork(bugs)}
 
 ## On the bank
 

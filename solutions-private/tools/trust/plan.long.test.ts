@@ -76,9 +76,10 @@ describe("the series of walks", () => {
     expect(labNames().filter((lab) => !labs.includes(lab))).toEqual(["1a", "1b", "5b", "5c"]);
   });
 
-  test("counts a correct program's walks", async () => {
-    const { walks, ...rest } = await sampleWalks({ ...REFERENCE, lab: "2a", tests }, "salt", child);
+  test("counts a correct program's walks and situations", async () => {
+    const { walks, situations, ...rest } = await sampleWalks({ ...REFERENCE, lab: "2a", tests }, "salt", child);
     expect(walks).toBeGreaterThan(20);
+    expect(situations).toBeGreaterThan(20);
     expect(rest).toEqual({ audits: 0, charges: [], warnings: [] });
   });
 

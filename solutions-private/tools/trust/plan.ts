@@ -11,7 +11,7 @@ import { fakes as coreFakes } from "../../programs/fakes/fakes";
 import { isOwed } from "../bank/matrix/matrix";
 import { ownRunsOf } from "../bank/matrix/part";
 import { WarmChild } from "../bank/warm-child";
-import type { Evidence } from "./evidence";
+import { countRuns, type Evidence } from "./evidence";
 import { shuffled } from "./order";
 import { pairsOf, sampleFixes, sampleSalts } from "./points";
 import { nameOf, sampleCorrect, sampleFake, sampleWrong, type CorrectPart } from "./samples";
@@ -25,7 +25,7 @@ const fakes = [...coreFakes, ...electiveFakes];
 
 const SALTED_PROGRAMS = 20;
 const PAIRS = 30;
-const WALKS = 50_000;
+const EXTRA_RUNS = 50_000;
 
 export const BANK_SIZE: Evidence["bank"] = {
   wrong: mutants.length,
@@ -97,14 +97,14 @@ export function planFor(kit: string, { warm, spare: children }: IdleChildren = {
     {
       name: "wrong",
       inputs: hashWith(checkers, owed),
-      share: 8,
+      share: 4,
       length: owed.length,
       take: through(owed, (mutant, _, signal) => withChild((child) => sampleWrong(mutant, { kit, signal }, child))),
     },
     {
       name: "correct",
       inputs: hashWith(checkers, variants),
-      share: 8,
+      share: 4,
       length: Infinity,
       take: through(correctParts(), (part, i, signal) =>
         sampleCorrect(part, `${unseen} ${i}`, { kit, signal, children }),
@@ -120,20 +120,23 @@ export function planFor(kit: string, { warm, spare: children }: IdleChildren = {
     {
       name: "salts",
       inputs: hashWith(grader, salted),
+      share: 3,
       length: salted.length,
       take: through(salted, (mutant, _, signal) => sampleSalts(mutant, { kit, signal, children })),
     },
     {
       name: "fixes",
       inputs: hashWith(grader, pairs),
+      share: 2,
       length: pairs.length,
       take: through(pairs, (pair, _, signal) => sampleFixes(pair, { kit, signal, children })),
     },
     {
       name: "walks",
       inputs: unseen,
+      share: 5,
       length: Infinity,
-      isEnough: (samples) => walkFiguresOf(samples).walks >= WALKS,
+      isEnough: (samples) => countRuns(walkFiguresOf(samples)) >= EXTRA_RUNS,
       take: through(walkedParts(), (part, i) =>
         withChild(async (child) => ({ walked: await sampleWalks(part, `${unseen} ${i}`, child) })),
       ),

@@ -6,7 +6,7 @@ function campaign() {
   const journal: SampleJournal = { get: (key) => kept.get(key), add: (sample) => void kept.set(sample.key, sample) };
   const taken: string[] = [];
   let nowMs = 0;
-  const series = (name: string, share: number | undefined, length: number, costMs = 10): Series => ({
+  const series = (name: string, share: number, length: number, costMs = 10): Series => ({
     name,
     inputs: "",
     share,
@@ -29,13 +29,14 @@ test("each series gets its share of the time, and the rest goes to those that ha
   expect(plan.map((each) => samplesOf(each, journal).length)).toEqual([30, 10, 2]);
 });
 
-test("a series without a share takes nothing from the budget, and ends at its length or once it has enough", async () => {
+test("a series ends at its length or once it has enough, and never runs beyond the budget", async () => {
   const { journal, series, sit } = campaign();
-  const enough: Series = { ...series("a", undefined, Infinity), isEnough: (samples) => samples.length >= 7 };
-  const plan = [enough, series("b", undefined, 5), series("c", 1, Infinity)];
-  await sit(plan, 20);
+  const enough: Series = { ...series("a", 1, Infinity), isEnough: (samples) => samples.length >= 7 };
+  const plan = [enough, series("b", 1, 5), series("c", 1, Infinity)];
   await sit(plan, 30);
-  expect(plan.map((each) => samplesOf(each, journal).length)).toEqual([7, 5, 3]);
+  expect(plan.map((each) => samplesOf(each, journal).length)).toEqual([1, 1, 1]);
+  await sit(plan, 300);
+  expect(plan.map((each) => samplesOf(each, journal).length)).toEqual([7, 5, 18]);
 });
 
 test("a later invocation repeats nothing, and counts the time of the earlier ones", async () => {

@@ -28,11 +28,8 @@ export interface Series {
   name: string;
   /** A hash of all that its samples depend on. */
   inputs: string;
-  /**
-   * The series' relative share of the budget. When a series ends, the others get its time. A series without a share has
-   * a fixed size, and always runs to its end.
-   */
-  share?: number | undefined;
+  /** The series' relative share of the budget. When a series ends, the others get its time. */
+  share: number;
   /** The number of samples; `Infinity` for a series that continues with new seeds. */
   length: number;
   /** Whether these samples are enough, so that the series can end before its length. */
@@ -80,7 +77,7 @@ function* dueSamples(accounts: readonly Account[], journal: SampleJournal): Gene
   for (;;) {
     const [account] = accounts
       .filter(({ series, next }) => next < series.length && !series.isEnough?.(samplesOf(series, journal)))
-      .sort((a, b) => a.spentMs / (a.series.share ?? 1) - b.spentMs / (b.series.share ?? 1));
+      .sort((a, b) => a.spentMs / a.series.share - b.spentMs / b.series.share);
     if (account === undefined) return;
     yield [account, account.next++];
   }
@@ -90,7 +87,7 @@ function* dueSamples(accounts: readonly Account[], journal: SampleJournal): Gene
  * Takes samples until the budget is spent. A sample that has started is allowed to finish. Surviving mutants take the
  * longest, so a hard deadline would drop exactly the samples that matter most.
  */
-async function takeSamples(all: readonly Series[], journal: SampleJournal, options: SpendOptions): Promise<void> {
+export async function spend(all: readonly Series[], journal: SampleJournal, options: SpendOptions): Promise<void> {
   const { budgetMs, jobs, signal, now, tell } = options;
   const accounts = all.map((series) => {
     const samples = samplesOf(series, journal);
@@ -109,12 +106,4 @@ async function takeSamples(all: readonly Series[], journal: SampleJournal, optio
     tell(account.series, journal.get(key)!, spentMs());
   };
   await runCampaign(dueSamples(accounts, journal), step, { jobs, signal, stopsAt: () => spentMs() >= budgetMs });
-}
-
-/** Spends the budget on the series that have a share of it, and then completes the others. */
-export async function spend(all: readonly Series[], journal: SampleJournal, options: SpendOptions): Promise<void> {
-  const timed = all.filter(({ share }) => share !== undefined);
-  await takeSamples(timed, journal, options);
-  for (const series of all)
-    if (!timed.includes(series)) await takeSamples([series], journal, { ...options, budgetMs: Infinity });
 }

@@ -3,6 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { sumBy } from "../../../tester/base/sum";
+import { readText } from "../../../tester/base/read-text";
 import { formatJsonFile } from "../../../tester/base/text/json";
 import { interruptSignal } from "../../../tester/cli/interrupt";
 import { labNames } from "../../../tester/course/registry";
@@ -16,10 +17,12 @@ import type { WarmChild } from "../bank/warm-child";
 import { format, RESULTS, say } from "../commands";
 import { readCheckout } from "./checkout";
 import {
+  countRuns,
   EVIDENCE_FILE,
   POINTS_FILE,
   readEvidence,
   readPoints,
+  readReportedBugs,
   readWalks,
   sumOf,
   WALKS_FILE,
@@ -29,6 +32,7 @@ import {
   type WalksEvidence,
   type WalksSample,
 } from "./evidence";
+import { headline, README_FILE, withHeadline } from "./headline";
 import { openJournals } from "./journals";
 import { defectsIn, PAGE_FILE, pointsRowsOf, rowsOf, trustPage } from "./page";
 import { BANK_SIZE, planFor } from "./plan";
@@ -64,7 +68,7 @@ function evidenceIn(samples: readonly TimedSample[], origin: Origin): Evidence {
   return {
     format: "raftlab/trust/2",
     ...origin,
-    minutes: Math.round(costOf(samples.filter(({ findings }) => findings !== undefined)) / MINUTE_MS),
+    minutes: Math.round(costOf(samples) / MINUTE_MS),
     bank: BANK_SIZE,
     correctPrograms: new Set(correct.map(({ program }) => program)).size,
     labs: Object.fromEntries(labNames().map((lab) => [lab, countGrades(correct, lab)])),
@@ -91,7 +95,10 @@ function resultsIn(plan: readonly Series[], journal: SampleJournal, version: Ver
 function show({ evidence, points, walks }: Results): void {
   say("", ...aligned([["Error", "Seen", "At most"], ...rowsOf(evidence)]));
   say("", ...aligned([["Points", "Seen", "Share"], ...pointsRowsOf(points)]));
-  say("", `${walks.walks} walks: ${walks.charges.length} false charges, ${walks.warnings.length} false warnings`);
+  say(
+    "",
+    `${countRuns(walks)} extra runs: ${walks.charges.length} false charges, ${walks.warnings.length} false warnings`,
+  );
   say("", ...defectsIn(evidence), ...walkErrorsIn(walks));
 }
 
@@ -107,10 +114,12 @@ function writeEvidence({ evidence, points, walks }: Results): void {
   if (walks.walks > 0) write(WALKS_FILE, walks);
 }
 
-/** Writes the page from the checked-in evidence. */
+/** Writes the page and the README's figures from the checked-in evidence. */
 export function writePage(): number {
   writeFileSync(join(kitRoot(), PAGE_FILE), trustPage(readEvidence(), readPoints(), readWalks()));
-  say(`Wrote ${PAGE_FILE}.`);
+  const readme = withHeadline(readText(kitRoot(), README_FILE), headline(readReportedBugs(), readWalks()));
+  writeFileSync(join(kitRoot(), README_FILE), readme);
+  say(`Wrote ${PAGE_FILE}, and its first figures into ${README_FILE}.`);
   return format(EVIDENCE_FILE, POINTS_FILE, WALKS_FILE, PAGE_FILE) === 0 ? EXIT.pass : EXIT.testerError;
 }
 

@@ -1,61 +1,29 @@
-/** The trust page's first section: figures on programs that no test was tuned on. `make trust` can't repeat them. */
+/** The figures on bugs that no test was tuned on. `make trust` can't repeat them. */
 import { table } from "../bank/markdown";
-import type { LearnersEvidence, ReportedBug } from "./evidence";
+import type { ReportedBug } from "./evidence";
 
-function share<T>(all: readonly T[], counts: (each: T) => boolean): string {
-  return `**${all.filter(counts).length} of ${all.length}**`;
+export function shareCaught(bugs: readonly ReportedBug[]): string {
+  return `**${bugs.filter(({ caught }) => caught).length} of ${bugs.length}**`;
 }
 
-function bugRows(bugs: readonly ReportedBug[]): string[][] {
-  const progress = bugs.filter(({ kind }) => kind !== "safety");
-  const samples = {
-    "Safety bugs from public reports, Labs 2 and 3": bugs.filter(({ kind }) => kind === "safety"),
-    "Bugs about progress, from public reports": progress,
-    "Those of them that break a stated requirement": progress.filter(({ breaks }) => typeof breaks === "string"),
-  };
-  return Object.entries(samples).map(([what, sample]) => [
-    what,
-    "caught in their own lab part",
-    share(sample, ({ caught }) => caught),
-  ]);
+export function breaksRequirement({ breaks }: ReportedBug): boolean {
+  return breaks !== null;
 }
 
-function learnerRows({ commits, pages }: LearnersEvidence): string[][] {
-  const learners = new Set(commits.map(({ repository }) => repository)).size;
-  const screens = commits.flatMap(({ screen }) => screen ?? []);
-  return [
-    [
-      `Unfinished commits of ${learners} public learners, in Go`,
-      "failures whose first screen shows the mistake",
-      share(screens, (screen) => screen === "yes"),
-    ],
-    ["Others of those failures", "found with the page and the code", share(pages, ({ found }) => found)],
-  ];
-}
-
-function describeLearners({ commits, pages }: LearnersEvidence): string {
-  const misleading = commits.filter(({ screen }) => screen === "misleading").length;
-  const helped = pages.filter(({ writesHelped }) => writesHelped).length;
-  const untrue = pages.filter(({ falseStatement }) => falseStatement !== null).length;
-  return (
-    `Of ${commits.length} commits at fixed points of their histories, ${misleading} got a misleading screen. The code alone shows some mistakes. ` +
-    `The list of writes helped on ${helped} of the pages, and ${untrue} had a false statement.`
-  );
-}
-
-export function describeUnseenWork(bugs: readonly ReportedBug[], learners: LearnersEvidence): string {
+export function describeUnseenWork(bugs: readonly ReportedBug[]): string {
   const rows = [
-    ["Six finished public solutions in Go, Labs 4 and 5A", "failed tests with a true bug behind them", "**22 of 23**"],
-    ...learnerRows(learners),
-    ...bugRows(bugs),
+    ["Those that break a stated requirement", shareCaught(bugs.filter(breaksRequirement))],
+    ["All", shareCaught(bugs)],
   ];
   return `## On work that the tests hadn't seen
 
-Each figure is as first seen, with a development version: of 0.14 for the bugs about progress, 0.13 for the commits, and 0.12 for the rest. The judgments are model-labelled.
+A model that hadn't read the tests took these bugs from public reports, and planted them in model-written programs. Before any grade, a run decided which of them break a requirement.
+Each was then graded once, with a development version of this release. The judgments are model-labelled.
 
-${table(["Programs", "Question", "Result"], rows)}
+${table(["New bugs about progress", "Caught in their own lab part"], rows)}
 
-- **Solutions.** The one false alarm is fixed. \`solutions-private/evidence/public-solutions.md\` traces each failure.
-- **Commits.** ${describeLearners(learners)} \`solutions-private/evidence/learners.json\` has each case.
-- **Bugs.** A model that hadn't read the tests planted them in model-written programs. The miss about safety looks harmless under the labs' rules. A run decided, before any grade, which bugs break a requirement. \`solutions-private/evidence/new-bugs.md\` lists the misses.`;
+A written test was the first to catch nearly all of them, so the sample says little about [the situations](../internals/search.md#situations).
+\`solutions-private/evidence/new-bugs.md\` lists the misses.
+
+This release has no new sample of bugs about safety, of public solutions, or of learners' unfinished commits. \`solutions-private/evidence/\` keeps those of earlier releases.`;
 }

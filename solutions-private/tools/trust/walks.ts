@@ -1,4 +1,4 @@
-/** Measures the rate of false verdicts, with many walks on correct programs. */
+/** Measures the rate of false verdicts, with many walks and situations on correct programs. */
 import { KitError } from "../../../tester/base/fault";
 import { sha256 } from "../../../tester/base/platform/sha256";
 import { sumBy } from "../../../tester/base/sum";
@@ -18,8 +18,11 @@ import type { Sample } from "./schedule";
 /** So many hexadecimal digits are a safe integer. */
 const SEED_DIGITS = 13;
 
-function isWalk(edits: string): boolean {
-  return parseEdits(edits).at(-1)?.kind === "walk";
+/** Counts the walks and the situations among these runs, which are given by their edits. */
+function countWalks(runs: Iterable<string>): Pick<WalksSample, "walks" | "situations"> {
+  const all = [...runs].map((edits) => parseEdits(edits).at(-1)).filter((edit) => edit?.kind === "walk");
+  const situations = all.filter(({ situation }) => situation !== undefined).length;
+  return { walks: all.length - situations, situations };
 }
 
 /** Like the grader, repeats a request with fresh realms if shared ones give no reply. */
@@ -29,22 +32,23 @@ async function endingOf(program: Program, request: RunRequest, child: WarmChild,
   return shared.kind === "reply" ? shared : child.run(program, request, note);
 }
 
-/** Plays one seed of a test with a grade's walks and audits. A failure of the test's own run counts as a charge too. */
+/** Plays one seed of a test with a grade's extra runs. A failure of the test's own run counts as a charge too. */
 async function walkSeed(part: CorrectPart, program: Program, run: RunName, child: WarmChild): Promise<WalksSample> {
   const begun = new Set<string>();
   const followUpPlan = { audits: "all", walks: "grade" } as const;
   const ending = await endingOf(program, { ...run, followUpPlan, trace: "never" }, child, begun);
-  const walks = [...begun].filter(isWalk).length;
+  const played = countWalks(begun);
   if (ending.kind !== "reply") {
     const token = tokenOf({ ...run, protocol: program.protocol, edits: ending.followUp?.edits ?? "" });
     const cases = casesOf(part, [{ token }]);
-    if (ending.kind === "cpu" || ending.kind === "memory") return { walks, audits: 0, charges: cases, warnings: [] };
+    if (ending.kind === "cpu" || ending.kind === "memory")
+      return { ...played, audits: 0, charges: cases, warnings: [] };
     throw new KitError(`${cases[0]}: ${JSON.stringify(ending)}`);
   }
   const { outcome } = ending.reply;
   return {
-    walks,
-    audits: (outcome.followUps ?? 0) - walks,
+    ...played,
+    audits: (outcome.followUps ?? 0) - played.walks - played.situations,
     charges: casesOf(part, outcome.verdict === "pass" ? [] : [outcome]),
     warnings: casesOf(part, collectWarnings([outcome])),
   };
@@ -53,6 +57,7 @@ async function walkSeed(part: CorrectPart, program: Program, run: RunName, child
 function sumOfWalks(samples: readonly WalksSample[]): WalksSample {
   return {
     walks: sumBy(samples, ({ walks }) => walks),
+    situations: sumBy(samples, ({ situations }) => situations),
     audits: sumBy(samples, ({ audits }) => audits),
     charges: samples.flatMap(({ charges }) => charges),
     warnings: samples.flatMap(({ warnings }) => warnings),
