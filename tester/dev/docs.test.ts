@@ -48,7 +48,7 @@ test("docs/internals/design lists each dependency with its kind", () => {
   const missing = Object.entries(headings).flatMap(([section, heading]) => {
     const list = designIndex.split("\n### ").find((part) => part.startsWith(`${heading}\n`)) ?? "";
     const isListed = (name: string): boolean =>
-      new RegExp(`^- (.*, )?${name.replace(/^@types\/(?!node$).*/, "@types/…")} `, "m").test(list);
+      new RegExp(`^- (.*, )?${name.replace(/^@types\/(?!node$).*/, "@types/…")}[,:]`, "m").test(list);
     return Object.keys(manifest[section] ?? {}).filter((name) => !isListed(name));
   });
   expect(missing).toEqual([]);
