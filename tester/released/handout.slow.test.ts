@@ -7,17 +7,20 @@ import handout10 from "./files/0.10/handout.json";
 import handout11 from "./files/0.11/handout.json";
 import handout12 from "./files/0.12/handout.json";
 import handout13 from "./files/0.13/handout.json";
+import handout14 from "./files/0.14/handout.json";
 import { sampled } from "../dev/sample.fixture";
+import { isOlder } from "./older.fixture";
 
 const HANDOUTS = [
   ["0.10", handout10, commandsBelow("Update an older handout", read(kitRoot(), "CHANGELOG.md"))],
   ["0.11", handout11, "make update"],
   ["0.12", handout12, "make update"],
   ["0.13", handout13, "make update"],
+  ["0.14", handout14, "make update"],
 ] as const;
 
-// CI upgrades only the newest.
-sampled(test, HANDOUTS.length).each(HANDOUTS.toReversed())(
+// CI upgrades only the newest of the older ones.
+sampled(test, HANDOUTS.length).each(HANDOUTS.filter(([version]) => isOlder(version)).toReversed())(
   "a student with a handout of %s gets the next lab and its tester, and keeps her work",
   async (_, handout, update) => {
     const course = commit(folderWith(handout));

@@ -47,6 +47,7 @@ const VERSIONS = [
   { version: "0.11", totals: [1.8, 2], shardTotals: [2, 0], walk: 9 },
   { version: "0.12", totals: [1.8, 2], shardTotals: [2, 0], walk: 9 },
   { version: "0.13", totals: [1.8, 2], shardTotals: [2, 0], walk: 9 },
+  { version: "0.14", totals: [1.8, 2], shardTotals: [2, 0], walk: 9 },
 ];
 
 function totalsOf({ grades }: GradesFile): number[] {

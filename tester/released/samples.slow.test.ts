@@ -7,6 +7,7 @@ import { raftlab } from "../cli/command.fixture";
 import { readGradesFile } from "../grade/folder/grades-file";
 import { kitIdentity } from "../run/kit-identity";
 import { sampled } from "../dev/sample.fixture";
+import { isOlder } from "./older.fixture";
 
 /** Leaves out the column `reason`, because a message may be reworded. */
 function rowsOf(file: string): object[] {
@@ -14,7 +15,7 @@ function rowsOf(file: string): object[] {
   return rows.map(({ reason: _, ...row }) => row);
 }
 
-const VERSIONS = ["0.5", "0.6", "0.7", "0.8", "0.9", "0.10", "0.11", "0.12", "0.13"];
+const VERSIONS = ["0.5", "0.6", "0.7", "0.8", "0.9", "0.10", "0.11", "0.12", "0.13", "0.14"].filter(isOlder);
 
 // CI grades the oldest, which needs every conversion, and the newest.
 sampled(test, VERSIONS.length - 1).each(VERSIONS)(

@@ -24,6 +24,8 @@ import course12 from "./files/0.12/course.json";
 import exported12 from "./files/0.12/my-tests.json";
 import course13 from "./files/0.13/course.json";
 import exported13 from "./files/0.13/my-tests.json";
+import course14 from "./files/0.14/course.json";
+import exported14 from "./files/0.14/my-tests.json";
 import { testIf } from "../dev/skip.fixture";
 import { upgradeCourse } from "./upgrade-steps.fixture";
 
@@ -39,6 +41,7 @@ const COURSES = {
   "0.11": { ...course11, ...exported11 },
   "0.12": { ...course12, ...exported12 },
   "0.13": { ...course13, ...exported13 },
+  "0.14": { ...course14, ...exported14 },
 };
 const ENTRIES = {
   raftlab: "tester/api.ts",
