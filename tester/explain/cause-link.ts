@@ -1,50 +1,55 @@
 /**
- * Decides whether a run links its first proven mistake to its failure. The diagnosis keeps every mistake that can have
- * led there, and in a cluster, messages soon connect everything. A page calls one the cause only if nothing parts them.
+ * Decides whether a run links a proven mistake to its failure. In a cluster, messages soon connect every event with
+ * every later one, so a chain of messages proves little. A mistake counts as a cause only if nothing parts the two.
  */
 import type { EventOf, NodeId, TraceEvent } from "../engine/trace/event";
 import { isTrigger } from "../engine/trace/turns";
-import type { RunReport } from "./run-report";
-import { isAboutReplicas } from "./service/layers";
+import type { Violation } from "../laws/violation";
+import type { Finding } from "./finding";
+import { getOrInsert } from "../base/get-or-insert";
 
 /**
- * Whether a server has put a mistake behind it: since its last boot, it has applied a command that came after the
- * mistake, and a majority has applied the same one. Its log then agrees with theirs up to there.
+ * Returns the event before which a server has put its mistakes behind it, or 0. That is the acceptance of the newest
+ * command that both a majority and this server, since its last boot, have then applied. Its log agrees with theirs up
+ * to there. An agreement on the entry that the failure is about, or on a later one, settles nothing.
  */
-function hasCaughtUp(events: readonly TraceEvent[], server: NodeId, mistakeAt: number): boolean {
-  const { servers } = events[0] as EventOf<"run">;
-  const later = events.slice(mistakeAt + 1, -1);
-  const bootAt = later.findLast((event) => event.kind === "boot" && event.server === server)?.n ?? 0;
-  const accepted = later.flatMap((event) => (event.kind === "started" && event.isLeader ? event.index : []));
-  const applies = later.filter((event) => event.kind === "apply");
-  const byIndex = Map.groupBy(applies, ({ index }) => index);
-  return accepted.some((index) => {
-    const same = byIndex.get(index) ?? [];
-    const hasMajority = 2 * new Set(same.map((each) => each.server)).size > servers;
-    return hasMajority && same.some((each) => each.server === server && each.n > bootAt);
-  });
+function findCatchUp(earlier: readonly TraceEvent[], end: TraceEvent, server: NodeId): number {
+  const { servers } = earlier[0] as EventOf<"run">;
+  const bootAt = earlier.findLast((event) => event.kind === "boot" && event.server === server)?.n ?? 0;
+  const disputedIndex = end.kind === "apply" ? end.index : Infinity;
+  const appliesByIndex = Map.groupBy(
+    earlier.filter((event) => event.kind === "apply"),
+    ({ index }) => index,
+  );
+  const isAgreed = ({ index, n }: EventOf<"started">): boolean => {
+    const applies = appliesByIndex.get(index)?.filter((each) => each.n > n) ?? [];
+    const hasMajority = 2 * new Set(applies.map((each) => each.server)).size > servers;
+    return index < disputedIndex && hasMajority && applies.some((each) => each.server === server && each.n > bootAt);
+  };
+  return earlier.findLast((event) => event.kind === "started" && event.isLeader && isAgreed(event))?.n ?? 0;
 }
 
 /** An exception depends on its own server's state, and on the message in hand. */
-function isThrownElsewhere(events: readonly TraceEvent[], server: NodeId): boolean {
-  const end = events.at(-1)!;
+function isThrownElsewhere(earlier: readonly TraceEvent[], end: TraceEvent, server: NodeId): boolean {
   if (end.kind !== "throw" || end.server === server) return false;
-  const input = events.findLast((each) => isTrigger(each) && each.server === end.server);
+  const input = earlier.findLast((each) => isTrigger(each) && each.server === end.server);
   return !(input && "from" in input && input.from === server);
 }
 
-function areOfSameEntry(a: TraceEvent | undefined, b: TraceEvent | undefined): boolean {
-  return a?.kind === "apply" && b?.kind === "apply" && a.index === b.index;
-}
-
-/** Whether the run has a proven mistake, but shows no link from it to the failure. */
-export function isAnotherMistake({ run, diagnosis, failure }: RunReport, all: readonly TraceEvent[]): boolean {
-  const [server] = failure?.origin?.isCertain ? diagnosis!.broken[0].servers : [];
-  if (server === undefined) return false;
-  const { n } = failure!.origin!;
-  const events = all.slice(0, run.violation!.n + 1);
-  if (isThrownElsewhere(events, server)) return true;
+/** Returns a test for whether a proven finding is linked to the violation. */
+export function linkTo(violation: Violation, events: readonly TraceEvent[]): (finding: Finding) => boolean {
+  const earlier = events.slice(0, violation.n);
+  const end = events[Math.min(violation.n, events.length - 1)];
   // A service's state may stay wrong, however well the logs agree.
-  const isOfReplicas = isAboutReplicas(events, run.violation!) || !events.some(({ kind }) => kind === "invoke");
-  return isOfReplicas && !areOfSameEntry(events[n], events.at(-1)) && hasCaughtUp(events, server, n);
+  const hasService = (events[0] as EventOf<"run">).role !== "raft";
+  const catchUps = new Map<NodeId, number>();
+  return ({ servers: [server], n }) => {
+    if (server === undefined) return true;
+    if (isThrownElsewhere(earlier, end, server)) return false;
+    if (hasService) return true;
+    // Only the service sees an applied entry, so one that is applied wrongly changes no other entry.
+    const mistake = events[n];
+    if (mistake.kind === "apply" && end.kind === "apply") return mistake.index === end.index;
+    return n >= getOrInsert(catchUps, server, () => findCatchUp(earlier, end, server));
+  };
 }

@@ -111,6 +111,8 @@ export function formatWait({ text, background }: Pick<ServerWait, "text" | "back
 export interface Explanation {
   /** The broken rules, with the most likely cause of the violation first. Empty if the trace shows none. */
   broken: Broken[];
+  /** A proven mistake that the run doesn't link to the violation (cause-link.ts), if `broken` has no proven one. */
+  otherMistake?: Broken | undefined;
   /** The most useful fact comes first. */
   facts?: Fact[] | undefined;
   /** If the voters have changed: who they were, and which change was open or lost. */

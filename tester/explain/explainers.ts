@@ -41,7 +41,8 @@ function inDialect(explainer: Explainer, { changed, without }: Dialect): Explain
       const found = explainer.diagnose(events, violation, states);
       // If the dialect's own rule was violated, the violation already names the cause. The paper's rules would only
       // mislead.
-      return { ...found, broken: violation.law === changed ? [] : found.broken.filter(isRequired) };
+      const matters = (each: Broken | undefined) => each !== undefined && violation.law !== changed && isRequired(each);
+      return { ...found, broken: found.broken.filter(matters), otherMistake: [found.otherMistake].find(matters) };
     },
     brokenRules: (events, states) => explainer.brokenRules(events, states).filter(isRequired),
   };

@@ -11,6 +11,7 @@ import { isSafetyLaw } from "./law-words";
 import type { Finding } from "./finding";
 import type { TraceIndex } from "./trace-index";
 import { serverOf, type NodeId } from "../engine/trace/event";
+import { linkTo } from "./cause-link";
 
 const BROKEN_MAX = 6;
 
@@ -31,21 +32,35 @@ export function isAboutProgress(violation: Pick<Violation, "law"> & Partial<Pick
   return !isSafetyLaw(violation.law, violation) && !UNRELATED_TO_PROGRESS.includes(violation.law);
 }
 
+export interface RankedFindings<F> {
+  /** The most likely cause comes first. */
+  broken: F[];
+  /** The first proven mistake, if the run links no proven mistake to the violation. */
+  otherMistake: F | undefined;
+}
+
 /**
  * Sorts findings with the most likely cause first. One mistake leads to others, so the earliest certain finding wins.
- * Hints come last, in their given order (strongest first). A finding that no chain of messages links to the violation
- * is dropped, unless progress stopped: a missing message may then be the link.
+ * Hints come last, in their given order (strongest first). A finding that no chain of messages leads from to the
+ * violation is dropped, unless progress stopped: a missing message may then be the link.
  */
-export function rankFindings<F extends Finding>(found: readonly F[], run: TraceIndex, violation: Violation): F[] {
+export function rankFindings<F extends Finding>(
+  found: readonly F[],
+  run: TraceIndex,
+  violation: Violation,
+): RankedFindings<F> {
   const past = causalPast(run, violation);
-  const rank = ({ isHint, servers, n }: Finding): number => {
-    if (isHint === true) return 2;
-    return servers.length === 0 || n <= (past.get(servers[0]) ?? -1) ? 0 : 1;
-  };
-  const linked = isAboutProgress(violation) ? [...found] : found.filter((each) => rank(each) !== 1);
-  const ordered = linked.sort((a, b) => rank(a) - rank(b) || (rank(a) === 2 ? 0 : a.n - b.n));
+  const isInPast = ({ servers, n }: F): boolean => servers.length === 0 || n <= (past.get(servers[0]) ?? -1);
+  const proven = found.filter(({ isHint }) => !isHint).sort((a, b) => a.n - b.n);
+  const elsewhere = isAboutProgress(violation) ? proven.filter((each) => !isInPast(each)) : [];
+  const mistakes = [...proven.filter(isInPast), ...elsewhere];
+  const causes = mistakes.filter(linkTo(violation, run.events));
   const rules = new Set<string>();
-  return ordered.filter(({ rule }) => addIfNew(rules, rule)).slice(0, BROKEN_MAX);
+  const ordered = [...causes, ...found.filter(({ isHint }) => isHint)];
+  return {
+    broken: ordered.filter(({ rule }) => addIfNew(rules, rule)).slice(0, BROKEN_MAX),
+    otherMistake: causes.length === 0 ? mistakes.at(0) : undefined,
+  };
 }
 
 /**

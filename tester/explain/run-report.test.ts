@@ -1,11 +1,15 @@
+import { computeHints } from "../cli/student/failure/hints";
 import type { EventData } from "../engine/trace/event";
 import { runEvent } from "../engine/trace/run-event.fixture";
 import { Trace } from "../engine/trace/trace";
+import { buildExcerpt } from "../grade/pages/excerpt";
+import { renderBriefFailure } from "../report/brief-failure";
 import { renderFailure } from "../report/failure";
 import { createPaint } from "../report/terminal/paint";
 import { buildTimelineReport } from "../report/timeline/page-content";
 import { FAILED, VIOLATION } from "../run/result.fixture";
 import type { Diagnosis } from "./diagnosis";
+import type { ExplainedResult } from "./explain";
 import { RULES } from "./raft/rule";
 import { runReportOf } from "./wording/failure";
 
@@ -32,6 +36,7 @@ const DIAGNOSES: Record<string, Diagnosis | undefined> = {
   "no diagnosis": undefined,
   "a rule broken for certain": DIAGNOSIS,
   "a guess": { ...DIAGNOSIS, broken: DIAGNOSIS.broken.map((each) => ({ ...each, isHint: true as const })) },
+  "another mistake": { ...DIAGNOSIS, broken: [], otherMistake: DIAGNOSIS.broken[0] },
   "no rule broken": { ...DIAGNOSIS, broken: [] },
 };
 const CASES = Object.entries(DIAGNOSES).flatMap(([name, diagnosis]) =>
@@ -72,4 +77,20 @@ test("a failure in Go names Go's methods, but is grouped like one in TypeScript"
 test("a guess is reported as an event, without its rule", () => {
   const { rule, origin, readAgain } = runReportOf(FAILED, DIAGNOSES["a guess"]).failure!;
   expect([rule, origin!.what, readAgain]).toEqual(["Observed:", "S0 votes twice", ""]);
+});
+
+test("no view calls another mistake the cause, and each names it", () => {
+  const runReport = runReportOf({ ...FAILED, violation: { ...VIOLATION, n: 3 } }, DIAGNOSES["another mistake"]);
+  const options = { impl: "starter", paint: createPaint(false), width: 1_000 };
+  const { data, ...page } = buildTimelineReport({ runReport, events: trace.events, impl: "starter" });
+  const result = { runReport } as ExplainedResult;
+  const excerpt = buildExcerpt(result);
+  const views = [renderFailure(runReport, options), renderBriefFailure(runReport, options, 14), page, excerpt];
+  for (const text of views.map((view) => JSON.stringify(view))) {
+    expect(text).toContain("Another mistake, which the run doesn't link to this failure: at 0.001 s, S0 votes twice.");
+    expect(text).not.toMatch(/Broken first|must vote for/);
+  }
+  expect([page.headline, excerpt.headline]).toEqual([VIOLATION.what, VIOLATION.what]);
+  expect(data.steps.map(({ kind }) => kind)).not.toContain("cause");
+  expect([runReport.failure!.cause, computeHints(result)!.rule]).toEqual([VIOLATION.title, VIOLATION.law]);
 });

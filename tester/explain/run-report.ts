@@ -31,6 +31,8 @@ export interface Failure {
   cause: string;
   /** The first broken rule, proven or guessed, if the diagnosis found one. */
   origin?: FirstBrokenRule | undefined;
+  /** A proven mistake that the run doesn't link to this failure: its event, the mistake, and the whole remark. */
+  otherMistake?: { n: number; what: Shown; remark: Shown } | undefined;
   /** A server that flooded the run with timers or requests while it had no work, and the source lines responsible. */
   storm?: { what: Shown; frames: readonly Shown[] } | undefined;
   /** The line that names the rule: `Broken first: …` or `Observed:`. */

@@ -72,13 +72,14 @@ export function createWatchExplainer<
       const run = new TraceIndex(events);
       const watch = runWatch(events);
       const found = [...watch.findings.all, ...collectHints(run, violation, watch)];
-      const broken = rankFindings(found, run, violation);
+      const { broken, otherMistake } = rankFindings(found, run, violation);
       const waiting = (isAboutProgress(violation) ? run.ids : []).map((server) => {
         const activity = activityOfLastBoot(server, run);
         return { server, sinceUs: activity.change?.atUs ?? 0, ...wording.standing(activity) };
       });
       return {
         broken: wordAll(broken, events),
+        otherMistake: otherMistake && toBrokenRule(otherMistake, rules, wording.mistakes, run),
         facts: collectMessageFacts(run, violation).map((fact) => toFact(MESSAGE_FACTS, fact, run)),
         waiting,
         hidden: protocol.hasUnreadableMessages(watch) ? [wording.unreadable] : [],

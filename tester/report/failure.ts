@@ -161,11 +161,12 @@ export function originLines({ origin }: Failure): Shown[] {
  * about who votes and which servers are absent come right after the first one.
  */
 export function collectFacts(
-  { facts, voters, absent }: Failure,
+  { facts, voters, absent, otherMistake }: Failure,
   { codeContext }: Pick<FailureOptions, "codeContext">,
 ): Shown[] {
   const { stuck, observed, isLocked } = codeContext ?? {};
   const sentences = [...new Set([...(stuck ?? []), ...(observed ? [observed] : []), ...facts])];
+  if (otherMistake !== undefined) sentences.splice(1, 0, otherMistake.remark);
   if (voters !== undefined) sentences.splice(1, 0, voters);
   // The sentences about a stuck run name the absent servers already, unless they are about a lock, or a reader of
   // applyCh that has stopped.

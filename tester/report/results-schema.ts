@@ -43,24 +43,26 @@ export const thoroughnessSchema = z.strictObject({
 /** An event's index in the trace, and its virtual time in microseconds. */
 const eventPosition = { n: count, atUs: count };
 
+const brokenSchema = z.strictObject({
+  rule: z.string(),
+  /** A stored file may lack this and `source`. */
+  words: z.string().optional(),
+  source: z.string().optional(),
+  servers: z.array(count),
+  ...eventPosition,
+  what: z.string(),
+  isHint: z.literal(true).optional(),
+  ranAt: z.array(count).optional(),
+});
+
 /**
  * The explanation of a failed run: the protocol's rules that were `broken` (`isHint` if only suspected), observed
  * `facts`, the steps that led to the failure (`story`), and what each server was `waiting` for at the end.
  */
 const diagnosisSchema = z.strictObject({
-  broken: z.array(
-    z.strictObject({
-      rule: z.string(),
-      /** A stored file may lack this and `source`. */
-      words: z.string().optional(),
-      source: z.string().optional(),
-      servers: z.array(count),
-      ...eventPosition,
-      what: z.string(),
-      isHint: z.literal(true).optional(),
-      ranAt: z.array(count).optional(),
-    }),
-  ),
+  broken: z.array(brokenSchema),
+  /** A proven mistake that the run doesn't link to the failure. */
+  otherMistake: brokenSchema.optional(),
   facts: z.array(z.strictObject({ kind: z.string(), text: z.string() })).optional(),
   story: z.array(z.strictObject({ ...eventPosition, text: z.string() })),
   /** Only in stored files. */

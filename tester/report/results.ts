@@ -3,7 +3,7 @@
  * format.
  */
 import { findLinesOfFailure } from "../explain/replay/failure-lines";
-import { formatWait } from "../explain/diagnosis";
+import { formatWait, type Broken } from "../explain/diagnosis";
 import type { ExplainedResult, ExplainedSuite } from "../explain/explain";
 import { thoroughnessOfTests } from "../run/thoroughness";
 import type { KitIdentity } from "../run/result";
@@ -48,10 +48,12 @@ function toStoredStory(result: ExplainedResult): StoredDiagnosis["story"] {
 function toStoredDiagnosis(result: ExplainedResult): StoredDiagnosis | undefined {
   const { runReport } = result;
   if (runReport?.diagnosis === undefined) return undefined;
-  const { broken, facts, waiting } = runReport.diagnosis;
+  const { broken, otherMistake, facts, waiting } = runReport.diagnosis;
+  const toStored = ({ subcase, method, index, term, earlier, repeatsViolation, ...rest }: Broken) => rest;
   return {
     ...runReport.diagnosis,
-    broken: broken.map(({ subcase, method, index, term, earlier, repeatsViolation, ...rest }) => rest),
+    broken: broken.map(toStored),
+    otherMistake: otherMistake && toStored(otherMistake),
     story: toStoredStory(result),
     facts: facts?.map(({ kind, text }) => ({ kind, text })),
     waiting: waiting.map((wait) => ({ server: wait.server, sinceUs: wait.sinceUs, text: formatWait(wait) })),

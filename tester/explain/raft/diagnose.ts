@@ -17,9 +17,10 @@ export function diagnose(
   violation: Violation,
   states?: readonly Inspected[],
 ): Explanation {
-  const { world, broken, facts, voters, waits, unreadable } = findCauses(events, violation, states);
+  const { world, broken, otherMistake, facts, voters, waits, unreadable } = findCauses(events, violation, states);
   return {
     broken: broken.map((finding) => toBrokenRule(finding, RULES, RAFT_MISTAKES, world)),
+    otherMistake: otherMistake && toBrokenRule(otherMistake, RULES, RAFT_MISTAKES, world),
     facts: facts.map((fact) => wordRaftFact(fact, world)),
     voters: voters && describeVoterHistory(voters, world),
     waiting: waits.map((wait) => wordRaftWait(wait, world)),

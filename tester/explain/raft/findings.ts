@@ -6,7 +6,7 @@ import { isEndless, type NodeId, type TraceEvent } from "../../engine/trace/even
 import type { Inspected } from "../../engine/trace/inspected";
 import type { Violation } from "../../laws/violation";
 import { Findings } from "../finding";
-import { isAboutProgress, rankFindings } from "../ranking";
+import { isAboutProgress, rankFindings, type RankedFindings } from "../ranking";
 import { guessServiceMistake } from "../service/hints";
 import { withoutHarmlessRepeats } from "./confirming/harmless-repeats";
 import { createDetectors } from "./detectors/detectors";
@@ -20,10 +20,8 @@ import { type UnreadablePart, findUnreadableParts } from "./unreadable-parts";
 import { type RaftWait, findWaits } from "./waiting";
 import { World } from "./world";
 
-export interface RaftCauses {
+export interface RaftCauses extends RankedFindings<RaftFinding> {
   world: World;
-  /** The most likely cause comes first. */
-  broken: RaftFinding[];
   facts: RaftFact[];
   voters: VoterHistory | undefined;
   waits: RaftWait[];
@@ -44,7 +42,7 @@ export function findCauses(
   const found = [...selectPossibleCauses(certain, world, violation), ...findActionAfterKill(world, violation)].concat(
     guessServiceMistake(world, violation, RULES) ?? [],
   );
-  const broken = rankFindings(found, world, violation);
+  const { broken, otherMistake } = rankFindings(found, world, violation);
   // A lack of progress may have several causes, so we report its facts even if one cause is certain.
   const hasCertainCause = broken.some(({ isHint }) => isHint !== true);
   const facts =
@@ -56,6 +54,7 @@ export function findCauses(
   return {
     world,
     broken,
+    otherMistake,
     facts,
     voters: findVoterHistory(world, violation),
     waits: findWaits(world, violation),

@@ -38,9 +38,16 @@ function diagnoseGroup(group: GroupTrace, violation: Violation): Explanation {
   const { view, events, places } = group;
   const n = places.filter((place) => place <= violation.n).length - 1;
   const servers = violation.servers.filter((id) => includesAny(group, [id])).map((id) => view.numberOf(id));
-  const { broken, facts = [], waiting, hidden } = diagnose(events, { ...violation, n, servers }, group.states);
+  const {
+    broken,
+    otherMistake,
+    facts = [],
+    waiting,
+    hidden,
+  } = diagnose(events, { ...violation, n, servers }, group.states);
   return {
     broken: broken.map((each) => brokenInWholeRun(each, group)),
+    otherMistake: otherMistake && brokenInWholeRun(otherMistake, group),
     facts: facts.map((fact) => factInWholeRun(fact, group)),
     waiting: waiting.map((wait) => ({ ...wait, server: view.nodeOf(wait.server) })),
     hidden,

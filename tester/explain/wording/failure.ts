@@ -9,7 +9,7 @@ import { nameOf, formatSeconds } from "../../engine/trace/event";
 import { dialects } from "../../protocols/protocols";
 import type { RunOutcome } from "../../run/outcome";
 import type { Violation } from "../../run/result";
-import { formatWait, type Diagnosis } from "../diagnosis";
+import { formatWait, type Broken, type Diagnosis } from "../diagnosis";
 import type { FirstBrokenRule, Failure, RunReport } from "../run-report";
 import { withBlockedCall } from "./blocked-call";
 import { withOwnNames } from "./own-names";
@@ -49,6 +49,7 @@ function buildFailure(
     violation: violation!,
     storm: describeStorm(run),
     origin,
+    otherMistake: diagnosis?.otherMistake && describeOtherMistake(diagnosis.otherMistake),
     layer: shown(diagnosis?.layer ?? ""),
     before,
     logs,
@@ -75,6 +76,12 @@ function originOf({ law }: Violation, diagnosis: Diagnosis | undefined): FirstBr
   if (!isCertain && SELF_EXPLAINING_LAWS.has(law)) return undefined;
   const addsInformation = !first.repeatsViolation;
   return { isCertain, n: first.n, at: formatSeconds(first.atUs), what: shown(first.what), addsInformation };
+}
+
+/** "Another mistake, which the run doesn't link to this failure: at 1.047 s, S0 applies index 1 twice." */
+function describeOtherMistake({ n, atUs, what }: Broken): Failure["otherMistake"] {
+  const remark = line`Another mistake, which the run doesn't link to this failure: at ${formatSeconds(atUs)}, ${shown(what)}.`;
+  return { n, what: shown(what), remark };
 }
 
 function describeStorm({ storm, stats, violation }: RunOutcome): Failure["storm"] {
@@ -131,10 +138,7 @@ function formatLayerAndRule(origin: FirstBrokenRule | undefined, { layer, broken
 }
 
 /** Formats the line that names the rule. A guessed rule is never named, because only its event is a fact. */
-function formatRule(
-  { isCertain, addsInformation }: FirstBrokenRule,
-  { words, source }: Diagnosis["broken"][number],
-): Shown {
+function formatRule({ isCertain, addsInformation }: FirstBrokenRule, { words, source }: Broken): Shown {
   if (isCertain) return line`Broken first: ${withSource(shown(words), shown(source))}`;
   return line`${addsInformation ? "Observed:" : ""}`;
 }

@@ -34,6 +34,7 @@ export function withOwnNames({ run, diagnosis }: RunTexts): RunTexts {
     diagnosis: diagnosis && {
       ...diagnosis,
       broken: diagnosis.broken.map((each) => renameIn(each, "words", "what")),
+      otherMistake: diagnosis.otherMistake && renameIn(diagnosis.otherMistake, "words", "what"),
       facts: diagnosis.facts?.map((each) => renameIn(each, "text")),
       waiting: diagnosis.waiting.map((each) => ({
         ...renameIn(each, "text"),

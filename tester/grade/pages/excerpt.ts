@@ -34,13 +34,14 @@ export function buildExcerpt(result: ExplainedResult): Excerpt {
   const [headline, ...facts] = sentences
     .slice(0, 1 + FACTS_MAX)
     .map((text) => cutShown(shownLine(source === "rule" ? line`${text}.` : text), TEXT_MAX));
+  const { otherMistake } = runReport!.failure!;
   const frame = context.site && buildFrame(context.site);
   for (const each of frame?.lines ?? []) each.text = brief(each.text, TEXT_MAX);
   return {
     headline,
     rule: describeBrokenRule(runReport!),
     frame,
-    facts,
+    facts: otherMistake ? [...facts, cutShown(shownLine(otherMistake.remark), TEXT_MAX)] : facts,
     hint: context.site?.isWait ? undefined : hintOf(runReport!),
   };
 }

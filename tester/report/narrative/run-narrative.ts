@@ -8,8 +8,7 @@ import { serverOf, type NodeId, type TraceEvent } from "../../engine/trace/event
 import { isTrigger } from "../../engine/trace/turns";
 import type { Site } from "../../explain/locate/site";
 import { messagePhrasesIn } from "../../explain/wording/story/message-phrases";
-import { isAnotherMistake } from "../../explain/cause-link";
-import type { RunReport } from "../../explain/run-report";
+import type { Failure, RunReport } from "../../explain/run-report";
 import { isAboutReplicas } from "../../explain/service/layers";
 import { findStartOfWait } from "../../run/order/beginning";
 import { missesRate } from "../../run/outcome";
@@ -105,8 +104,7 @@ function narrateFailingRun(run: NarratedRun, runReport: RunReport, context: Cont
   const { indexOf, ...narrative } = context.narrative
     ? narrateCounterexample(context.narrative, blame)
     : narrateSelectedEvents(run, blame, context);
-  for (const [event, mark] of listMarks(run, runReport, blame))
-    Object.assign(narrative.steps[indexOf(event)] ?? {}, mark);
+  for (const [event, mark] of listMarks(runReport, blame)) Object.assign(narrative.steps[indexOf(event)] ?? {}, mark);
   const isSparse = diagnosis === undefined || (!followsRequest && related.length < 2);
   return { ...narrative, isSparse, operations: buildOperationBars(run, violation) };
 }
@@ -116,7 +114,8 @@ function findBlame(run: NarratedRun, runReport: RunReport, site: Site | undefine
   const { diagnosis, failure } = runReport;
   const violation = runReport.run.violation!;
   const end = run.events[violation.n] ?? run.events.at(-1)!;
-  const origin = failure!.origin && run.events[failure!.origin.n];
+  const mistake = failure!.origin ?? failure!.otherMistake;
+  const origin = mistake && run.events[mistake.n];
   // An `unmet` event only marks where the tester stopped waiting, so it doesn't show when things went wrong.
   const rule = origin?.kind === "unmet" ? undefined : origin;
   const followsRequest = shouldFollowRequest(run, runReport);
@@ -139,25 +138,23 @@ type Mark = [TraceEvent, Partial<NarrativeStep>];
  * Lists the special events: the cause or suspect, the one in which the code frame's line ran, and the violation. If two
  * fall on one step, the later mark overrides the earlier.
  */
-function listMarks(run: NarratedRun, runReport: RunReport, { violation, end, rule, cause, code }: Blame): Mark[] {
+function listMarks(runReport: RunReport, { violation, end, rule, cause, code }: Blame): Mark[] {
   const failure = runReport.failure!;
   const marks: Mark[] = [];
   // A thread may be stalled far from the mistake that the stall brings out.
   if (cause && (rule || !runReport.run.stalls))
     marks.push([cause, { kind: "suspect", nodes: "server" in cause ? [cause.server] : [] }]);
-  if (rule)
-    marks.push([
-      rule,
-      { n: rule.n, atUs: rule.atUs, kind: kindOfOrigin(run, runReport), finding: `${failure.origin!.what}.` },
-    ]);
+  const mistake = failure.origin ?? failure.otherMistake;
+  if (rule && mistake)
+    marks.push([rule, { n: rule.n, atUs: rule.atUs, kind: kindOfOrigin(failure), finding: `${mistake.what}.` }]);
   if (code) marks.push([code, { hasCode: true }]);
   const nodes = "server" in end ? [end.server] : violation.servers;
   return [...marks, [end, { n: end.n, atUs: end.atUs, kind: "violation", nodes, finding: failure.violation.what }]];
 }
 
-function kindOfOrigin({ events }: NarratedRun, runReport: RunReport): NarrativeStep["kind"] {
-  if (!runReport.failure!.origin!.isCertain) return "suspect";
-  return isAnotherMistake(runReport, events) ? "mistake" : "cause";
+function kindOfOrigin({ origin }: Failure): NarrativeStep["kind"] {
+  if (origin === undefined) return "mistake";
+  return origin.isCertain ? "cause" : "suspect";
 }
 
 /**

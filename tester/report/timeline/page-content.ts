@@ -8,7 +8,6 @@ import type { Inspected } from "../../engine/trace/inspected";
 import { baseProtocolOf } from "../../protocols/base-protocol";
 import { protocolIn } from "../../protocols/protocols";
 import { savedAt, withSavedLogs } from "../../explain/raft/saved-logs";
-import { isAnotherMistake } from "../../explain/cause-link";
 import { recordingOf } from "../../explain/replay/recording";
 import type { RunReport } from "../../explain/run-report";
 import type { Problem } from "../../run/result";
@@ -77,10 +76,9 @@ function describeDrawnTest({ runReport, omitsFiles }: DrawnRun): Shown | undefin
  * `origin` is the first rule of the protocol that was broken, or may have been. It gets a note if it adds something to
  * the violation's message.
  */
-function describeOrigin({ origin }: NonNullable<RunReport["failure"]>, isUnlinked: boolean): Shown | undefined {
+function describeOrigin({ origin }: NonNullable<RunReport["failure"]>): Shown | undefined {
   if (!origin?.addsInformation) return undefined;
-  const opening = isUnlinked ? line`Another mistake, which the run doesn't link to this failure: at` : line`At`;
-  return line`${opening} ${origin.at}, ${origin.what}.`;
+  return line`At ${origin.at}, ${origin.what}.`;
 }
 
 /**
@@ -94,12 +92,11 @@ function buildHeading(drawnRun: DrawnRun, kinds: ClientKinds): Heading {
     const headline = run.verdict === "pass" ? "No law was broken" : shown(run.reason ?? run.verdict);
     return { headline, notes: [], verdict: [] };
   }
-  const isUnlinked = isAnotherMistake(runReport, drawnRun.events);
-  const linked = isUnlinked ? { ...failure, origin: undefined } : failure;
-  const { source, sentences } = chooseBestSentences({ run, failure: linked }, codeContext);
+
+  const { source, sentences } = chooseBestSentences({ run, failure }, codeContext);
   const { origin, violation, layer, storm, often, earlierLab, readAgain } = failure;
   const [first, ...others] = sentences;
-  const originNote = source === "rule" ? undefined : describeOrigin(failure, isUnlinked);
+  const originNote = source === "rule" ? undefined : describeOrigin(failure);
   // The message of a failed demand (required progress) only repeats its title.
   const violationText = run.violation!.law in DEMANDS ? undefined : violation.what;
   const findings = [...others, originNote, ...warnings.slice(0, 1).map((each) => clickableLine(each)), violationText];
@@ -124,7 +121,7 @@ function buildHeading(drawnRun: DrawnRun, kinds: ClientKinds): Heading {
   });
   return {
     headline: kinds.addKinds(cutShown(source === "rule" ? line`${first}.` : first, HEADLINE_MAX)),
-    rule: describeBrokenRule({ ...runReport, failure: linked }),
+    rule: describeBrokenRule(runReport),
     notes: [...new Set(notes)].flatMap((text) =>
       text && text !== first ? kinds.addKinds(cutShown(text, NOTE_MAX)) : [],
     ),
