@@ -97,7 +97,14 @@ function historyOf(text: string): HistoryReport {
 function gradeOf(text: string): Grade {
   const { violation } = outcomeOf(text);
   const message = renderFailure(runReportOf(outcomeOf(text)), { impl: "starter", paint: createPaint(false) }).trim();
-  const failure = { token: "2a/x/7", violation: violation!, message, cause: text };
+  const failure = {
+    token: "2a/x/7",
+    violation: violation!,
+    message,
+    cause: text,
+    outline: "",
+    clarity: "clue" as const,
+  };
   const failed = testWith({ scenario: "x", title: text, verdict: "fail", earned: 0, failure });
   const unknown = testWith({ scenario: "y", title: text, verdict: "unknown", earned: 0, reason: text });
   const problems = [{ file: text, line: 1, column: 1, text }, { text }];

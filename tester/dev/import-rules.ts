@@ -296,13 +296,18 @@ function findRunImportsOfCourse(imports: ImportGraph): string[] {
   return chain === undefined ? [] : [`a run imports the course, but should get that data from its scenario: ${chain}`];
 }
 
-/** Grading one submission needs no download, roster, graded folder or queue, and only the schema of the students. */
+/**
+ * Grading one submission needs no download, roster, graded folder or queue. It needs only the schema of the students,
+ * and the conversion of a journal's lines.
+ */
 function findImportsOfClassCode(imports: ImportGraph): string[] {
   const starts = [...imports.keys()].filter((file) =>
     /^tester\/grade\/(commands\/grade-one|execute\/[\w-]+)\.ts$/.test(file),
   );
   const chain = findChain(imports, starts, (file) =>
-    /^tester\/grade\/((intake|roster|changes|folder|execute\/queue)\/|students\/(?!row\.ts))/.test(file),
+    /^tester\/grade\/(intake|roster|changes|folder|execute\/queue|students)\/(?!row\.ts|upgrade\/required-fields\.ts)/.test(
+      file,
+    ),
   );
   return chain === undefined ? [] : [`grading one submission imports the code for a class: ${chain}`];
 }

@@ -35,7 +35,14 @@ export const FAILED_TEST = testWith({
   verdict: "fail",
   seedsRun: 7,
   seedsPassed: 6,
-  failure: { token: "2a/re-election/7", violation: VIOLATION, message: MESSAGE, cause: VIOLATION.title },
+  failure: {
+    token: "2a/re-election/7",
+    violation: VIOLATION,
+    message: MESSAGE,
+    cause: VIOLATION.title,
+    outline: "",
+    clarity: "clue",
+  },
 });
 
 export const THREW_TEST = testWith({
@@ -57,6 +64,8 @@ export const THREW_TEST = testWith({
 
     message: "Your code threw an error\n  TypeError: 100 % wrong, at raft.ts:12:5",
     cause: "Your code threw an error",
+    outline: "",
+    clarity: "cause",
   },
 });
 
@@ -129,7 +138,7 @@ export const MIXED_GRADE = gradeWith([labWith([testWith(), FAILED_TEST, THREW_TE
 /** Returns the provenance of a class with these submissions, graded on Lab 2A without shards. */
 export function provenanceWith(names: readonly string[], changes: Partial<Provenance> = {}): Provenance {
   return {
-    kit: { version: "1", hash: "k1", nodeMajor: 20 },
+    kit: { version: "1", hash: "k1", nodeMajor: 20, labs: { "2a": "k1" }, explanations: "" },
     runsAll: false,
     salt: "5a17",
     labs: [{ lab: "2a", points: 20, tests: 1, seeds: 100, credit: "all", hash: "ab" }],

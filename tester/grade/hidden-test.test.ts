@@ -24,6 +24,7 @@ const FAILED: TestGrade = {
     message: "canary",
     outline: "canary",
     cause: "canary",
+    clarity: "clue",
   },
 };
 const PASSED = testWith({ scenario: "canary-b", title: "Canary", points: 5, earned: 5 });
@@ -82,7 +83,7 @@ test("a hidden test appears only in the instructor's pages and timelines", () =>
   expect(pages.get("instructor/ada/index.html")).toContain("Canary (hidden test 1)");
   const anonymous = renderReportFiles(withoutNames(grades), "nowhere", { showHidden: false, isAnonymous: true });
   expect([...anonymous.values()].join()).not.toMatch(CANARY);
-  const kit = { version: "", hash: "", nodeMajor: 22 };
+  const kit = { version: "", hash: "", nodeMajor: 22, labs: {}, explanations: "" };
   expect(planTimelines([grade], kit, { choice: "all", showHidden: true })).toMatchObject([{ reader: "instructor" }]);
 });
 

@@ -98,7 +98,7 @@ export function familyOfFailure({ token, family }: GradedFailure): Family | unde
 function redactFailure(failure: GradedFailure): GradedFailure {
   const { violation, outline, cause, counterexample, isRepeated } = failure;
   const redacted = redactViolation(violation);
-  const text = outline ?? redacted.title;
+  const text = outline || redacted.title;
   // If the cause is the law's title, use the kit's own copy. The stored one came from the untrusted child process.
   return {
     token: HIDDEN_TOKEN,
@@ -107,6 +107,8 @@ function redactFailure(failure: GradedFailure): GradedFailure {
     outline: text,
     message: `${text}\n\n  ${HIDDEN_RUN_EXPLANATION}`,
     cause: cause === violation.title ? redacted.title : cause,
+    // The true clarity depends on what the submission threw, so it could leak a bit of the seed.
+    clarity: cause === violation.title ? "clue" : "cause",
     ...(counterexample && { counterexample }),
     ...(isRepeated && { isRepeated }),
   };

@@ -75,12 +75,12 @@ test("two grades of one submission are a conflict, and nothing is chosen", () =>
 test.each<[string, Partial<Provenance>, RegExp]>([
   [
     "kit",
-    { kit: { version: "1", hash: "k2", nodeMajor: 20 } },
-    /a different version of raftlab \(1 \(k1\) vs. 1 \(k2\)\)\. Run/,
+    { kit: { version: "2", hash: "k2", nodeMajor: 20, labs: {}, explanations: "" } },
+    /a different version of raftlab \(1 \(k1\) vs. 2 \(k2\)\)\. Run/,
   ],
   [
     "Node major",
-    { kit: { version: "1", hash: "k1", nodeMajor: 22 } },
+    { kit: { version: "1", hash: "k1", nodeMajor: 22, labs: {}, explanations: "" } },
     /a different major version of Node \(20 vs. 22\)\. Run/,
   ],
   ["salt", { salt: "1234" }, /a different salt/],

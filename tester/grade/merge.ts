@@ -5,6 +5,7 @@
 import { withoutCounterexamples } from "./counterexamples";
 import { few } from "../base/text/few";
 import { versionsIn } from "./execute/grader-kit";
+import { findTestMismatch, findVersionMismatch } from "./folder/upgrade/older-shards";
 import { byEntry } from "./intake/ledger";
 import { differenceBetween } from "./provenance";
 import type { GradesFile, Grade } from "./result";
@@ -58,7 +59,9 @@ export function mergeGrades(allShards: readonly ShardGrades[]): Merged | { confl
   };
   if (first.provenance === undefined) {
     const conflict = findTestMismatch([...known.values()]);
-    return conflict === undefined ? { grades, absent, missing: [], ...flags } : { conflict };
+    return conflict === undefined
+      ? { grades, absent, missing: [], ...flags }
+      : { conflict: `${conflict}. ${REGRADE_ADVICE}` };
   }
   const { shard, ...provenance } = first.provenance;
   const missing = provenance.submissions.map(({ name }) => name).filter((name) => !known.has(name));
@@ -99,11 +102,7 @@ function mergeAbsentLists(allShards: readonly ShardGrades[], grades: readonly Gr
 }
 
 function mismatchBetween(first: ShardGrades, shardGrades: ShardGrades): string | undefined {
-  if (first.provenance === undefined && shardGrades.provenance === undefined) return undefined;
-  if (first.provenance === undefined || shardGrades.provenance === undefined) {
-    const [older, newer] = first.provenance === undefined ? [first, shardGrades] : [shardGrades, first];
-    return `${older.folder} was graded with an older version of raftlab than ${newer.folder}: grade both with one version`;
-  }
+  if (!first.provenance || !shardGrades.provenance) return findVersionMismatch(first, shardGrades);
   const difference = differenceBetween(first.provenance, shardGrades.provenance);
   const names = new Set(shardGrades.provenance.submissions.map(({ name }) => name));
   const isSameClass = first.provenance.submissions.every(({ name }) => names.has(name));
@@ -115,33 +114,6 @@ function mismatchBetween(first: ShardGrades, shardGrades: ShardGrades): string |
     difference &&
     `${shardGrades.folder} can't be merged with ${first.folder}: it was graded with ${difference}. ${advice}`
   );
-}
-
-/** Without provenance data, only the grades themselves can show that the shards used different options. */
-function findTestMismatch(all: readonly ShardGrade[]): string | undefined {
-  const firstSeen = new Map<string, { value: string; folder: string }>();
-  for (const { grade, folder } of all) {
-    for (const [what, value] of sharedPropertiesOf(grade)) {
-      const first = firstSeen.get(what) ?? { value, folder };
-      firstSeen.set(what, first);
-      if (first.value !== value)
-        return `${folder} can't be merged with ${first.folder}: it was graded with ${what}. ${REGRADE_ADVICE}`;
-    }
-  }
-  return undefined;
-}
-
-/** Returns the values that all grades of a class must share, each with a phrase that describes a mismatch. */
-function sharedPropertiesOf({ labs }: Grade): [what: string, value: string][] {
-  const tests = labs
-    .filter(({ status }) => status === "graded")
-    .map(({ lab, tests }): [string, string] => [
-      `different tests, points or numbers of seeds in ${lab}`,
-      JSON.stringify(
-        tests.map(({ scenario, points, seedsPlanned, seedsMax }) => [scenario, points, seedsMax ?? seedsPlanned]),
-      ),
-    ]);
-  return [["different labs", labs.map(({ lab }) => lab).join()], ...tests];
 }
 
 function conflictingGradeIn(

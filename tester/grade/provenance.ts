@@ -36,18 +36,19 @@ export const provenanceSchema = z.strictObject({
     version: z.string(),
     hash: z.string(),
     nodeMajor: count,
-    /** The kit's hash for each graded lab part. Grades from an older kit lack this field and the next. */
-    labs: z.record(z.string(), z.string()).optional(),
-    explanations: z.string().optional(),
+    /** The kit's hash for each graded lab part. */
+    labs: z.record(z.string(), z.string()),
+    /** The hash of the code that explains failures, or "" if it is unknown. */
+    explanations: z.string(),
     ...versionsShape,
   }),
   /** The salt's fingerprint. Absent if no seed is hidden. */
   salt: z.string().optional(),
   runsAll: z.boolean(),
   labs: z.array(labSchema),
-  /** The deadline and the late penalty. Absent in grades from an older kit. */
+  /** The deadline and the late penalty, if there are any. */
   late: lateRuleSchema.optional(),
-  /** All settings from raftlab.config.ts. Absent in grades from an older kit. */
+  /** All settings from raftlab.config.ts. */
   settings: z.unknown().optional(),
   /** The fingerprint of the key, if a bug hunt was graded. */
   hunt: z.string().optional(),
@@ -68,7 +69,7 @@ export function buildProvenance(
   kit: GraderKit,
   { late, shard, settings, hunt }: GradingContext,
 ): Provenance {
-  const hashes = kit.labs && Object.fromEntries(labs.map(({ lab }) => [lab, kit.labs![lab]]));
+  const hashes = Object.fromEntries(labs.map(({ lab }) => [lab, kit.labs[lab]]));
   return {
     kit: { ...kit, labs: hashes },
     salt,
@@ -131,10 +132,10 @@ function perLab(field: "points" | "tests" | "seeds"): Aspect[1] {
 
 /** Compares two kits. If their versions are equal, it compares only the code of the lab parts that both graded. */
 function kitAspect(one: GraderKit, other: GraderKit): Aspect {
-  if (one.version !== other.version || one.labs === undefined || other.labs === undefined)
+  if (one.version !== other.version)
     return ["a different version of raftlab", ({ kit }) => `${kit.version} (${kit.hash.slice(0, 12)})`];
-  const changed = Object.keys(one.labs).filter((lab) => (other.labs![lab] ?? one.labs![lab]) !== one.labs![lab]);
-  const hashesOf = ({ kit }: Provenance) => changed.map((lab) => `${lab}: ${kit.labs![lab].slice(0, 12)}`).join(", ");
+  const changed = Object.keys(one.labs).filter((lab) => (other.labs[lab] ?? one.labs[lab]) !== one.labs[lab]);
+  const hashesOf = ({ kit }: Provenance) => changed.map((lab) => `${lab}: ${kit.labs[lab].slice(0, 12)}`).join(", ");
   return ["different test code or bounds", hashesOf];
 }
 

@@ -71,12 +71,12 @@ const failureSchema = z.strictObject({
   violation: violationSchema,
   /** The message as a terminal shows it, without colors. */
   message: z.string(),
-  /** The message without anything that the submission controls. Absent in older grades. */
-  outline: z.string().optional(),
+  /** The message without anything that the submission controls, or "" if there is none. */
+  outline: z.string(),
   /** The key for grouping a class's failures: the first rule that was broken, or else the law's title. */
   cause: z.string(),
-  /** Whether the message gives only the law, or also a clue or the cause. Absent in older grades. */
-  clarity: z.enum(CLARITIES).optional(),
+  /** Whether the message gives only the law, or also a clue or the cause. */
+  clarity: z.enum(CLARITIES),
   /** Set if this extra run did no harm, and counts only because others broke the same law. */
   isRepeated: z.literal(true).optional(),
   /** A short run that fails in the same way, and that the student may replay. A lab part has at most one. */
@@ -122,7 +122,7 @@ const plainTestSchema = z.strictObject({
   note: z.string().optional(),
   /** Set if a run gave a different result when it was repeated. */
   isUnrepeatable: z.literal(true).optional(),
-  /** For a test of failovers: their times. Absent in older grades. */
+  /** For a test of failovers: their times. */
   curves: z.array(curveSchema).optional(),
   /** Findings that cost no points. Of those from hidden seeds, students see only the law. */
   warnings: z
@@ -195,7 +195,7 @@ const plainLabSchema = z.strictObject({
   isInDoubt: z.literal(true).optional(),
   /** Set on a fault if the submission is open. `because` is for the instructor, and may name other students. */
   isOpen: z.literal(true).optional(),
-  /** Set with `isOpen`. Absent in older grades. */
+  /** With `isOpen`, what the instructor must settle, if that was recorded. */
   openKind: z.enum(OPEN_KINDS).optional(),
   /** With `isOpen`, what is wrong with the upload itself. The student may see it. */
   objection: z.string().optional(),
@@ -246,7 +246,7 @@ export const doneSchema = z.strictObject({
   cost: z.strictObject({ cpuMs: z.number().nonnegative(), wallMs: z.number().nonnegative(), attempts: count }),
   /**
    * The hashes of the compiled program and of its sources, and whether a passing run printed a source location. Absent
-   * in journal lines from an older kit, and when the machine may have affected the result.
+   * when the machine may have affected the result.
    */
   program: z
     .strictObject({ compiled: z.string(), sources: z.string(), logsLines: z.literal(true).optional() })
@@ -259,7 +259,7 @@ export const unitSchema = doneSchema.extend({
   submissionHash: z.string(),
   /** The hash of the kit, Node's major version and the plan. */
   groundHash: z.string(),
-  /** The hash of the code that wrote the failure messages. Absent in lines from an older kit. */
+  /** The hash of the code that wrote the failure messages. Without it, they count as outdated. */
   explanations: z.string().optional(),
 });
 
@@ -296,7 +296,7 @@ const gradeSchema = z.strictObject({
   preview: z.array(labSchema).optional(),
   /** The submission's authors, according to the roster. A team has several. */
   students: z.array(studentSchema).optional(),
-  /** The authors, as Gradescope lists them. Absent in older grades. */
+  /** The authors, as the platform lists them, if it does. */
   submitters: z.array(studentSchema.pick({ name: true, id: true, login: true })).optional(),
   /** Set if the student submitted nothing, and has this grade only because of an adjustment. */
   isAbsent: z.literal(true).optional(),
@@ -343,12 +343,12 @@ export type Absent = z.infer<typeof absentSchema>;
 /** The schema of grades.json, which reports, formats and comparisons read. */
 export const gradesFileSchema = z.strictObject({
   format: z.literal("raftlab/grades/1"),
-  /** Absent in files from an older kit. */
+  /** How the grades were made. A folder that has no such record never gets a made-up one. */
   provenance: provenanceSchema.optional(),
   grades: z.array(gradeSchema),
   /** The students on the roster who have no submission. */
   absent: z.array(absentSchema).optional(),
-  /** Each entry of the download, for the whole class. Absent in files from an older kit. */
+  /** Each entry of the download, for the whole class, if they were recorded. */
   ledger: z.array(ledgerRowSchema).optional(),
   /** The table of students, for the whole class. Absent without a roster or a gradebook. */
   students: z.array(studentRowSchema).optional(),

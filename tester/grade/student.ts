@@ -6,7 +6,7 @@ export const studentSchema = z.object({
   id: z.string(),
   login: z.string(),
   section: z.string(),
-  /** The roster's further ids and logins, such as an email address. Absent if it has none, and in older grades. */
+  /** The roster's further ids and logins, such as an email address. Absent if it has none. */
   aliases: z.array(z.string()).optional(),
   /** Set if a classmate has the same name, so that a message must add her login or id. */
   hasNamesake: z.literal(true).optional(),

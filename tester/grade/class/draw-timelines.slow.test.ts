@@ -19,7 +19,7 @@ jest.mock("../../run/suite-in-children", () => ({
 }));
 
 const GRADES = [gradeWith([labWith([FAILED_TEST])])];
-const KIT = { version: "1", hash: "k1", nodeMajor: 20 };
+const KIT = { version: "1", hash: "k1", nodeMajor: 20, labs: {}, explanations: "" };
 
 test("a run whose trace is too large has no timeline or link, and is repeated only once for each choice", async () => {
   const { drawTimelines } = jest.requireActual<typeof import("./draw-timelines")>("./draw-timelines");

@@ -9,11 +9,12 @@ import type { ByLanguage } from "../../submission/languages";
 
 /**
  * The kit's hashes, and the compiler version of each language other than TypeScript that a submission uses. The hashes
- * in `labs` cover the hidden tests. Grades from an older kit have neither `labs` nor `explanations`.
+ * in `labs` cover the hidden tests.
  */
 export interface GraderKit extends KitIdentity, ByLanguage<string> {
-  /** The SHA-256 of the code that explains and draws failures, in hex. */
-  explanations?: string | undefined;
+  labs: Record<string, string>;
+  /** The SHA-256 of the code that explains and draws failures, in hex, or "" if it is unknown. */
+  explanations: string;
 }
 
 /** @param graded the submissions whose compiler versions to include */
@@ -22,7 +23,7 @@ export function graderKit(graded: readonly ByLanguage<string>[] = []): GraderKit
   return {
     ...kitIdentity(),
     labs: labHashes("graded"),
-    explanations: kitHashes().explanations,
+    explanations: kitHashes().explanations ?? "",
     ...Object.fromEntries(used),
   };
 }
@@ -37,5 +38,5 @@ export function versionsIn(versions: ByLanguage<string>): string[] {
  * it.
  */
 export function judgingCodeIdOf({ version, hash, nodeMajor, labs }: GraderKit, lab: string): string {
-  return `${version}\n${labs?.[lab] ?? hash}\n${nodeMajor}`;
+  return `${version}\n${labs[lab] ?? hash}\n${nodeMajor}`;
 }

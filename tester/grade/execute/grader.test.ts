@@ -16,7 +16,7 @@ afterEach(() => rmSync(folder, { recursive: true }));
 const scenario = (lab: string) => ({ lab, name: "one", title: "one", points: 20 });
 const PLAN: GradingPlan = { labs: planLabs([scenario("2a"), scenario("2b")], {}, { credit: "all" }), runsAll: false };
 const staged = (name: string, hash = "h1"): StagedSubmission => ({ name, hash, impl: "", notes: [] });
-const KIT = { version: "1", hash: "k1", nodeMajor: 20 };
+const KIT = { version: "1", hash: "k1", nodeMajor: 20, labs: {}, explanations: "" };
 
 /** Returns a fake grader that runs nothing and records its calls. */
 function context(changes: Partial<GraderContext> = {}): GraderContext & { asked: string[] } {

@@ -11,6 +11,7 @@ import { parseStored } from "../../base/text/stored";
 import { readTextOrEmpty } from "../../base/read-text";
 import { sumBy } from "../../base/sum";
 import { withFile } from "../../base/machine-error";
+import { completeJournalLine } from "../folder/upgrade/required-fields";
 import type { LabPlan, PlannedTest } from "../plan";
 import { describeZodError, unitSchema, type Unit, type LabGrade, type TestGrade } from "../result";
 import { scoreLab } from "./unit";
@@ -71,7 +72,7 @@ export class GradeJournal {
    */
   importFrom(file: string, expected?: JournalExpectations): void {
     const lines = withFile(file, () => readTextOrEmpty(file)).split("\n");
-    const read = lines.map((line) => parseStored(unitSchema, tryParseJson(line)));
+    const read = lines.map((line) => parseStored(unitSchema, completeJournalLine(tryParseJson(line))));
     const units = read.flatMap((each) => (each.success ? [each.data] : []));
     const fits = (unit: Unit): boolean =>
       !expected || (expected.plans.has(unit.groundHash) && !findUnitProblem(unit, expected));
@@ -85,7 +86,7 @@ export class GradeJournal {
 }
 
 function parseUnit(value: unknown, place: string, expected: JournalExpectations | undefined): Unit {
-  const read = parseStored(unitSchema, value);
+  const read = parseStored(unitSchema, completeJournalLine(value));
   const objection = read.success ? expected && findUnitProblem(read.data, expected) : describeZodError(read.error);
   if (read.success && objection === undefined) return read.data;
   throw new MachineError(

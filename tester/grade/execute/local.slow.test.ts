@@ -44,7 +44,7 @@ async function gradeFiles(
     [stageSubmission(name, path, `${path}-staged`)],
     { labs: planLabs(tests, { count: 1 }, { credit: "all" }), runsAll: true },
     {
-      kit: { version: "1", hash: "k1", nodeMajor: 20 },
+      kit: { version: "1", hash: "k1", nodeMajor: 20, labs: {}, explanations: "" },
       journal: new GradeJournal(join(folder, `${journal}.jsonl`)),
       atOnce: 1,
       signal,

@@ -159,5 +159,6 @@ function buildUnrepeatableFailure({ token }: RunOutcome): NonNullable<TestGrade[
     message: paragraph([...text, line``, line`  Replay:    ${npxReplayCommand(token, DEFAULT_IMPL)}`]),
     outline: paragraph(text),
     cause: words.title,
+    clarity: "clue",
   };
 }

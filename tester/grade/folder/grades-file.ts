@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { GRADES_FILE } from "./outputs";
+import { completeGradesFile } from "./upgrade/required-fields";
 import { upgradeFolder } from "./upgrade/upgrade-folder";
 import {
   gradesFileSchema,
@@ -37,7 +38,7 @@ export function hasGrades(folder: string): boolean {
 export function readGradesFile(folder: string): GradesFile {
   const file = join(folder, GRADES_FILE);
   if (!hasGrades(folder)) throw new UsageError(`There is no ${file}. Name an output folder of raftlab grade.`);
-  const read = parseStored(gradesFileSchema, tryParseJson(readFileSync(file, "utf8")));
+  const read = parseStored(gradesFileSchema, completeGradesFile(tryParseJson(readFileSync(file, "utf8"))));
   if (read.success) return upgradeFolder(folder, read.data);
   throw new MachineError(
     `${file} is damaged (${describeZodError(read.error)}). Run that grade command again to rewrite it.`,

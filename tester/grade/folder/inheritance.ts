@@ -48,7 +48,7 @@ export function inheritOptions(
     ...optionsWithTrait("inherited"),
     ...gradebookOptions,
   ]);
-  // `unnamed` lists the file options, such as --roster, whose paths an old version didn't record. Without a deadline,
+  // `unnamed` lists the file options, such as --roster, whose paths the folder didn't record. Without a deadline,
   // such a roster can't change a total, so the instructor needn't name it again.
   const unnamed = choices.due === undefined ? [] : (memory.unnamed ?? []);
   return {

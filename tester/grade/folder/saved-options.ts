@@ -18,7 +18,6 @@ import {
 } from "../options";
 import type { RememberedOptions } from "./memory-file";
 import { ConfirmedMatches, latestMatches, matchableNames, filterMatches } from "../students/match/confirmed";
-import { parseDeadline, parseMoment, formatIsoTime } from "../time/parse-date";
 import { machineZoneName, zoneNamed } from "../time/zone";
 import type { GradingPlan } from "../plan";
 import type { EarlierGrading } from "./graded-folder";
@@ -28,6 +27,7 @@ import { isFile } from "../../base/disk";
 import { UsageError } from "../../base/usage-error";
 import { type Listener, warning } from "../listener";
 import type { RegradeOptions } from "./regrading";
+import { storedFormsOfDeadline } from "./upgrade/older-choices";
 
 /** The things that `--forget` can drop. */
 export type Forgettable = ChoiceName | "salt" | "adjustments";
@@ -215,11 +215,8 @@ export class SavedOptions<T extends TypedOptions> {
       const currentSetting = choicesToTexts(
         withSettings(pickChoices({ ...this.remembered, [name]: undefined, ...pickChoices(this.typed) })),
       )[name];
-      // Older versions stored a deadline of 23:59 as 23:59:00 instead of 23:59:59, so treat both as unchanged.
-      const forms =
-        name === "due" && typeof currentSetting === "string"
-          ? [parseDeadline, parseMoment].map((read) => formatIsoTime(read(currentSetting, { zone })!, zone))
-          : [currentSetting];
+      const isDeadline = name === "due" && typeof currentSetting === "string";
+      const forms = isDeadline ? storedFormsOfDeadline(currentSetting, zone) : [];
       const isSame = [currentSetting, ...forms].includes(choicesToTexts(this.remembered)[name]);
       const option = flagNameOf(name);
       if (isSame) continue;

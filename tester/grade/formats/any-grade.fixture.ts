@@ -35,7 +35,18 @@ const anyTest = fc
       earned,
       verdict,
       ...(verdict === "unknown" ? { reason } : {}),
-      ...(isFailed ? { failure: { token: `2a/s${number}/${seed}`, violation, message, cause: title } } : {}),
+      ...(isFailed
+        ? {
+            failure: {
+              token: `2a/s${number}/${seed}`,
+              violation,
+              message,
+              cause: title,
+              outline: "",
+              clarity: "clue" as const,
+            },
+          }
+        : {}),
     });
   });
 

@@ -1,21 +1,11 @@
 /** Chooses which failed test a student's page shows first: the one that is likely to be easiest to fix. */
 import { parseToken } from "../../course/token";
-import { byEaseOfFixing, type Clarity, type FailureTraits } from "../../explain/ease-of-fixing";
+import { byEaseOfFixing, type FailureTraits } from "../../explain/ease-of-fixing";
 import { LONG_EVENTS } from "../../run/limits";
 import { isOwnError } from "../../run/order/simplicity";
 import { extraRunName } from "../extra-runs";
 import { failedOnHiddenSeed } from "../hidden";
 import type { TestGrade } from "../result";
-
-/**
- * Returns how much a failure's message explains. For an older grade or a redacted failure, that is inferred from
- * whether the cause is known.
- */
-function clarityIn({ failure }: TestGrade): Clarity {
-  if (failure === undefined) return "law";
-  const { clarity, violation, cause } = failure;
-  return clarity ?? (violation.frames.length > 0 || cause !== violation.title ? "cause" : "clue");
-}
 
 function traitsOf(test: TestGrade): FailureTraits {
   const { failure, points } = test;
@@ -25,7 +15,7 @@ function traitsOf(test: TestGrade): FailureTraits {
     isExtraRun: failure === undefined || extraRunName(test) !== undefined,
     isLaterSeed: failure === undefined || parseToken(failure.token)?.seed !== 1,
     isOwnError: failure !== undefined && isOwnError(failure),
-    clarity: clarityIn(test),
+    clarity: failure?.clarity ?? "law",
     isLong: failure === undefined || failure.violation.n >= LONG_EVENTS,
   };
 }
@@ -38,5 +28,5 @@ export function bestExplained(tests: readonly TestGrade[]): TestGrade | undefine
   const [first, ...others] = tests.toSorted((a, b) => byEaseOfFixing(traitsOf(a), traitsOf(b)));
   if (first?.failure?.clarity !== "law") return first;
   const alike = others.filter(({ failure, points }) => points > 0 && failure?.cause === first.failure!.cause);
-  return alike.find((test) => clarityIn(test) !== "law" && !failedOnHiddenSeed(test)) ?? first;
+  return alike.find((test) => test.failure?.clarity !== "law" && !failedOnHiddenSeed(test)) ?? first;
 }

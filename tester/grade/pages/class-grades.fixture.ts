@@ -222,7 +222,8 @@ function failureOf(
     often: "",
     frames: [],
   };
-  return { token, violation, cause, message: messageOf(token, title, source) };
+  const clarity = cause === title ? "clue" : "cause";
+  return { token, violation, cause, clarity, outline: "", message: messageOf(token, title, source) };
 }
 
 function messageOf(token: string, title: string, source: string): string {

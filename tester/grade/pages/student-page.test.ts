@@ -126,7 +126,8 @@ test("only the instructor's page says that a time is disputed", () => {
 });
 
 function failedOn(token: string, cause = FAILED_TEST.failure!.cause): TestGrade {
-  return { ...FAILED_TEST, title: token, failure: { ...FAILED_TEST.failure!, token, cause } };
+  const clarity = cause === FAILED_TEST.failure!.cause ? "clue" : "cause";
+  return { ...FAILED_TEST, title: token, failure: { ...FAILED_TEST.failure!, token, cause, clarity } };
 }
 
 function ownPage(grade: Grade, excerpt?: Excerpt): string {

@@ -12,7 +12,7 @@ import {
   type PlannedTimeline,
 } from "./timelines";
 
-const KIT = { version: "1", hash: "k1", nodeMajor: 20 };
+const KIT = { version: "1", hash: "k1", nodeMajor: 20, labs: {}, explanations: "" };
 /** The first failed test failed on a public seed, and the second on a hidden one. */
 const GRADE = gradeWith([
   labWith([testWith(), FAILED_TEST, UNKNOWN_TEST, THREW_TEST]),

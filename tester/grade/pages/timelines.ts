@@ -130,7 +130,7 @@ function planTimeline(
     grade.folder ?? [],
     token,
     test.hash,
-    kit.explanations ?? [],
+    kit.explanations || [],
   ]
     .flat()
     .join("\n");

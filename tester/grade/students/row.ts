@@ -62,7 +62,7 @@ export const studentRowSchema = z.object({
   gradebook: personSchema.optional(),
   /** Set if only a guess says that these two rows are one student's. */
   isGuess: z.literal(true).optional(),
-  /** Why, as a clause that follows "because". Absent in older grades. */
+  /** Why, as a clause that follows "because". */
   guessedBecause: z.string().optional(),
   formerLogins: texts,
   /** The student has a grade only if there is exactly one. */

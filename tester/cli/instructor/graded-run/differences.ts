@@ -52,16 +52,11 @@ function describeVersionDifferences(recorded: GraderKit, current: GraderKit): st
     );
 }
 
-/**
- * Returns a message if the code of these lab parts has changed. It compares each part's own hash, or the hash of the
- * whole kit if the grading recorded none for the parts.
- */
+/** Returns a message if the code of these lab parts has changed. */
 function describeCodeDifference(recorded: GraderKit, current: GraderKit, labs: readonly string[]): string[] {
-  const changed = labs.filter(
-    (lab) => recorded.labs?.[lab] !== undefined && recorded.labs[lab] !== current.labs?.[lab],
-  );
-  if (recorded.labs === undefined ? recorded.hash === current.hash : changed.length === 0) return [];
-  const which = changed.length === 0 ? "a lab" : `Lab ${changed.join(", ").toUpperCase()}`;
+  const changed = labs.filter((lab) => lab in recorded.labs && recorded.labs[lab] !== current.labs[lab]);
+  if (changed.length === 0) return [];
+  const which = `Lab ${changed.join(", ").toUpperCase()}`;
   return [
     `The kit or the code of ${which} has changed since the grading. To get the graded run, use the course as it was then: raftlab doctor must show kit ${shortHash(recorded.hash)}.`,
   ];

@@ -55,7 +55,6 @@ test.each<[string, Partial<Provenance> | "none"]>([
   ["version of raftlab: 0.0.1", { kit: { ...kit, version: "0.0.1" } }],
   ["version of Node: 18", { kit: { ...kit, nodeMajor: 18 } }],
   ["code of Lab 2A has changed", { kit: { ...kit, labs: { "2a": "0" } } }],
-  ["code of a lab has changed", { kit: { ...kit, labs: undefined, hash: "0" } }],
   ["since the grading: bounds", { settings: { bounds: {} } }],
   ["didn't record its kit", "none"],
 ])('says "%s", and how to get the graded run', async (words, changes) => {

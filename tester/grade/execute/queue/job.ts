@@ -21,7 +21,7 @@ export interface GradingJob {
  * messages.
  */
 export function queueName(kit: GraderKit): string {
-  const name = `raftlab-${kit.hash.slice(0, 16)}${(kit.explanations ?? "").slice(0, 8)}-node${kit.nodeMajor}`;
+  const name = `raftlab-${kit.hash.slice(0, 16)}${kit.explanations.slice(0, 8)}-node${kit.nodeMajor}`;
   return [name, ...versionsIn(kit).map((version) => version.replace(/[^\w.]/g, "-"))].join("-");
 }
 

@@ -23,7 +23,7 @@ import { testIf } from "../../../dev/skip.fixture";
 const withRedis = testIf(HAS_REDIS, "no Redis");
 
 const PASSWORD = "s3cret-of-redis";
-const KIT = { version: "1", hash: "0".repeat(64), nodeMajor: 24 };
+const KIT = { version: "1", hash: "0".repeat(64), nodeMajor: 24, labs: {}, explanations: "" };
 const LAB: LabPlan = { lab: "2a", credit: "all", tests: [] };
 const folder = mkdtempSync(join(tmpdir(), "queue-"));
 

@@ -1,5 +1,7 @@
 /** Converts the options in an earlier version's grading.json. */
 import { latestMatches } from "../../students/match/confirmed";
+import type { Zone } from "luxon";
+import { formatIsoTime, parseDeadline, parseMoment } from "../../time/parse-date";
 
 interface StoredChoices {
   choices: Record<string, unknown> & { gradebookMatch?: string[] | undefined };
@@ -24,4 +26,9 @@ export function upgradeChoices({
     },
     fromSettings: choices.safetyCap === undefined ? [...fromSettings, "safetyCap"] : fromSettings,
   };
+}
+
+/** Returns the texts under which a folder may have stored a deadline. Older versions read 23:59 as 23:59:00. */
+export function storedFormsOfDeadline(deadline: string, zone: Zone): string[] {
+  return [parseDeadline, parseMoment].map((read) => formatIsoTime(read(deadline, { zone })!, zone));
 }

@@ -1,6 +1,6 @@
 /**
  * Converts the grades that any release has stored into today's form, in memory. `readGradesFile` does that for every
- * reader, so no code outside this folder knows an older form. A conversion only adds what the stored files imply: it
+ * reader, so no code outside this folder converts an older form. A conversion only adds what the stored files imply: it
  * changes no total, and no points in a gradebook.
  */
 import * as z from "zod";

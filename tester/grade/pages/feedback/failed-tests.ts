@@ -168,7 +168,7 @@ function textBlock(text: string): string {
 
 /** Returns the ways to see the run again, followed by its folded report. */
 function renderReplayOptions({ lab }: LabGrade, test: TestGrade, options: FailedTestOptions): string[] {
-  const { token, message, outline = "", counterexample, isRepeated } = test.failure!;
+  const { token, message, outline, counterexample, isRepeated } = test.failure!;
   const extraRunNote =
     (extraRunName(test) ?? test.failedFamilies) ? [`<p class="faint">${escape(EXTRA_RUN_EXPLANATION)}</p>`] : [];
   if (isWithheld(test, options)) {

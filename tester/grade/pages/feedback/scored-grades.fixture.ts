@@ -34,7 +34,12 @@ const anyTests = fc.array(anyTest, { minLength: 1, maxLength: 8 }).map((drawn) =
       seedsPlanned: SEEDS,
       seedsRun: SEEDS,
       seedsPassed,
-      failure: { ...FAILED_TEST.failure!, token, cause },
+      failure: {
+        ...FAILED_TEST.failure!,
+        token,
+        cause,
+        clarity: cause === FAILED_TEST.failure!.cause ? "clue" : "cause",
+      },
       ...(isUnsafe && points > 0 && { cappedBy: { token, because: "safety" } }),
     });
   }),

@@ -1,10 +1,9 @@
 /** The file that `raftlab download` writes beside the submissions. It has what the platform knows about them. */
 import { dirname, join } from "node:path";
 import * as z from "zod";
-import { listFolder } from "../../../base/disk";
-import { indexBy } from "../../../base/index-by";
 import { FileError } from "../../../base/platform/text-file";
 import { tryParseJson } from "../../../base/text/json";
+import { withEarlierAttempts } from "../../folder/upgrade/older-downloads";
 
 export const CLASS_FILE = "raftlab-download.json";
 
@@ -85,16 +84,7 @@ export type ClassFile = Omit<z.infer<typeof classFileSchema>, "submissions"> & {
 export function parseClassFile(text: string, file: string): ClassFile {
   const { data } = classFileSchema.safeParse(tryParseJson(text));
   if (data === undefined) throw new FileError(`${file} is damaged. Run raftlab download again, into a new folder.`);
-  const names = listFolder(join(dirname(file), EARLIER_FOLDER));
-  const folders = new Set(data.submissions.map(({ folder }) => folder));
-  // Version 0.12 didn't list the earlier attempts. It named them FOLDER, FOLDER-2 and so on, and forgot their times.
-  const unlisted = (folder: string): StoredAttempt[] =>
-    names
-      .filter((name) => name === folder || (name.replace(/-\d+$/, "") === folder && !folders.has(name)))
-      .sort((a, b) => a.localeCompare(b, "en", { numeric: true }))
-      .map((name) => ({ folder: `${EARLIER_FOLDER}/${name}`, version: name, missing: [] }));
-  const submissions = data.submissions.map((each) => ({ ...each, earlier: each.earlier ?? unlisted(each.folder) }));
-  return { ...data, submissions };
+  return { ...data, submissions: withEarlierAttempts(data.submissions, join(dirname(file), EARLIER_FOLDER)) };
 }
 
 /** The platforms show a deadline without seconds, so it includes its whole minute, as one that is typed does. */
@@ -109,7 +99,7 @@ export function attemptName(folder: string, index: number): string {
 
 const versionSchema = z.object({ folder: z.string(), version: z.string() });
 
-/** The part of the file that a graded folder saves. One of version 0.12 has only each student's user and version. */
+/** The part of the file that a graded folder saves. */
 export const originSchema = z.object({
   url: z.string(),
   maximum: z.number(),
@@ -118,42 +108,3 @@ export const originSchema = z.object({
 });
 
 export type Origin = z.infer<typeof originSchema>;
-
-/** Version 0.12 saved no folders or teams. A student's saved version still shows which submission was hers. */
-function withFolders(before: Origin, now: ClassFile): Origin {
-  if (before.students.some(({ team }) => team !== undefined)) return before;
-  const saved = indexBy(before.students, "version");
-  const submissions = [...Map.groupBy(now.submissions, ({ version }) => version)].flatMap(([version, same]) =>
-    same.length === 1 && saved.has(version) ? same : [],
-  );
-  const students = before.students.map((student) => {
-    const folder = submissions.find(({ version }) => version === student.version)?.folder;
-    return { ...student, folder, team: folder && now.students.find((each) => each.folder === folder)?.team };
-  });
-  return { ...before, students, submissions };
-}
-
-/**
- * A team is the people who submitted together. So work that hasn't changed since an earlier download keeps the students
- * that it had then, whichever groups they are in now.
- */
-export function withTeamsKept(now: ClassFile, saved: Origin | undefined): ClassFile {
-  if (saved === undefined) return now;
-  const before = withFolders(saved, now);
-  const students = indexBy(before.students, "user");
-  const submissions = indexBy(before.submissions, "folder");
-  const unchanged = new Set<string | undefined>(
-    now.submissions
-      .filter(
-        ({ folder, version, hasKnownAuthors }) => !hasKnownAuthors && submissions.get(folder)?.version === version,
-      )
-      .map(({ folder }) => folder),
-  );
-  const keep = (student: ClassFile["students"][number]): typeof student => {
-    const { folder, team = "" } = students.get(student.user) ?? {};
-    if (student.folder === folder || (student.folder !== undefined && !unchanged.has(student.folder))) return student;
-    const hasMoved = team !== student.team && team !== "" && unchanged.has(folder);
-    return hasMoved ? { ...student, folder, team } : { ...student, folder: undefined };
-  };
-  return { ...now, students: now.students.map(keep) };
-}

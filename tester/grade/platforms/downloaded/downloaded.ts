@@ -8,15 +8,8 @@ import { isFolder, listFolder } from "../../../base/disk";
 import { isDocument } from "../../../submission/file-name";
 import { VERSION_SUFFIX } from "../canvas/names";
 import type { Assignment, ListedSubmission, Manifest, Platform } from "../platform";
-import {
-  attemptName,
-  CLASS_FILE,
-  CLASS_FILE_BYTES_MAX,
-  deadlineAt,
-  originSchema,
-  parseClassFile,
-  withTeamsKept,
-} from "./class-file";
+import { attemptName, CLASS_FILE, CLASS_FILE_BYTES_MAX, deadlineAt, originSchema, parseClassFile } from "./class-file";
+import { withTeamsKept } from "./kept-teams";
 import type { ClassFile, StoredAttempt, StoredSubmission } from "./class-file";
 
 const DAY_MS = 86_400_000;

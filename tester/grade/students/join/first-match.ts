@@ -52,7 +52,7 @@ export function withFirstMatch(
 ): WithExport {
   const submissions = submissionsIn(file, matches);
   const sources = { ...sourcesOf(file, entries), trustsUsernames: true };
-  // Older versions filled in the row that a match named, whatever name it had.
+  // A stored match stands for the row that it named, whatever name that had.
   const links = inferLinks(submissions, buildClassTable(joinStudents(sources).rows, NO_LISTING), () => true);
   const { rows, refusals } = joinStudents(sources, links);
   const cautions = refusals.map((each): Caution => [each]);
