@@ -12,6 +12,7 @@ import { commands } from "./commands";
 import { type Bench, type Figure } from "./figure";
 import { floodingProgram } from "./flood";
 import { gradeInGo, oneGrade, wholeClass } from "./grading";
+import { playground } from "./playground";
 import { firstFailure, kitTests, labInGo, labParts } from "./rows";
 import { comparedLine, HEAD_LINE, pageTable } from "./tables";
 import { turnsASecond } from "./turns";
@@ -29,6 +30,7 @@ const ROWS = {
   turns: turnsASecond,
   class: wholeClass,
   "go-grade": gradeInGo,
+  playground,
   test: kitTests,
 };
 type RowName = keyof typeof ROWS;
