@@ -3,14 +3,15 @@
  * repository.
  *
  * The package's public API creates an instance per runtime, but we can't create an instance in the middle of an event.
- * So this file calls the instance's private functions directly. No other file may do that.
+ * So this file calls the instance's private functions directly. Only quickjs-values.ts does so too.
  *
  * The version is pinned, and a test fails if those functions change. We use quickjs-wasi because it reports rejected
  * promises, which are most of a student's exceptions. It also passes any text unchanged, and compiles a script once for
  * all servers. quickjs-emscripten doesn't report rejections, and compiling `async` functions differently to find them
  * would test another program.
  */
-import { JSValueHandle, QuickJS, type QuickJSOptions } from "quickjs-wasi";
+import { QuickJS, type JSValueHandle, type QuickJSOptions } from "quickjs-wasi";
+import { QuickJSValues } from "./quickjs-values";
 
 const MB = 1_048_576;
 
@@ -52,6 +53,7 @@ export type Runtime = readonly [runtime: number, context: number];
 export class QuickJSEngine {
   /** The package's API. It operates on the current runtime, which `enter` selects. */
   vm!: QuickJS;
+  values!: QuickJSValues;
   /** Whether the run repeats one that ended in an endless loop. A long call then needn't prove that again. */
   expectsLoop = false;
   /** The unhandled rejections, by promise id. Holding on to the promise keeps its id from being reused. */
@@ -74,6 +76,7 @@ export class QuickJSEngine {
     } satisfies QuickJSOptions);
     // The package creates this handle lazily and caches it, so it must exist before any memory image is saved.
     void engine.vm.undefined;
+    engine.values = new QuickJSValues(engine.vm);
     engine.exports.free(engine.exports.malloc(RESERVED));
     engine.keep();
     engine.loadedBytes = engine.memoryBytes;
@@ -111,18 +114,6 @@ export class QuickJSEngine {
     this.checks = 0;
     this.onSuspect = onSuspect;
     this.exports.qjs_set_runtime_and_context(runtime, context);
-  }
-
-  /** Creates a string in the current runtime. ASCII is copied directly, because a browser's TextEncoder is slow. */
-  newString(text: string): JSValueHandle {
-    if (/[^ -~]/.test(text)) return this.vm.newString(text);
-    const { exports } = this;
-    const address = exports.malloc(text.length + 1);
-    const bytes = new Uint8Array(exports.memory.buffer, address, text.length);
-    for (let i = 0; i < text.length; i++) bytes[i] = text.charCodeAt(i);
-    const handle = new JSValueHandle(this.vm, exports.qjs_new_string(address, text.length));
-    exports.free(address);
-    return handle;
   }
 
   /** Returns the reasons of the promises that were rejected since the last call and still have no handler. */

@@ -13,6 +13,7 @@ import { EffectReader } from "./effect-reader";
 import { INSIDE_NAME, SUBMISSION_NAME, TAKE_ENTRY_POINTS } from "./entries";
 import type { Bootable, Effect, EventIn, Mailbox } from "./mailbox";
 import { MEMORY_MAX_MB, QuickJSEngine, type Runtime } from "./quickjs-engine";
+import type { WireField } from "./wire";
 
 /**
  * The maximum number of realms kept loaded between runs. Restoring all of them takes a few milliseconds, about as long
@@ -84,8 +85,9 @@ type Bytecodes = readonly [inside: Uint8Array, submission: Uint8Array];
 
 /** The entry points that the code inside the realm exposes to its host (inside/main.ts). */
 const ENTRY_POINTS = [
-  "deliverJson",
-  "collectJson",
+  "deliver",
+  "collect",
+  "outbox",
   "inspect",
   "printedAt",
   "busyFrames",
@@ -105,7 +107,7 @@ const THROWN_NULL = "null, which is not an Error";
 class QuickJSRealm implements Mailbox {
   readonly hasOwnMicrotasks = true;
   private readonly runtime: Runtime;
-  private readonly entryPoints: ReadonlyMap<EntryPoint, JSValueHandle>;
+  private readonly entryPoints: Readonly<Record<EntryPoint, JSValueHandle>>;
   exceededMemoryMb: number | undefined;
   onWarning: Mailbox["onWarning"];
   /** Whether an event was cut short. The microtasks that it left behind never run. */
@@ -120,18 +122,18 @@ class QuickJSRealm implements Mailbox {
     this.runtime = engine.newRuntime();
     vm.evalBytecode(inside);
     const entryPoints = vm.evalCode(TAKE_ENTRY_POINTS, INSIDE_NAME);
-    this.entryPoints = new Map(ENTRY_POINTS.map((entryPoint) => [entryPoint, entryPoints.getProp(entryPoint)]));
+    this.entryPoints = Object.fromEntries(ENTRY_POINTS.map((name) => [name, entryPoints.getProp(name)])) as Record<EntryPoint, JSValueHandle>;
     vm.evalBytecode(submission);
   }
 
   deliver(nowUs: number, event: EventIn): void {
-    this.invoke("deliverJson", JSON.stringify([nowUs, ...event]));
+    this.run(() => this.call("deliver", [nowUs, ...event]));
   }
 
   collect(): Effect[] {
     // If `getState` is interrupted, the first call returns nothing, and the second one leaves `getState` out.
-    const json = this.invoke("collectJson") || this.invoke("collectJson") || "[]";
-    const effects = this.reader.readJson(json, this.onWarning);
+    const rows = this.run(this.readOutbox) ?? this.run(this.readOutbox) ?? [];
+    const effects = this.reader.read(rows, rows.length, this.onWarning);
     const failedAt = effects.findIndex((effect) => effect[0] === "throw" && this.isOutOfMemory(effect[2]));
     if (failedAt < 0) return effects;
     this.exceededMemoryMb = MEMORY_MAX_MB;
@@ -162,22 +164,29 @@ class QuickJSRealm implements Mailbox {
     return this.invoke("probed");
   }
 
-  /** Calls an entry point, and runs the microtasks that it queued. Returns "" if the result isn't a string. */
-  private invoke(entryPoint: EntryPoint, text?: string): string {
+  private readonly readOutbox = (): WireField[][] =>
+    this.engine.values.readRows(this.entryPoints.outbox, this.call("collect") as number);
+
+  /** Calls an entry point that returns text. Returns "" if it was cut short. */
+  private invoke(entryPoint: EntryPoint, ...given: string[]): string {
+    const answer = this.run(() => this.call(entryPoint, given));
+    return typeof answer === "string" ? answer : "";
+  }
+
+  /** Does some work in this realm, and runs the microtasks that it queued. Returns undefined if it was cut short. */
+  private run<Answer>(work: () => Answer): Answer | undefined {
     const { engine } = this;
+    const { vm } = engine;
     engine.enter(this.runtime, this.watchSteps);
     try {
-      const answer =
-        text === undefined
-          ? this.call(entryPoint)
-          : engine.newString(text).consume((given) => this.call(entryPoint, given));
-      if (!this.isAborted) engine.vm.executePendingJobs();
-      for (const reason of engine.takeRejections()) this.call("rejected", reason);
+      const answer = work();
+      if (!this.isAborted) vm.executePendingJobs();
+      for (const reason of engine.takeRejections()) vm.callFunction(this.entryPoints.rejected, vm.undefined, reason);
       return answer;
     } catch (error) {
       if (!(error instanceof JSException)) throw error;
       this.abort(error);
-      return "";
+      return undefined;
     } finally {
       // Discard this runtime's remaining rejections, so that they don't reach another runtime.
       engine.takeRejections();
@@ -199,9 +208,7 @@ class QuickJSRealm implements Mailbox {
     return thrown === OUT_OF_MEMORY || (thrown === THROWN_NULL && this.engine.hasGrown);
   }
 
-  private call(entryPoint: EntryPoint, ...given: JSValueHandle[]): string {
-    const { vm } = this.engine;
-    const answer = vm.callFunction(this.entryPoints.get(entryPoint)!, vm.undefined, ...given);
-    return answer.consume((value) => (value.isString ? value.toString() : ""));
+  private call(entryPoint: EntryPoint, given: readonly WireField[] = []): WireField {
+    return this.engine.values.call(this.entryPoints[entryPoint], given);
   }
 }

@@ -10,13 +10,13 @@
 import type { Boot, EventIn } from "../mailbox";
 import type { WireField } from "../wire";
 import { slowDown } from "./channels";
-import { apply, parse } from "./builtins";
+import { parse } from "./builtins";
 import { setNow } from "./clock";
 import { takePlaces } from "./console";
 import { installFreeze } from "./freeze";
 import { installGlobals } from "./globals";
 import { enter, node, NodeState } from "./node";
-import { effectsAsJson, outbox, takeEffects } from "./outbox";
+import { outbox, takeEffects } from "./outbox";
 import { takeProbed } from "./inspection/probes";
 import { serve, settle } from "./rpc";
 import { writeStack, type CallSite } from "./stack";
@@ -54,7 +54,7 @@ function deliver(nowUs: number, kind: EventIn[0], a: WireField, b: WireField, c:
       case "start":
         return start(a as string);
       case "operation":
-        return operate(a as number, b as string, c as string, (d as string | undefined) ?? undefined);
+        return operate(a as number, b as string, c as string, d as string | undefined);
       case "ask":
         return ask(a as number, b as string, c as string);
       case "slow":
@@ -100,9 +100,6 @@ const entryPoints = {
   },
   enter,
   freeze: installSharedContext,
-  /** JSON versions of `deliver` and `collect`, for an engine whose values the host can't read directly. */
-  deliverJson: (text: string): void => void apply(deliver, undefined, parse(text) as WireField[]),
-  collectJson: (): string => effectsAsJson(collect()),
   inspect: inspectReplica,
   printedAt: takePlaces,
   busyFrames: (): string => node.busy.frames,

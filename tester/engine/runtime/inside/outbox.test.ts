@@ -1,7 +1,6 @@
 import { EFFECT_COUNT_MAX, EFFECTS_MAX } from "../wire";
 import {
   dropEffectsAfter,
-  effectsAsJson,
   emit,
   emitArm,
   firstSideEffectAfter,
@@ -58,5 +57,5 @@ test("the effects after a mark can be searched and dropped, and the earlier ones
   emit("disarm", 1);
   expect([0, mark].map(firstSideEffectAfter)).toEqual(["save", "disarm"]);
   dropEffectsAfter(mark);
-  expect(effectsAsJson(takeEffects())).toBe('[["save","s",null],["arm",1,2]]');
+  expect(Array.from({ length: takeEffects() }, (_, i) => outbox[i])).toEqual([["save", "s", undefined], ["arm", 1, 2]]);
 });

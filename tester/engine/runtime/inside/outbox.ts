@@ -2,7 +2,7 @@
  * Collects the effects of the current event (sends, saves, timers, prints and so on) inside the realm, until the tester
  * reads them.
  */
-import { bare, stringify } from "./builtins";
+import { bare } from "./builtins";
 import type { Effect } from "../mailbox";
 import type { NodeWarning, RawWarning } from "../node-warnings";
 import { EFFECT_COUNT_MAX, EFFECTS_MAX } from "../wire";
@@ -54,18 +54,6 @@ export function takeEffects(): number {
   size = 0;
   count = 0;
   return taken;
-}
-
-/** Serializes the first `taken` effects field by field, because the submission may have added a `toJSON` to arrays. */
-export function effectsAsJson(taken: number): string {
-  let text = "";
-  for (let i = 0; i < taken; i++) {
-    const effect = outbox[i]!;
-    text += i === 0 ? "[" : ",[";
-    for (let at = 0; at < effect.length; at++) text += (at === 0 ? "" : ",") + stringify(effect[at] ?? null);
-    text += "]";
-  }
-  return "[" + text + "]";
 }
 
 /** Returns the current position in the outbox, for {@link dropEffectsAfter}. */
