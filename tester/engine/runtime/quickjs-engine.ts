@@ -64,6 +64,8 @@ export class QuickJSEngine {
   private firstCheckBytes = 0;
   private onSuspect: (() => void) | undefined;
   private image = new Uint8Array();
+  /** The first image, which has no program. */
+  private blankImage = this.image;
 
   /** @param wasm the package's `quickjs.wasm`, as bytes or as a module that a browser has compiled */
   static async load(wasm: QuickJSOptions["wasm"]): Promise<QuickJSEngine> {
@@ -79,6 +81,7 @@ export class QuickJSEngine {
     engine.values = new QuickJSValues(engine.vm);
     engine.exports.free(engine.exports.malloc(RESERVED));
     engine.keep();
+    engine.blankImage = engine.image;
     engine.loadedBytes = engine.memoryBytes;
     return engine;
   }
@@ -136,8 +139,13 @@ export class QuickJSEngine {
 
   /** Restores the image that {@link keep} saved. Runtimes created since then are destroyed. */
   restore(): void {
-    this.expectsLoop = false;
     new Uint8Array(this.exports.memory.buffer).set(this.image);
+  }
+
+  /** Destroys the runtimes of all realms, also those in the image. */
+  clear(): void {
+    this.image = this.blankImage;
+    this.restore();
   }
 
   private get exports(): ReturnType<QuickJS["_getExports"]> {

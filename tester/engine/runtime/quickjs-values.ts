@@ -109,7 +109,8 @@ export class QuickJSValues {
     const { bytes, words } = this.memory;
     const size = words[sizeAt / ADDRESS_BYTES];
     const codes: number[] = [];
-    if (size <= SHORT_TEXT) for (let i = 0; i < size && bytes[address + i] <= ASCII_MAX; i++) codes.push(bytes[address + i]);
+    if (size <= SHORT_TEXT)
+      for (let i = 0; i < size && bytes[address + i] <= ASCII_MAX; i++) codes.push(bytes[address + i]);
     exports.qjs_free_cstring(address);
     return codes.length === size ? String.fromCharCode(...codes) : undefined;
   }

@@ -8,6 +8,7 @@
  * each realm.
  */
 import { JSException, type JSValueHandle, type QuickJSOptions } from "quickjs-wasi";
+import { getOrInsert } from "../../base/get-or-insert";
 import type { Program } from "./program";
 import { EffectReader } from "./effect-reader";
 import { INSIDE_NAME, SUBMISSION_NAME, TAKE_ENTRY_POINTS } from "./entries";
@@ -21,14 +22,23 @@ import type { WireField } from "./wire";
  */
 const PRELOADED_MAX = 24;
 
-/** A program loaded in QuickJS. Its realms use memory until {@link QuickJSProgram.end} is called. */
+/** Nearly every suite needs this many. A realm that is loaded during a run has to be loaded again after it. */
+const PRELOADED_AT_FIRST = 5;
+
+/** The bytecode of the kit's script, by its text. It is the same for every program, and slow to compile. */
+const compiledInside = new Map<string, Uint8Array>();
+
+/** A program loaded in QuickJS. Its realms use memory until all of them have been released. */
 export class QuickJSProgram implements Bootable {
   private readonly reader: EffectReader;
   /** The kit's script and the submission's, compiled once. */
   private readonly scripts: Bytecodes;
-  /** The realms that were loaded before the run. */
-  private readonly preloaded: QuickJSRealm[] = [];
+  /** The runtimes that are part of the engine's memory image. */
+  private readonly preloaded: LoadedRuntime[] = [];
+  /** The number of realms since the image was restored, and those of them that haven't been released. */
   private used = 0;
+  private readonly live = new Set<Mailbox>();
+  private hadFilledStack = false;
 
   /** `inside` is the text of the kit's own script. */
   static async load(program: Program, inside: string, wasm: QuickJSOptions["wasm"]): Promise<QuickJSProgram> {
@@ -37,15 +47,30 @@ export class QuickJSProgram implements Bootable {
 
   private constructor(
     readonly program: Program,
-    inside: string,
+    private readonly inside: string,
     private readonly engine: QuickJSEngine,
   ) {
     this.reader = new EffectReader(program);
-    this.scripts = [engine.vm.compile(inside, INSIDE_NAME), engine.vm.compile(program.script, SUBMISSION_NAME)];
+    this.scripts = [
+      getOrInsert(compiledInside, inside, () => engine.vm.compile(inside, INSIDE_NAME)),
+      engine.vm.compile(program.script, SUBMISSION_NAME),
+    ];
+    this.preload(PRELOADED_AT_FIRST);
+  }
+
+  /** Loads another program into this one's engine, which the browser has warmed up. This one can't run anymore. */
+  replaceWith(program: Program): QuickJSProgram {
+    this.engine.clear();
+    return new QuickJSProgram(program, this.inside, this.engine);
   }
 
   realm(): Mailbox {
-    return this.preloaded[this.used++] ?? this.newRealm();
+    // The simulation before has ended, so this one can use the same runtimes.
+    if (this.live.size === 0) this.reset();
+    const loaded = this.preloaded[this.used++] ?? this.loadRuntime();
+    const realm: Mailbox = new QuickJSRealm(this.engine, loaded, this.reader, () => this.live.delete(realm));
+    this.live.add(realm);
+    return realm;
   }
 
   /** Whether runs have used so much memory that a caller with more runs should load the program again. */
@@ -55,7 +80,7 @@ export class QuickJSProgram implements Bootable {
 
   /** Whether a server has used up its stack since the last {@link end}. Under V8, it would have had far more. */
   get hasFilledStack(): boolean {
-    return this.engine.hasFilledStack;
+    return this.hadFilledStack || this.engine.hasFilledStack;
   }
 
   /**
@@ -66,18 +91,37 @@ export class QuickJSProgram implements Bootable {
     this.engine.expectsLoop = true;
   }
 
-  /** Resets the engine at the end of a run, and preloads realms for the next one. */
+  /** Resets the engine at the end of a run and its follow-ups, and preloads realms for the next one. */
   end(): void {
+    this.reset();
+    this.live.clear();
+    this.hadFilledStack = false;
+    this.engine.expectsLoop = false;
+  }
+
+  private reset(): void {
+    if (this.used === 0) return;
+    this.hadFilledStack = this.hasFilledStack;
     this.engine.restore();
-    const needed = Math.min(this.used, PRELOADED_MAX);
+    this.preload(Math.min(this.used, PRELOADED_MAX));
     this.used = 0;
-    if (needed <= this.preloaded.length) return;
-    while (this.preloaded.length < needed) this.preloaded.push(this.newRealm());
+  }
+
+  private preload(count: number): void {
+    if (count <= this.preloaded.length) return;
+    while (this.preloaded.length < count) this.preloaded.push(this.loadRuntime());
     this.engine.keep();
   }
 
-  private newRealm(): QuickJSRealm {
-    return new QuickJSRealm(this.engine, this.scripts, this.reader);
+  private loadRuntime(): LoadedRuntime {
+    const { vm } = this.engine;
+    const [inside, submission] = this.scripts;
+    const runtime = this.engine.newRuntime();
+    vm.evalBytecode(inside);
+    const taken = vm.evalCode(TAKE_ENTRY_POINTS, INSIDE_NAME);
+    const entryPoints = Object.fromEntries(ENTRY_POINTS.map((name) => [name, taken.getProp(name)]));
+    vm.evalBytecode(submission);
+    return { runtime, entryPoints: entryPoints as LoadedRuntime["entryPoints"] };
   }
 }
 
@@ -100,30 +144,35 @@ const ENTRY_POINTS = [
 ] as const;
 type EntryPoint = (typeof ENTRY_POINTS)[number];
 
+/** A runtime that has run both scripts, but hasn't booted. */
+interface LoadedRuntime {
+  runtime: Runtime;
+  entryPoints: Readonly<Record<EntryPoint, JSValueHandle>>;
+}
+
 /** What QuickJS throws if an allocation fails. If it has no memory left for that error either, it throws null. */
 const OUT_OF_MEMORY = "InternalError: out of memory";
 const THROWN_NULL = "null, which is not an Error";
 
 class QuickJSRealm implements Mailbox {
   readonly hasOwnMicrotasks = true;
-  private readonly runtime: Runtime;
-  private readonly entryPoints: Readonly<Record<EntryPoint, JSValueHandle>>;
   exceededMemoryMb: number | undefined;
   onWarning: Mailbox["onWarning"];
   /** Whether an event was cut short. The microtasks that it left behind never run. */
   private isAborted = false;
+  /** Set on release. These answers may still be asked for when the runtime belongs to another realm. */
+  private lastAnswers: Partial<Record<EntryPoint, string>> | undefined;
 
   constructor(
     private readonly engine: QuickJSEngine,
-    [inside, submission]: Bytecodes,
+    private readonly loaded: LoadedRuntime,
     private readonly reader: EffectReader,
-  ) {
-    const { vm } = engine;
-    this.runtime = engine.newRuntime();
-    vm.evalBytecode(inside);
-    const entryPoints = vm.evalCode(TAKE_ENTRY_POINTS, INSIDE_NAME);
-    this.entryPoints = Object.fromEntries(ENTRY_POINTS.map((name) => [name, entryPoints.getProp(name)])) as Record<EntryPoint, JSValueHandle>;
-    vm.evalBytecode(submission);
+    private readonly onRelease: () => void,
+  ) {}
+
+  release(): void {
+    this.lastAnswers = { busyFrames: this.invoke("busyFrames"), branches: this.invoke("branches") };
+    this.onRelease();
   }
 
   deliver(nowUs: number, event: EventIn): void {
@@ -165,23 +214,25 @@ class QuickJSRealm implements Mailbox {
   }
 
   private readonly readOutbox = (): WireField[][] =>
-    this.engine.values.readRows(this.entryPoints.outbox, this.call("collect") as number);
+    this.engine.values.readRows(this.loaded.entryPoints.outbox, this.call("collect") as number);
 
   /** Calls an entry point that returns text. Returns "" if it was cut short. */
   private invoke(entryPoint: EntryPoint, ...given: string[]): string {
-    const answer = this.run(() => this.call(entryPoint, given));
+    const answer = this.lastAnswers?.[entryPoint] ?? this.run(() => this.call(entryPoint, given));
     return typeof answer === "string" ? answer : "";
   }
 
   /** Does some work in this realm, and runs the microtasks that it queued. Returns undefined if it was cut short. */
   private run<Answer>(work: () => Answer): Answer | undefined {
+    if (this.lastAnswers !== undefined) throw new Error("a realm was used after its release");
     const { engine } = this;
     const { vm } = engine;
-    engine.enter(this.runtime, this.watchSteps);
+    engine.enter(this.loaded.runtime, this.watchSteps);
     try {
       const answer = work();
       if (!this.isAborted) vm.executePendingJobs();
-      for (const reason of engine.takeRejections()) vm.callFunction(this.entryPoints.rejected, vm.undefined, reason);
+      for (const reason of engine.takeRejections())
+        vm.callFunction(this.loaded.entryPoints.rejected, vm.undefined, reason);
       return answer;
     } catch (error) {
       if (!(error instanceof JSException)) throw error;
@@ -209,6 +260,6 @@ class QuickJSRealm implements Mailbox {
   }
 
   private call(entryPoint: EntryPoint, given: readonly WireField[] = []): WireField {
-    return this.engine.values.call(this.entryPoints[entryPoint], given);
+    return this.engine.values.call(this.loaded.entryPoints[entryPoint], given);
   }
 }

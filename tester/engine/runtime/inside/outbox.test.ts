@@ -1,13 +1,5 @@
 import { EFFECT_COUNT_MAX, EFFECTS_MAX } from "../wire";
-import {
-  dropEffectsAfter,
-  emit,
-  emitArm,
-  firstSideEffectAfter,
-  markEffects,
-  outbox,
-  takeEffects,
-} from "./outbox";
+import { dropEffectsAfter, emit, emitArm, firstSideEffectAfter, markEffects, outbox, takeEffects } from "./outbox";
 import { registerStepSetter } from "./steps";
 
 const setSteps = jest.fn();
@@ -57,5 +49,8 @@ test("the effects after a mark can be searched and dropped, and the earlier ones
   emit("disarm", 1);
   expect([0, mark].map(firstSideEffectAfter)).toEqual(["save", "disarm"]);
   dropEffectsAfter(mark);
-  expect(Array.from({ length: takeEffects() }, (_, i) => outbox[i])).toEqual([["save", "s", undefined], ["arm", 1, 2]]);
+  expect(Array.from({ length: takeEffects() }, (_, i) => outbox[i])).toEqual([
+    ["save", "s", undefined],
+    ["arm", 1, 2],
+  ]);
 });
