@@ -4,9 +4,10 @@
  */
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import * as ts from "typescript";
-import { entriesOf, type ReplicaClass } from "../../engine/runtime/entries";
+import { getOrInsert } from "../../base/get-or-insert";
+import { entriesOf, type ReplicaClass, type RoleInterface } from "../../engine/runtime/entries";
 import { engineLint } from "../../submission/compiler/engine-lint";
-import { findTypeErrors, optionsFor } from "../../submission/type-check/type-errors";
+import { findTypeErrors, optionsFor, type TypeErrors } from "../../submission/type-check/type-errors";
 import { MemoryTree } from "../../submission/memory-tree";
 import { OWN_FOLDER, createResolver } from "../../submission/type-check/type-host";
 import { Sources } from "../../submission/sources";
@@ -50,6 +51,9 @@ export class EditorLanguage {
   private replica!: ReplicaClass;
   private names: readonly string[] = [];
   private sources = new Sources(new MemoryTree({}));
+  private submissionJson = "";
+  /** The editor's marks and a run's summary need the same check. */
+  private readonly checks = new Map<RoleInterface, TypeErrors>();
 
   constructor(private readonly declarations: Declarations) {
     const system = useMemory();
@@ -78,6 +82,9 @@ export class EditorLanguage {
 
   /** Replaces the submission that later requests refer to. */
   take({ files, protocol }: EditedSubmission): void {
+    const json = JSON.stringify([files, protocol]);
+    if (json !== this.submissionJson) this.checks.clear();
+    this.submissionJson = json;
     this.replica = this.declarations.replicas[protocol];
     rmSync(OWN_FOLDER, { recursive: true });
     const entries = this.declarations.services.flatMap((service) => entriesOf(service, this.replica));
@@ -115,7 +122,7 @@ export class EditorLanguage {
   /** Returns the errors that would stop the grader from running the submission as `role`, and the warnings. */
   check(role: Role): { errors: Problem[]; warnings: readonly Problem[] } {
     const service = this.declarations.services.find(({ name }) => name === role) ?? "raft";
-    const { diagnostics, contract, warnings } = findTypeErrors(this.sources, service, this.replica, "/");
+    const { diagnostics, contract, warnings } = this.checkOnce(service);
     return { errors: [...diagnostics, ...contract], warnings };
   }
 
@@ -123,11 +130,15 @@ export class EditorLanguage {
   problems(file: string): (Problem & { isWarning?: true })[] {
     const role =
       this.declarations.services.find((service) => entriesOf(service, this.replica).includes(file)) ?? "raft";
-    const { diagnostics, contract, warnings } = findTypeErrors(this.sources, role, this.replica, "/");
+    const { diagnostics, contract, warnings } = this.checkOnce(role);
     const advice = [...warnings, ...engineLint(file, readFileSync(pathOf(file), "utf8"))];
     return [...diagnostics, ...contract, ...advice.map((each) => ({ ...each, isWarning: true as const }))].filter(
       (problem) => problem.file === file,
     );
+  }
+
+  private checkOnce(role: RoleInterface): TypeErrors {
+    return getOrInsert(this.checks, role, () => findTypeErrors(this.sources, role, this.replica, "/"));
   }
 }
 
