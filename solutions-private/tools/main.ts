@@ -256,7 +256,10 @@ function addTrials(tools: Command): void {
   tools
     .command("waiting")
     .description("compare waiting times with an older kit")
-    .argument("[rows...]", "lab, failure, commands, flood, go, grade, turns, class, go-grade, playground or test (default: all)")
+    .argument(
+      "[rows...]",
+      "lab, failure, commands, flood, go, grade, turns, class, go-grade, playground or test (default: all)",
+    )
     .option("--old <dir>", "a built checkout of the older kit (default: a new clone)")
     .option("--impl <dir>", "a correct solution to grade in addition to the reference")
     .option("--go <dir>", "a correct solution in Go; without one, its row is skipped")

@@ -20,15 +20,23 @@ let toLoad: Extract<ToRunner, { kind: "load" }>;
  */
 const builds = new Map<boolean, Promise<QuickJSProgram>>();
 
+/** The builds of the program before, whose engines are free. */
+const outdated: Promise<QuickJSProgram>[] = [];
+
 function buildFor(inspects: boolean): Promise<QuickJSProgram> {
   const { program, inside, quickjs } = toLoad;
-  return getOrInsert(builds, inspects, () =>
-    QuickJSProgram.load(inspects ? { ...program, ...program.inspected } : program, inside, quickjs),
+  const build = inspects ? { ...program, ...program.inspected } : program;
+  const loadAnew = (): Promise<QuickJSProgram> => QuickJSProgram.load(build, inside, quickjs);
+  return getOrInsert(
+    builds,
+    inspects,
+    () => outdated.pop()?.then((old) => old.replaceWith(build), loadAnew) ?? loadAnew(),
   );
 }
 
 function load(message: typeof toLoad): void {
   toLoad = message;
+  outdated.push(...builds.values());
   builds.clear();
   void buildFor(false);
 }

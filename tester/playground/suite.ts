@@ -43,6 +43,12 @@ import { sortByOrderOfWork } from "../course/order-of-work";
 
 const JOBS = Math.min(navigator.hardwareConcurrency, 8);
 
+/**
+ * With the quick seeds, one run and its follow-ups are a third of the work or more. Further workers would finish no
+ * sooner, and each has to warm up.
+ */
+const QUICK_JOBS = Math.min(JOBS, 3);
+
 /** Progress updates are throttled, because redrawing the page slows the runs down. */
 const PROGRESS_EVERY_MS = 250;
 
@@ -53,11 +59,11 @@ function send(message: FromSuite | FromDriver): void {
 let ready: Promise<Assets> | undefined;
 
 async function initializeWorker(assets: Assets): Promise<Assets> {
-  startRunners(assets.worker, JOBS);
+  startRunners(assets.worker, QUICK_JOBS);
   for (const [path, text] of Object.entries(assets.kit)) writeFileSync(path, text);
   await initialize({ wasmModule: assets.esbuild, worker: false });
-  // Warm up esbuild before the user needs it. Its first compilation takes seconds.
-  await transform(assets.kit["/.raftlab/inside.js"]!, { loader: "ts" });
+  // esbuild's first compilation is slow, so do it before the user needs it. A larger file would delay her first run.
+  await transform(assets.kit["/tester/api.ts"]!, { loader: "ts" });
   return assets;
 }
 
@@ -153,13 +159,14 @@ async function runTests(request: TestRequest, assets: Assets): Promise<SuiteSumm
   const notes = new Sources(tree, interfaceOf(protocol).replica.file, serviceFiles()).notes.map((text) => ({ text }));
   if (notes.length > 0) send({ kind: "warnings", text: renderWarnings(notes, DEFAULT_IMPL, width) });
   send({ kind: "tests", tests: scenarios.map((each) => ({ name: each.name, title: each.title })) });
+  const jobs = seeds.kind === "tier" && seeds.tier === "quick" ? QUICK_JOBS : JOBS;
   const sender = (latest = new ResultSender(width));
   const suite = await runSuiteWith(
     {
       impl: DEFAULT_IMPL,
       protocol,
       gated: compiled.program,
-      newRunner: (program) => new WorkerPool(program, assets, JOBS),
+      newRunner: (program) => WorkerPool.start(program, assets, jobs),
       base: 1,
       keepGoing: false,
       scenarios,
@@ -168,7 +175,7 @@ async function runTests(request: TestRequest, assets: Assets): Promise<SuiteSumm
       traceAlways: isSingleTest,
       inspects: isSingleTest ? "all" : "failed",
       endsAfter: chooseStopCondition({}),
-      jobs: JOBS,
+      jobs,
     },
     { scenario: (result) => sender.add(withRunReport(result)), progress: progressSender() },
   );

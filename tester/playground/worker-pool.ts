@@ -17,38 +17,54 @@ export function startRunners(script: string, count: number): void {
   while (spare.length < count) spare.push(startWorker(script, "runner"));
 }
 
+/** What the pools of one program share. */
+interface Shared {
+  /**
+   * Starts at one run, and allows `jobs` once a run has ended. If the program is stuck in a loop, only one worker then
+   * counts its steps, which is faster: WebKit always claims at least four cores.
+   */
+  limit: LimitFunction;
+  /** The inspected replays of the runs that ended in an endless loop, by token. */
+  loops: Map<string, RunReply>;
+}
+
 /** Runs one submission in up to `jobs` workers. The workers are reused across runs and submissions. */
 export class WorkerPool implements Runner {
-  private readonly limit: LimitFunction;
   private readonly idle: Worker[] = [];
   private isClosed = false;
 
-  constructor(
+  private constructor(
     private readonly program: Program,
     private readonly assets: Assets,
-    jobs: number | LimitFunction,
-    /** The inspected replays of the runs that ended in an endless loop, by token. */
-    private readonly loops = new Map<string, RunReply>(),
-  ) {
-    this.limit = typeof jobs === "number" ? pLimit(jobs) : jobs;
+    private readonly jobs: number,
+    private readonly shared: Shared,
+  ) {}
+
+  /** Its workers all load the program at once. */
+  static start(program: Program, assets: Assets, jobs: number): WorkerPool {
+    const pool = new WorkerPool(program, assets, jobs, { limit: pLimit(1), loops: new Map() });
+    while (spare.length > 0 && pool.idle.length < jobs) pool.idle.unshift(pool.startRunner());
+    return pool;
   }
 
   /** Returns another pool for the same program, which shares this pool's limit on jobs but is closed separately. */
   beside(): Runner {
-    return new WorkerPool(this.program, this.assets, this.limit, this.loops);
+    return new WorkerPool(this.program, this.assets, this.jobs, this.shared);
   }
 
   async run(request: RunRequest, onStart?: () => void): Promise<RunReply> {
-    const inspected = request.inspects && this.loops.get(tokenOf(request));
+    const { limit, loops } = this.shared;
+    const inspected = request.inspects && loops.get(tokenOf(request));
     if (inspected) return inspected;
-    return this.limit(async () => {
+    return limit(async () => {
       if (this.isClosed) throw new GivenUp();
       onStart?.();
       const reply = await this.execute(request);
       const { outcome } = reply;
+      if (outcome.violation?.law !== ENDLESS_EVENT) limit.concurrency = this.jobs;
       // The report will want this replay. In the queue, it would wait for other runs of the same slow loop.
-      if (outcome.violation?.law === ENDLESS_EVENT && !request.inspects)
-        this.loops.set(tokenOf(outcome), await this.execute(inspectionOf(outcome), { isEndless: true }));
+      else if (!request.inspects)
+        loops.set(tokenOf(outcome), await this.execute(inspectionOf(outcome), { isEndless: true }));
       return reply;
     });
   }
