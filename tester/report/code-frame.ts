@@ -6,19 +6,21 @@
  * A line is a line of source code, and a row is a row of the terminal. The marker is the row of carets.
  */
 import { codeFrameColumns } from "@babel/code-frame";
-import { cutShown, line, shownLine, type Shown } from "../base/text/shown";
+import { line, shownLine, type Shown } from "../base/text/shown";
 import { brief } from "../engine/trace/brief";
 import { languageOfFile } from "../submission/languages";
-import { cutExcerpt, type Excerpt } from "./excerpt";
+import { cutExcerpt, type ExcerptLine } from "./excerpt";
 import { renderListing } from "./listing-frame";
-import { CODE_MAX, pathIn } from "./source-lines";
-import { columnsOf, cutTo, wrapLine } from "./terminal/wrap";
+import { escapeCode, escapeRow, pathIn, wrapRow } from "./source-lines";
+import { columnsOf } from "./terminal/wrap";
 import type { Paint } from "./terminal/paint";
 import { clipToRows } from "./terminal/rows";
 import type { Site } from "../explain/locate/site";
 
 /** The maximum height of a frame, including its heading. */
 const FRAME_ROWS = 20;
+/** In fewer rows than this, a shortened listing says too little. */
+const LISTING_ROWS_MIN = 8;
 /** Limits on the values under the marked line: their number, and their distance from the gutter. */
 const VALUES_MAX = 6;
 const VALUES_INDENT = 10;
@@ -61,22 +63,18 @@ function shareAbove({ source, line: marked, isTrue, endsWindow }: Site): number 
 /** Returns at most `rows` rows of at most `width` columns, or none if even the marked line doesn't fit. */
 export function renderCodeFrame(site: Site, options: FrameOptions, rows = FRAME_ROWS): Shown[] {
   const heading = renderHeading(site, options);
-  const room = Math.min(rows, FRAME_ROWS);
-  if (site.listing !== undefined) {
-    const listed = renderListing(site.listing, { ...options, file: site.file }, room - heading.length);
-    return listed.length === 0 ? [] : [...heading, ...listed];
-  }
-  // A longer frame is better. Among those of one length, it is better to wrap the lines further from the marked one.
-  for (let count = room - heading.length; count > 0; count--)
-    for (const reach of [Infinity, WRAPPED_REACH]) {
-      const frame = [...heading, ...renderRows(site, cutExcerpt(site, count, shareAbove(site)), { ...options, reach })];
-      if (frame.length <= room) return frame;
+  const room = Math.min(rows, FRAME_ROWS) - heading.length;
+  const { file, listing } = site;
+  const least = listing && room < LISTING_ROWS_MIN ? listing.length : 1;
+  // More lines are better. Among frames with the same lines, the one that may spend extra rows on them is better.
+  for (let count = Math.min(room, listing?.length ?? room); count >= least; count--)
+    for (const isRoomy of [true, false]) {
+      const lines = cutExcerpt(site, count, shareAbove(site));
+      const layout = { ...options, file, isRoomy };
+      const body = listing ? renderListing(lines, layout) : renderRows(site, lines, layout);
+      if (body.length <= room) return [...heading, ...body];
     }
   return [];
-}
-
-function escapeCode(code: string): Shown {
-  return shownLine(code.replaceAll("\t", "  "));
 }
 
 /**
@@ -88,7 +86,10 @@ function findMarkerSpan(
   { file, source, line: marked, column, isOfCondition }: Site,
 ): [start: number, end: number] {
   if (column !== undefined) {
-    const start = Math.min(escapeCode(source[marked - 1].slice(0, column - 1)).length, text.length - 1);
+    const start = Math.min(
+      shownLine(source[marked - 1].slice(0, column - 1).replaceAll("\t", "  ")).length,
+      text.length - 1,
+    );
     return [start, start + 1];
   }
   const conditionSpan = isOfCondition ? languageOfFile(file)?.syntax.conditionIn(text) : undefined;
@@ -102,13 +103,15 @@ function findMarkerSpan(
   return [opening[0].length, end];
 }
 
-/** Wraps the long lines within `reach` lines of the marked one, and cuts the others. */
+/** Wraps the long lines. Unless it `isRoomy`, it cuts those that are far from the marked one instead. */
 function renderRows(
   site: Site,
-  { first, texts: lines }: Excerpt,
-  { width, paint, reach }: FrameOptions & { reach: number },
+  lines: readonly ExcerptLine[],
+  { width, paint, isRoomy }: FrameOptions & { isRoomy: boolean },
 ): Shown[] {
-  const texts = lines.map((text) => cutShown(escapeCode(text.trimEnd()), CODE_MAX));
+  const first = lines[0].line;
+  const reach = isRoomy ? Infinity : WRAPPED_REACH;
+  const texts = lines.map(({ text }) => escapeCode(text));
   const indent = Math.min(...texts.filter(Boolean).map((text) => text.search(/\S/)));
   const markedIndex = site.line - first;
   const [start, end] = findMarkerSpan(texts[markedIndex], site).map((offset) => ({
@@ -122,8 +125,7 @@ function renderRows(
     .map((row) => `  ${row}`);
   // Take out Babel's row of carets, so that `rows` and `texts` have the same indices.
   const [marker] = rows.splice(markedIndex + 1, 1);
-  // Wrapping may create text that CI reads as a command. Escaping that widens the row, so cut it again.
-  const escapeAndCut = (row: string): Shown => cutTo(shownLine(row), width);
+  const escapeAndCut = (row: string): Shown => escapeRow(row, width);
   return rows.flatMap((row, i) => {
     const isWrapped = i === markedIndex || (Math.abs(i - markedIndex) <= reach && !COMMENT_OR_PRINT.test(texts[i]));
     const pieces = isWrapped ? wrapRow(row, width) : [row];
@@ -139,15 +141,6 @@ function renderRows(
   });
 }
 
-/** Wraps a long row. Its later rows have a gutter without a number. */
-function wrapRow(row: string, width: number): string[] {
-  const bar = row.indexOf("|");
-  const indent = Math.min(bar + 1 + row.slice(bar + 1).search(/\S|$/) + 4, Math.floor(width / 2));
-  return wrapLine(row, width, indent).map((piece, i) =>
-    i === 0 ? piece : `${" ".repeat(bar)}|${piece.slice(bar + 1)}`,
-  );
-}
-
 /** Columns mean nothing in a wrapped line, so its marker spans the whole line. */
 function markerUnder(pieces: readonly string[]): string {
   const [margin] = /^[^|]*\| */.exec(pieces[0])!;
@@ -155,7 +148,7 @@ function markerUnder(pieces: readonly string[]): string {
 }
 
 function valueTexts({ values = [] }: Site): string[] {
-  return values.slice(0, VALUES_MAX).map(({ text, value }) => escapeCode(`${text} = ${value}`) as string);
+  return values.slice(0, VALUES_MAX).map(({ text, value }) => shownLine(`${text} = ${value}`.replaceAll("\t", "  ")));
 }
 
 /** Returns a row with as many values as fit, or none if the line read none. Without a marker, the note comes first. */

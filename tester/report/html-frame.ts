@@ -7,8 +7,7 @@ import { shownLine } from "../base/text/shown";
 import { brief } from "../engine/trace/brief";
 import type { Site } from "../explain/locate/site";
 import type { ProbedValue } from "../explain/replay/probed";
-import { briefConditionNote, type StepLine } from "../explain/replay/ran-line";
-import { rarestLines } from "../explain/replay/rarest-lines";
+import { briefConditionNote } from "../explain/replay/ran-line";
 import { cutExcerpt } from "./excerpt";
 import { escape } from "./html-text";
 
@@ -67,28 +66,17 @@ export function frameLook({ isUnmarked }: Site): FrameLine["look"] {
   return isUnmarked ? "marked neutral" : "marked";
 }
 
-function listedLines(listing: readonly StepLine[], file: string): FrameLine[] {
-  return rarestLines(listing, LISTED_MAX).map((each) => ({
-    label: each.file === file ? `${each.line}` : `${each.file.replace(/.*\//, "")}:${each.line}`,
-    text: each.text,
-    values: formatValues(each.values),
-    note: briefConditionNote(each),
-  }));
-}
-
 /** @param ran what is known about the other lines of the file that ran in the site's event, by their numbers */
 export function buildFrame(site: Site, ran: ReadonlyMap<number, Partial<FrameLine>> = new Map()): Frame {
-  const { file, line, source, within } = site;
-  const values = formatValues(site.values);
-  const look = frameLook(site);
-  const marked: FrameLine = { label: `${line}`, text: source[line - 1], look, values, note: site.note };
-  const frame = { place: `${file}:${line}`, when: `${within.name ? `in ${within.name}, ` : ""}${site.when}` };
-  if (site.listing !== undefined) return { ...frame, lines: listedLines(site.listing, file) };
-  const { first, texts } = cutExcerpt(site, LINES_MAX, site.isTrue ? SHARE_ABOVE.ofTrueCondition : SHARE_ABOVE.usually);
-  const lines = texts.map((text, i) => {
-    return first + i === line ? marked : { ...ran.get(first + i), label: `${first + i}`, text };
+  const { file, line, within, listing } = site;
+  const shareAbove = site.isTrue ? SHARE_ABOVE.ofTrueCondition : SHARE_ABOVE.usually;
+  const marked = { look: frameLook(site), values: formatValues(site.values), note: site.note };
+  const lines = cutExcerpt(site, listing ? LISTED_MAX : LINES_MAX, shareAbove).map((each): FrameLine => {
+    const label = each.file === file ? `${each.line}` : `${each.file.replace(/.*\//, "")}:${each.line}`;
+    if (listing) return { label, text: each.text, values: formatValues(each.values), note: briefConditionNote(each) };
+    return { ...(each.line === line ? marked : ran.get(each.line)), label, text: each.text };
   });
-  return { ...frame, lines };
+  return { place: `${file}:${line}`, when: `${within.name ? `in ${within.name}, ` : ""}${site.when}`, lines };
 }
 
 function highlightSyntax(code: string): string {

@@ -9,7 +9,7 @@ import { cutTo, wrapLine } from "./terminal/wrap";
 import { parseFrame, withPath } from "../engine/trace/stack-frame";
 
 /** A longer source line is cut, so that generated code can't fill the screen. */
-export const CODE_MAX = 240;
+const CODE_MAX = 240;
 
 /**
  * Returns a file's actual path in the submission. In the Go labs, a top-level file is reported as if it were in its
@@ -31,6 +31,28 @@ export function frameIn(impl: string, frame: Shown): Shown {
   return applyStyle(frame, (plain) => withPath(plain, (file) => pathIn(impl, file)));
 }
 
+export function escapeCode(code: string): Shown {
+  return cutShown(shownLine(code.replaceAll("\t", "  ").trimEnd()), CODE_MAX);
+}
+
+/** Wraps a row such as `12 | code`. Its later rows have a gutter without a number. */
+export function wrapRow(row: string, width: number): string[] {
+  const bar = row.indexOf("|");
+  return wrapLine(row, width, hangingIndentOf(row, width)).map((piece, i) =>
+    i === 0 ? piece : `${" ".repeat(bar)}|${piece.slice(bar + 1)}`,
+  );
+}
+
+/** Returns the column at which the later rows of a wrapped row begin. */
+export function hangingIndentOf(row: string, width: number): number {
+  return Math.min(/^[^|]*\| */.exec(row)![0].length + 4, Math.floor(width / 2));
+}
+
+/** Wrapping may create text that CI reads as a command. Escaping that widens the row, so this cuts it again. */
+export function escapeRow(row: string, width: number): Shown {
+  return cutTo(shownLine(row), width);
+}
+
 /** Returns the student's source line with its number, or nothing if it can't be read. */
 export function readSourceLine(impl: string, file: string, number: number): Shown[] {
   let text: string | undefined;
@@ -48,8 +70,7 @@ export function quoteLine(impl: string, file: string, number: number, width: num
   const column = `        ${number} | `.length;
   return readSourceLine(impl, file, number).map((source) => {
     const rows = wrapLine(cutShown(line`        ${source}`, CODE_MAX), width, column);
-    // A wrapped row may start with text that CI reads as a command. Escaping that widens the row, so cut it again.
-    return paragraph(rows.map((row) => cutTo(shownLine(row), width)));
+    return paragraph(rows.map((row) => escapeRow(row, width)));
   });
 }
 
