@@ -5,68 +5,51 @@
 import { line, listed, shown, type Shown } from "../base/text/shown";
 import { findScenario } from "../course/registry";
 import type { Scenario } from "../course/scenario";
-import { Edits } from "../engine/trace/edits";
 import { nameOf, formatSeconds } from "../engine/trace/event";
-import { parseEdits, type ContinuationAudit } from "../engine/trace/edit";
 import { THREAD } from "../engine/trace/stalls";
-import { isEndedFromOutside } from "../run/child/runaway";
-import type { RunOutcome } from "../run/outcome";
 import { storyNamed } from "../extra-runs/audits/stories/library";
-
-const GROUP_LOSS_SUMMARY = "cut power to one group and restarted a bare majority first";
-const SINGLE_SERVER_STALLS_SUMMARY = `sent overlapping requests while it could delay ${THREAD}s`;
+import type { RunOutcome } from "../run/outcome";
+import { findAudit, type Audit } from "./audit";
 
 /**
- * Returns a sentence such as "This is an extra run: from 1.200 s, the tester let only S0 and S1 continue."
+ * "This is an extra run: from 1.200 s, the tester let only S0 and S1 continue."
  *
- * The audit is read from the run's edits, the changes to a run that its token lists. An "isolation" edit lets only some
- * servers continue, a "powerCut" crashes servers and restarts some of them first, and a "continuation" plays stories.
  * Returns undefined for a run that isn't an audit, or that failed before its audit began.
  */
-export function describeAudit(outcome: RunOutcome): Shown | undefined {
-  const { lab, scenario, edits, auditedAtUs, stats } = outcome;
-  // A run whose process was killed has no `auditedAtUs`, even if it was an audit.
-  if (auditedAtUs === undefined && !isEndedFromOutside(outcome)) return undefined;
-  const runEdits = new Edits(parseEdits(edits));
-  const powerCut = runEdits.last("powerCut");
-  const audit = runEdits.last("isolation", "continuation") ?? powerCut;
+export function describeAudit(run: RunOutcome): Shown | undefined {
+  const audit = findAudit(run);
   if (audit === undefined) return undefined;
-  const test = findScenario(lab, scenario);
-  const from = auditedAtUs === undefined ? line`` : line`from ${formatSeconds(auditedAtUs)}, `;
-  const opening = line`This is an extra run: ${from}the tester`;
-  // The summaries say what the audit planned. A server may not have behaved as the plan needs, so the sentence hedges.
-  if (audit.kind === "continuation")
-    return line`${opening} ${describeLastFaults(audit, test, powerCut !== undefined)}, as far as the run allowed.`;
-  const members = listed(audit.members.map((id) => nameOf(id, stats.servers || Infinity)));
-  return line`${opening} ${describeIsolationOrPowerCut(runEdits, members, test?.groups !== undefined)}.`;
+  const test = findScenario(run.lab, run.scenario);
+  const from = run.auditedAtUs === undefined ? "" : line`from ${formatSeconds(run.auditedAtUs)}, `;
+  // The outcome of a killed process counts no servers, so all its nodes are taken for servers.
+  const servers = listed(audit.servers.map((id) => nameOf(id, run.stats.servers || Infinity)));
+  const action = audit.kind === "stories" ? describeStories(audit, test) : describeOutage(audit, servers, test);
+  return line`This is an extra run: ${from}the tester ${action}.`;
+}
+
+/** "let only S0 and S1 continue" */
+function describeOutage({ kind, hasPowerCut }: Audit, servers: Shown, test: Scenario | undefined): Shown {
+  if (test?.groups !== undefined) return line`cut power to one group and restarted ${servers}`;
+  if (kind === "powerCut") return line`cut power to all servers and restarted ${servers} first`;
+  return line`let only ${servers} continue${hasPowerCut ? ", and later cut power to all servers" : ""}`;
 }
 
 /**
- * Describes only an audit's last two kinds of fault, so that they fit one sentence. The story "silence" adds no fault,
- * so it is mentioned only if there is no other.
+ * "…, and later cut the power, as far as the run allowed". Only the last two faults fit into the sentence. It hedges,
+ * because a story is only a plan, and a server may not have behaved as the plan needs.
  */
-function describeLastFaults({ names }: ContinuationAudit, scenario: Scenario | undefined, hasPowerCut: boolean): Shown {
-  const faults = names.filter((name, i) => name !== "silence" && i === names.lastIndexOf(name));
-  const actions = [
-    ...(faults.length > 0 ? faults : names).map((name) => describeFaultStory(name, scenario)),
-    ...(hasPowerCut ? ["cut the power"] : []),
-  ];
-  return shown(`${actions.slice(-2).join(", and later ")}${actions.length > 2 ? ", among other faults" : ""}`);
+function describeStories({ stories, hasPowerCut }: Audit, test: Scenario | undefined): Shown {
+  const actions = stories.map((name) => summarizeStory(name, test));
+  if (hasPowerCut) actions.push("cut the power");
+  const others = actions.length > 2 ? ", among other faults" : "";
+  return shown(`${actions.slice(-2).join(", and later ")}${others}, as far as the run allowed`);
 }
 
-/**
- * Returns what a story does, as a phrase that follows "the tester". Two stories need other words in a scenario with
- * replica groups or with racing requests.
- */
-function describeFaultStory(name: string, scenario: Scenario | undefined): string {
-  if (name === "loss" && scenario?.groups !== undefined) return GROUP_LOSS_SUMMARY;
-  if (name === "stalls" && scenario?.abilities?.race !== undefined) return SINGLE_SERVER_STALLS_SUMMARY;
+/** Each story has a summary that follows "the tester". Two stories act differently in some tests. */
+function summarizeStory(name: string, test: Scenario | undefined): string {
+  const hasGroups = test?.groups !== undefined;
+  const racesRequests = test?.abilities?.race !== undefined;
+  if (name === "loss" && hasGroups) return "cut power to one group and restarted a bare majority first";
+  if (name === "stalls" && racesRequests) return `sent overlapping requests while it could delay ${THREAD}s`;
   return storyNamed(name).summary;
-}
-
-function describeIsolationOrPowerCut(runEdits: Edits, members: Shown, hasGroups: boolean): Shown {
-  if (hasGroups) return line`cut power to one group and restarted ${members}`;
-  if (!runEdits.last("isolation")) return line`cut power to all servers and restarted ${members} first`;
-  if (!runEdits.last("powerCut")) return line`let only ${members} continue`;
-  return line`let only ${members} continue, and later cut power to all servers`;
 }

@@ -5,7 +5,7 @@
 import { line, shownLine, type Shown } from "../../base/text/shown";
 import { findSituation, parseEdits } from "../../engine/trace/edit";
 import type { RunOutcome } from "../../run/outcome";
-import { describeAudit } from "../audit-note";
+import { findAudit } from "../audit";
 
 export function walkName(edits: string): Shown {
   return findSituation(edits) ? line`an extra run with a lasting fault` : line`an extra run with random faults`;
@@ -16,5 +16,5 @@ export function failureName(title: string, run: RunOutcome): Shown {
   const kinds = parseEdits(run.edits).map(({ kind }) => kind);
   if (kinds.includes("list")) return line`a counterexample`;
   if (kinds.includes("walk")) return walkName(run.edits);
-  return describeAudit(run) === undefined ? shownLine(title) : line`an extra run after "${shownLine(title)}"`;
+  return findAudit(run) === undefined ? shownLine(title) : line`an extra run after "${shownLine(title)}"`;
 }
