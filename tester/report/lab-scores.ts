@@ -22,6 +22,10 @@ export function isMeasured({ atLeast }: LabScore): boolean {
   return atLeast === undefined;
 }
 
+export function hasRunAllTests({ points, pointsRun }: LabScore): boolean {
+  return pointsRun === points;
+}
+
 /** Scores a whole lab part from the results of some or all of its tests. */
 export function scoreLab(
   lab: string,

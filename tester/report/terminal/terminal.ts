@@ -31,7 +31,8 @@ import { renderSuiteWarnings, describeUntriedLocks } from "../run-warnings";
 import { noProgress, type Progress } from "./progress";
 import { clipToRows, FAILURE_ROWS, isCopyable, countRows, SCREEN_ROWS } from "./rows";
 import { renderBriefSummary, briefSummaryRows, renderSummary, type SummaryOptions } from "./summary";
-import { groupedLines, labName, passedCount, passedLine, passedTable, tableHead } from "./test-lines";
+import { groupedLines } from "./failed-tests";
+import { labName, passedCount, passedLine, passedTable, tableHead } from "./test-lines";
 import { WIDTH } from "./width";
 import { finalCheckHeading, stepDetails, stepHeading } from "./step-lines";
 

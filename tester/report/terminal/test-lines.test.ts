@@ -2,7 +2,8 @@ import { FAILED, FAILED_RESULT, outcomeWith, PASSED_RESULT, resultWith, VIOLATIO
 import { RULES } from "../../explain/raft/rule";
 import { TraceBuilder } from "../../explain/raft/trace-builder.fixture";
 import { createPaint } from "./paint";
-import { groupedLines, passedLine, tableHead } from "./test-lines";
+import { groupedLines } from "./failed-tests";
+import { passedLine, tableHead } from "./test-lines";
 import { withRunReport, type ExplainedResult } from "../../explain/explain";
 
 const plain = createPaint(false);

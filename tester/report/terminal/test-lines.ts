@@ -1,4 +1,4 @@
-/** Formats tests as one line each: passed tests in a table, and the others grouped by cause. */
+/** Formats the table of a lab part's passed tests, with one line for each test, and the names of lab parts. */
 import {
   alignRight,
   cutShown,
@@ -6,25 +6,19 @@ import {
   joinShown,
   line,
   padded,
-  shown,
   shownLine,
   type Shown,
 } from "../../base/text/shown";
-import { shortToken } from "../run-commands";
 import { counted } from "../../base/text/counted";
 import type { ScenarioResult } from "../../run/result";
-import { formatSeconds } from "../../engine/trace/event";
 import { filterEdits, parseEdits } from "../../engine/trace/edit";
-import { fitToWidth } from "./wrap";
 import type { Paint } from "./paint";
-import { WIDTH } from "./width";
-import type { ExplainedResult } from "../../explain/explain";
 import { describeSkippedSteps } from "../narrative/listed-run";
-import { parseFrame } from "../../engine/trace/stack-frame";
 import { walkName } from "./failure-name";
 
 /** Test titles in the table are truncated to this width, so that a line fits in 80 columns. */
 const TITLE_WIDTH = 41;
+/** The headings and the widths of the columns of numbers. */
 const COLUMNS = [
   ["time", 8],
   ["RPCs", 6],
@@ -56,10 +50,11 @@ export function passedLine({ title, runs }: ScenarioResult, paint: Paint): Shown
   const { virtualUs, rpcs, bytes, commits } = runs[0].stats;
   const values = [line`${formatFixed(virtualUs / 1_000_000, 1)} s`, rpcs, bytes, commits];
   const numbers = values.map((value, i) => alignRight(value, COLUMNS[i][1]));
+  // A walk replaces the test's script with random faults, so the test's title would mislead.
   const isWalk = filterEdits(parseEdits(runs[0].edits), "walk").length > 0;
   const subject = isWalk ? walkName(runs[0].edits) : shownLine(title);
   const name = padded(cutShown(subject, TITLE_WIDTH), TITLE_WIDTH);
-  return line`${paint.good(line`Passed`)}  ${name}${joinShown(numbers, "")}`;
+  return passed(joinShown([name, ...numbers], ""), paint);
 }
 
 /**
@@ -71,54 +66,19 @@ export function passedTable(
   paint: Paint,
   numbers?: LabNumbers,
 ): Shown[] {
-  const listed = results.length < rows ? results : results.slice(0, Math.max(0, rows - 2));
-  const omitted = results.length - listed.length;
-  const more = line`${paint.good(line`Passed`)}  ${listed.length === 0 ? counted(omitted, "test") : counted(omitted, "more test")}. See all with ALL=1 or --all.`;
+  const fitsAll = results.length < rows;
+  const listed = fitsAll ? results : results.slice(0, Math.max(0, rows - 2));
   const lines = listed.flatMap((result) => [passedLine(result, paint), ...describeSkippedSteps(result.shown)]);
-  return [paint.faint(tableHead(results[0].lab, numbers)), ...lines, ...(omitted === 0 ? [] : [more])];
+  const rest = counted(results.length - listed.length, listed.length === 0 ? "test" : "more test");
+  if (!fitsAll) lines.push(passed(line`${rest}. See all with ALL=1 or --all.`, paint));
+  return [paint.faint(tableHead(results[0].lab, numbers)), ...lines];
 }
 
+/** Sums up a whole table in one line: `Passed 25 tests of Lab 2A`. */
 export function passedCount(results: readonly ScenarioResult[], paint: Paint): Shown {
-  return line`${paint.good(line`Passed`)}  ${counted(results.length, "test")} of Lab ${labName(results[0].lab)}`;
+  return passed(line`${counted(results.length, "test")} of ${labTitle(results[0].lab)}`, paint);
 }
 
-/** Returns the first broken rule, if the run's events prove it. */
-function certainCause({ runReport }: ExplainedResult): string | undefined {
-  const failure = runReport?.failure;
-  return failure?.origin?.isCertain === true ? failure.cause : undefined;
-}
-
-/**
- * Returns the cause for a group's heading. It includes the source location, so that different errors form different
- * groups.
- */
-function describeCause(result: ExplainedResult): Shown {
-  const cause = certainCause(result);
-  if (cause !== undefined) return line`, broken first: ${shownLine(cause)}`;
-  const { title = "", frames = [] } = result.shown?.violation ?? {};
-  const place = parseFrame(frames.at(0));
-  return line`${place === undefined ? "" : line`, at ${shownLine(place.file)}:${place.line}`}: ${shownLine(title)}`;
-}
-
-/** Returns the reason that a test earned no points. Tests with the same reason are grouped. */
-function describeReason(result: ExplainedResult): Shown {
-  const { verdict, shown: run, isComplete } = result;
-  if (run === undefined) return line`Not run`;
-  if (verdict === "fail") return line`FAILED in Lab ${labName(result.lab)}${describeCause(result)}`;
-  if (verdict === "not-started") return line`Not started: ${shown(run.violation?.what ?? "")}`;
-  return isComplete ? line`Unknown: ${shown(run.reason ?? "no verdict")}` : line`Stopped early`;
-}
-
-/** Formats the virtual time of the failure and the run's token: `5.089 s 2a/re-election/1`. */
-function runLine({ lab, scenario, shown: run }: ExplainedResult): Shown {
-  const at = run?.violation === undefined ? line`` : formatSeconds(run.violation.atUs);
-  return line`  ${alignRight(at, 10)}  ${shortToken(run?.token ?? `${lab}/${scenario}`)}`;
-}
-
-/** Lists the tests that didn't pass, one per line, grouped by reason. */
-export function groupedLines(results: readonly ExplainedResult[], paint: Paint, width = WIDTH): Shown[] {
-  return [...Map.groupBy(results, describeReason)].flatMap(([reason, members]) => {
-    const painter = members[0].verdict === "fail" ? paint.bad : paint.doubt;
-    return [painter(fitToWidth(reason, width)), ...members.map(runLine)];
-  });
+function passed(text: Shown, paint: Paint): Shown {
+  return line`${paint.good(line`Passed`)}  ${text}`;
 }
