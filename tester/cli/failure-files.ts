@@ -10,7 +10,7 @@ import { exportCommand, shortToken, tokenFile } from "../report/run-commands";
 import { buildCodeContext } from "../report/code-context";
 import { renderFailure, type FailureOptions } from "../report/failure";
 import { renderLog } from "../report/log";
-import type { DrawnRun } from "../report/timeline/page-content";
+import type { DrawnRun } from "../report/timeline/drawn-run";
 import { renderRunPage } from "../report/timeline/run-page";
 import { createPaint } from "../report/terminal/paint";
 import type { PageParts } from "../report/markup";

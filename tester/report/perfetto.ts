@@ -10,6 +10,7 @@ import { formatCall } from "../engine/trace/operations";
 import { methodName, nameOf, type JsonText, type NodeId, type TraceEvent } from "../engine/trace/event";
 import { parseJson } from "../engine/trace/json-text";
 import { partOf } from "../engine/trace/turns";
+import { operationsIn } from "./clerk-operations";
 import { nodesIn } from "./nodes";
 
 /**
@@ -92,7 +93,6 @@ class TraceWriter {
   private readonly replies = new Map<number, Departure>();
   /** The delivered requests that have no reply yet, by call number. */
   private readonly handlers = new Map<number, Departure[]>();
-  private readonly operations = new Map<number, OpenSlice & { node: NodeId }>();
   private lastId = 0;
 
   constructor(
@@ -156,7 +156,6 @@ class TraceWriter {
     else if (part === "effect" || part === "error") this.addEffect(event, node, text);
     this.role(event, node);
     this.trackMessage(event, node);
-    this.operation(event, node);
     if (event.kind === "apply" || event.kind === "applySnapshot") {
       this.addCounter(node, "applied", event.atUs, event.index);
     }
@@ -232,8 +231,7 @@ class TraceWriter {
       const method = `reply to ${this.describer.method(event.call)}`;
       this.replies.set(event.call, { node, atUs, method });
       this.slices.get(node)!.args![`reply #${event.call}`] = parseIfJson(event.reply);
-      if (handler !== undefined && atUs > handler.atUs)
-        this.addAsyncSlice(node, "handler", handler.method, handler.atUs, atUs, {});
+      if (handler !== undefined) this.endHandler(handler, atUs, {});
     } else if (event.kind === "return") this.addFlow(this.replies.get(event.call), node, atUs);
   }
 
@@ -246,33 +244,26 @@ class TraceWriter {
     this.records.push({ ...common, ph: "f", bp: "e", ...threadOf(pidOf(node)), ts: atUs });
   }
 
-  private operation(event: TraceEvent, node: NodeId): void {
-    if (event.kind === "invoke") {
-      this.operations.set(event.operation, { node, name: shown(formatCall(event)), fromUs: event.atUs });
-    } else if (event.kind === "ok")
-      this.endOperation(event.operation, event.atUs, { answer: event.reply ?? event.value ?? "ok" });
-  }
-
-  private endOperation(operation: number, atUs: number, args: object): void {
-    const { node, name, fromUs } = this.operations.get(operation)!;
-    this.addAsyncSlice(node, "operation", name, fromUs, atUs, args);
-    this.operations.delete(operation);
+  /** A handler that replies at once needs no slice of its own. */
+  private endHandler({ node, method, atUs: fromUs }: Departure, atUs: number, args: object): void {
+    if (atUs > fromUs) this.addAsyncSlice(node, "handler", method, fromUs, atUs, args);
   }
 
   private endHandlersOf(node: NodeId, atUs: number): void {
-    for (const waiting of this.handlers.values()) {
-      // All copies of a request go to the same node.
-      if (waiting[0]?.node !== node) continue;
-      for (const handler of waiting.splice(0))
-        if (atUs > handler.atUs)
-          this.addAsyncSlice(node, "handler", handler.method, handler.atUs, atUs, { answer: "none" });
-    }
+    // All copies of a request go to the same node.
+    for (const waiting of this.handlers.values().filter(([first]) => first?.node === node))
+      for (const handler of waiting.splice(0)) this.endHandler(handler, atUs, { answer: "none" });
   }
 
   private closeOpenSlices(atUs: number): void {
     for (const [node, role] of this.roles) this.addInterval(node, "role", "role", role, atUs);
     for (const [node, outage] of this.outages) this.addInterval(node, "up", "fault", outage, atUs);
-    for (const operation of [...this.operations.keys()]) this.endOperation(operation, atUs, { answer: "none" });
+    for (const { invoke, ok } of operationsIn(this.events)) {
+      const answer = ok === undefined ? "none" : (ok.reply ?? ok.value ?? "ok");
+      this.addAsyncSlice(invoke.server, "operation", shown(formatCall(invoke)), invoke.atUs, ok?.atUs ?? atUs, {
+        answer,
+      });
+    }
     for (const { node } of [...this.handlers.values()].flat()) this.endHandlersOf(node, atUs);
   }
 

@@ -2,7 +2,7 @@
 import { button, element, find } from "../../report/element";
 import { shownLines } from "../../base/text/shown";
 import { pictureOf } from "../../explain/pictures";
-import type { ServerAppearance } from "../../report/cluster-view/moment";
+import type { ServerAppearance } from "../../report/cluster-view/server-appearance";
 import type { ClusterStatus } from "../cluster-status";
 import { fillClientForm } from "./client-form";
 import { LiveView } from "./cluster";

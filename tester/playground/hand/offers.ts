@@ -5,7 +5,8 @@
 import { mayRestart, type HandRules } from "../../course/hand-rules";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import type { RunAnimation } from "../../report/cluster-view/run-animation";
-import type { Moment, ServerAppearance } from "../../report/cluster-view/moment";
+import type { Moment } from "../../report/cluster-view/moment";
+import type { ServerAppearance } from "../../report/cluster-view/server-appearance";
 import type { SpriteTarget } from "../../report/cluster-view/sprite";
 import { eventIndexAt, type Drive, type TimedMove } from "./drive";
 

@@ -7,7 +7,7 @@ import { lowerBound } from "../../base/lower-bound";
 import { formatSeconds, type EventOf, type NodeId } from "../../engine/trace/event";
 import { isIdle, sentenceOf } from "../../engine/trace/sentences";
 import { ROUTINE_KINDS, type RunAnimation, type AnimatedGroup } from "./run-animation";
-import { roleTitleOf } from "./moment";
+import { roleTitleOf } from "./server-appearance";
 import type { Player, PlayerStep } from "./player";
 
 const LOSS_PHRASES = {

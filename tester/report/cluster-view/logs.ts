@@ -1,13 +1,12 @@
 /** Draws the servers' logs in the cluster view, with one row for each server and one column for each log index. */
 import { shownLine } from "../../base/text/shown";
 import { brief } from "../../engine/trace/brief";
-import { RAFT_NUMBERS } from "../../engine/trace/numbers";
 import type { NodeId } from "../../engine/trace/event";
 import type { PeerProgress } from "../../explain/picture";
 import type { RunAnimation } from "./run-animation";
 import type { Area } from "./layout";
 import type { LogRow } from "./log-row";
-import type { ServerAppearance } from "./moment";
+import type { ServerAppearance } from "./server-appearance";
 import { box, toHueClass, path, text, type DiskLog, type Emphasis, type Shape, type Sprite } from "./sprite";
 
 const NAME_PX = 46;
@@ -18,9 +17,9 @@ const HEAD_PX = 22;
 const CONFLICT_LOOKBACK = 500;
 
 /** Returns the protocol's words for a term, an index, a snapshot and a committed entry. Raft's are the default. */
-export function logWordsOf({ picture }: RunAnimation) {
+export function logWordsOf({ picture, numbers }: RunAnimation) {
   return {
-    ...(picture.numbers ?? RAFT_NUMBERS),
+    ...numbers,
     snapshot: "snapshot",
     committed: "committed",
     ...picture.logWords,

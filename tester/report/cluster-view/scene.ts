@@ -30,7 +30,12 @@ export interface SpriteScene {
   layers: Sprite[][];
 }
 
-/** @param featured the nodes to keep in view if there is too little room for all */
+/**
+ * Draws a moment, the state of the cluster at one point of the animation, as sprites (keyed groups of SVG shapes).
+ *
+ * @param emphasis what to highlight
+ * @param featured the nodes to keep in view if there is too little room for all
+ */
 export function buildScene(
   animation: RunAnimation,
   moment: Moment,
@@ -38,49 +43,59 @@ export function buildScene(
   emphasis?: Emphasis,
   featured: readonly NodeId[] = [],
 ): SpriteScene {
-  const { servers, groups } = moment;
-  const withLogs = groups.filter(({ isPlain }) => animation.hasEntries && !isPlain);
-  const logs = new Map(
-    withLogs.map((group) => [
-      group,
-      new GroupLogs(
-        animation,
-        group.servers.map((id) => servers[id]),
-        emphasis,
-      ),
-    ]),
-  );
+  const logs = buildLogs(animation, moment, emphasis);
   const logsPx = (group: AnimatedGroup): number => logs.get(group)?.height ?? 0;
-  const layout = new Layout({ groups, clerks: moment.clerks.length, logsPx, featured }, width);
-  const { serverPositions, clientPositions, clientWidthPx, more } = layout;
-  const clerks = chooseVisibleClerks(moment, layout, [...(emphasis?.nodes ?? []), ...featured]);
-  const placedServers = servers.filter(({ id }) => serverPositions.has(id));
-  const logsAndClerks = [...layout.logs].flatMap(([group, area]) => logs.get(group)!.sprites(area));
-  logsAndClerks.push(
-    ...clerks.map((clerk, i) =>
-      clerkSprite(animation, clerk, { ...clientPositions[i], width: clientWidthPx }, emphasis),
-    ),
-  );
-  if (more !== undefined) {
-    const overflowText = `and ${moment.clerks.length - clerks.length} more`;
-    logsAndClerks.push({ key: "more", ...more, className: "more", shapes: [text("note", 0, 0, overflowText)] });
-  }
-  const boxes = groupBoxSprites(layout.boxes);
-  const layers = [
-    placedServers.flatMap(({ id }) => haloSprite(id, serverPositions.get(id)!, emphasis)),
-    linkSprites(animation, moment, layout),
-    logsAndClerks,
-    placedServers.flatMap((server) => countdownSprite(animation, server, serverPositions.get(server.id)!)),
-    placedServers.map((server) => serverSprite(animation, server, serverPositions.get(server.id)!)),
-  ];
+  const layout = new Layout({ groups: moment.groups, clerks: moment.clerks.length, logsPx, featured }, width);
   const size = { width, height: layout.height + 2 };
-  const traffic = new Traffic(animation, locateEndpoints(layout, clerks), size, [...boxes, ...layers.flat()]);
+  const clerks = chooseVisibleClerks(moment, layout, [...(emphasis?.nodes ?? []), ...featured]);
+  const servers = moment.servers.flatMap((server) => {
+    const position = layout.serverPositions.get(server.id);
+    return position ? { server, position } : [];
+  });
+
+  const halos = servers.flatMap(({ server, position }) => haloSprite(server.id, position, emphasis));
+  const links = linkSprites(animation, moment, layout);
+  const logRows = [...layout.logs].flatMap(([group, area]) => logs.get(group)!.sprites(area));
+  const clerkBoxes = clerks.map((clerk, i) =>
+    clerkSprite(animation, clerk, { ...layout.clientPositions[i], width: layout.clientWidthPx }, emphasis),
+  );
+  const moreClerks = moreClerksSprite(layout, moment.clerks.length - clerks.length);
+  const countdowns = servers.flatMap(({ server, position }) => countdownSprite(animation, server, position));
+  const discs = servers.map(({ server, position }) => serverSprite(animation, server, position));
+  const groupBoxes = groupBoxSprites(layout.boxes);
+  const nodeLayers = [halos, links, [...logRows, ...clerkBoxes, ...moreClerks], countdowns, discs];
+
+  // The messages come last, because their labels avoid everything else.
+  const traffic = new Traffic(animation, locateEndpoints(layout, clerks), size, [...groupBoxes, ...nodeLayers.flat()]);
   traffic.draw(moment.messages, emphasis);
   // Arrows pass behind shards, but in front of servers: an arrow that passed behind a server would seem to start there.
-  return { ...size, layers: [...layers, traffic.routes, boxes, traffic.messages, traffic.labels] };
+  return { ...size, layers: [...nodeLayers, traffic.routes, groupBoxes, traffic.messages, traffic.labels] };
 }
 
-/** Returns the points at which each node's messages start and end. */
+/** No logs are shown until the run has an entry. A plain group's servers keep none. */
+function buildLogs(
+  animation: RunAnimation,
+  { servers, groups }: Moment,
+  emphasis: Emphasis | undefined,
+): Map<AnimatedGroup, GroupLogs> {
+  const logs = new Map<AnimatedGroup, GroupLogs>();
+  for (const group of groups.filter(({ isPlain }) => animation.hasEntries && !isPlain)) {
+    const members = group.servers.map((id) => servers[id]);
+    logs.set(group, new GroupLogs(animation, members, emphasis));
+  }
+  return logs;
+}
+
+/** Counts the clerks that have no room for a box. */
+function moreClerksSprite({ more }: Layout, count: number): Sprite[] {
+  return more ? [{ key: "more", ...more, className: "more", shapes: [text("note", 0, 0, `and ${count} more`)] }] : [];
+}
+
+/**
+ * Returns the points at which each node's messages start and end. A server's messages aim at its center, and stay clear
+ * of its countdown. A clerk's start on the edge of its box, as near to the `hub` (the middle of the servers) as they
+ * can.
+ */
 function locateEndpoints(
   { serverPositions, clientPositions, clientWidthPx, hub }: Layout,
   clerks: readonly { id: NodeId }[],

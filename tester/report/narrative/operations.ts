@@ -3,31 +3,19 @@
  * wrong. The failure's page draws them as bars over time.
  */
 import { brief } from "../../engine/trace/brief";
-import type { EventOf } from "../../engine/trace/event";
 import { argumentsOf, formatResult, isWrite } from "../../engine/trace/operations";
 import { formatBriefValue } from "../../engine/trace/sentences";
 import type { TraceIndex } from "../../explain/trace-index";
 import type { Violation } from "../../laws/violation";
+import { operationsIn, type Operation } from "../clerk-operations";
 import type { OperationBar } from "./step";
-
-interface Operation {
-  invoke: EventOf<"invoke">;
-  ok: EventOf<"ok"> | undefined;
-}
 
 const BARS_MAX = 4;
 
 /** Finds the operation that ends the run. Returns the other operations on its key, followed by that operation. */
 function operationsOnKey({ events }: TraceIndex, { n }: Violation): Operation[] {
-  const end = events[n];
-  if (end?.kind !== "ok") return [];
-  const okByOperation = new Map(
-    events.slice(0, n + 1).flatMap((each) => (each.kind === "ok" ? [[each.operation, each]] : [])),
-  );
-  const all = events
-    .slice(0, n)
-    .flatMap((invoke) => (invoke.kind === "invoke" ? [{ invoke, ok: okByOperation.get(invoke.operation) }] : []));
-  const last = all.find(({ ok }) => ok === end);
+  const all = operationsIn(events.slice(0, n + 1));
+  const last = all.find(({ ok }) => ok?.n === n);
   const keyOf = ({ invoke }: Operation): string => JSON.stringify(argumentsOf(invoke)[0]);
   return last === undefined ? [] : [...all.filter((each) => each !== last && keyOf(each) === keyOf(last)), last];
 }

@@ -105,7 +105,8 @@ function narrateFailingRun(run: NarratedRun, runReport: RunReport, context: Cont
     ? narrateCounterexample(context.narrative, blame)
     : narrateSelectedEvents(run, blame, context);
   for (const [event, mark] of listMarks(runReport, blame)) Object.assign(narrative.steps[indexOf(event)] ?? {}, mark);
-  const isSparse = diagnosis === undefined || (!followsRequest && related.length < 2);
+  const hasLeads = followsRequest || related.length > 1 || narrative.steps.some(({ faults }) => faults);
+  const isSparse = diagnosis === undefined || !hasLeads;
   return { ...narrative, isSparse, operations: buildOperationBars(run, violation) };
 }
 

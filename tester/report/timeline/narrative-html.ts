@@ -49,10 +49,7 @@ function renderOperations({ operations, data: { servers } }: TimelineReport): st
   const items = bars.map(({ clerk, label, from, until, look }) => {
     // Grid lines count from 1, and the first column has the clerks' names.
     const [first, last] = [from.n, until?.n ?? Infinity].map((n) => ends.indexOf(n) + 2);
-    const times = `${formatSeconds(from.atUs)} to ${until ? formatSeconds(until.atUs) : "the end"}`.replace(
-      " s to",
-      " to",
-    );
+    const times = `${(from.atUs / 1_000_000).toFixed(3)} to ${until ? formatSeconds(until.atUs) : "the end"}`;
     const gridArea = `grid-area:${clerks.indexOf(clerk) + 1}/${first}/auto/${last}`;
     return `<span class="${look}" style="${gridArea}"><code>${look === "wrong" ? "✕ " : ""}${escape(label)}</code><small>${times}</small></span>`;
   });

@@ -3,7 +3,8 @@ import type { ExplainedResult } from "../../explain/explain";
 import { buildCodeContext } from "../code-context";
 import type { PageParts } from "../markup";
 import { renderTimelinePage } from "./html";
-import { buildTimelineReport, type DrawnRun } from "./page-content";
+import type { DrawnRun } from "./drawn-run";
+import { buildTimelineReport } from "./page-content";
 
 /** Returns the timeline page for a test's result as HTML, or undefined if the result has no trace. */
 export function renderRunPage(

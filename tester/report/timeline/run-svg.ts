@@ -2,7 +2,8 @@
 import { renderAnimatedSvg } from "../cluster-view/animated-svg";
 import { RunAnimation } from "../cluster-view/run-animation";
 import { findCauseIndex } from "../cluster-view/player";
-import { buildTimelineReport, type DrawnRun } from "./page-content";
+import type { DrawnRun } from "./drawn-run";
+import { buildTimelineReport } from "./page-content";
 import { toPlayerSteps } from "./steps";
 
 /** Virtual times in µs. If either is given, even a failed run is played event by event. */

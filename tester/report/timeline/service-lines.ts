@@ -6,7 +6,7 @@
 import type { TraceEvent } from "../../engine/trace/event";
 import type { RanLine } from "../../explain/replay/lines-that-ran";
 import type { LoggedTurn } from "../../explain/replay/logged-turns";
-import { conditionNote } from "../../explain/replay/ran-line";
+import { briefConditionNote } from "../../explain/replay/ran-line";
 import type { Recording } from "../../explain/replay/recording";
 import { RequestSteps } from "../../explain/service/request-steps";
 import { formatValues, type FrameLine } from "../html-frame";
@@ -32,7 +32,7 @@ export function collectRequestLines(run: Recording, event: TraceEvent): EndLine[
   return lines.map((each) => ({
     ...each,
     values: formatValues(each.values),
-    note: conditionNote(each)?.replace("this was ", ""),
+    note: briefConditionNote(each),
   }));
 }
 

@@ -3,6 +3,7 @@
  * length to scale its quiet periods.
  */
 import type { DemandName, TraceEvent } from "../../engine/trace/event";
+import { operationsIn } from "../clerk-operations";
 
 /**
  * The demands (kinds of progress that a test requires) that fail by timing out. A quiet period is suspicious only if it
@@ -10,18 +11,14 @@ import type { DemandName, TraceEvent } from "../../engine/trace/event";
  */
 const TIMEOUTS: readonly DemandName[] = ["leader", "same-term", "agreement", "operation", "longest-wait", "recovery"];
 
-/** Returns the duration of each operation of the clerks. An open one lasts until the end. */
-function operationDurationsUs(events: readonly TraceEvent[]): number[] {
-  const ends = new Map(events.flatMap((event) => (event.kind === "ok" ? [[event.operation, event.atUs]] : [])));
-  const { atUs: endUs } = events[events.length - 1];
-  return events.flatMap((event) => (event.kind === "invoke" ? (ends.get(event.operation) ?? endUs) - event.atUs : []));
-}
-
 /** Returns how long a clerk or the tester waited, or undefined if the run didn't fail for taking too long. */
 export function measureFailedWaitUs(events: readonly TraceEvent[]): number | undefined {
   const last = events.at(-1);
   if (last?.kind !== "unmet") return undefined;
-  const operations = operationDurationsUs(events).sort((a, b) => a - b);
+  // An open operation lasts until the end.
+  const operations = operationsIn(events)
+    .map(({ invoke, ok }) => (ok ?? last).atUs - invoke.atUs)
+    .sort((a, b) => a - b);
   // If the operations were too slow, use their median duration. Here and below, a length of 0 is no scale, so it
   // becomes undefined.
   if (last.demand === "operation-speed") return operations.at(operations.length >> 1) || undefined;

@@ -10,7 +10,7 @@ import { buildPerfettoFile } from "../../../report/perfetto";
 import { shortToken } from "../../../report/run-commands";
 import { renderRunSvg, type TimeRange } from "../../../report/timeline/run-svg";
 import { TOPIC_NAMES, type Topic } from "../../../report/topics";
-import type { DrawnRun } from "../../../report/timeline/page-content";
+import type { DrawnRun } from "../../../report/timeline/drawn-run";
 import { line, shownLine, shownLines } from "../../../base/text/shown";
 import { findNearestName, UsageError } from "../../../base/usage-error";
 import { formatSeconds } from "../../../engine/trace/event";

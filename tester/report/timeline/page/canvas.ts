@@ -23,6 +23,13 @@ export function updateColours(): void {
   colours = DARK_SCHEME.matches ? DARK : LIGHT;
 }
 
+/** Sets the style of the lines and outlines that are drawn next. */
+export function setStroke(colour: string, widthPx = 1, dash: readonly number[] = []): void {
+  pen.strokeStyle = colour;
+  pen.lineWidth = widthPx;
+  pen.setLineDash(dash);
+}
+
 export function line(x1: number, y1: number, x2: number, y2: number, context = pen): void {
   context.beginPath();
   context.moveTo(x1, y1);
@@ -30,13 +37,44 @@ export function line(x1: number, y1: number, x2: number, y2: number, context = p
   context.stroke();
 }
 
+export function fillRect(
+  colour: string | CanvasPattern,
+  x: number,
+  y: number,
+  width: number,
+  height: number,
+  context = pen,
+): void {
+  context.fillStyle = colour;
+  context.fillRect(x, y, width, height);
+}
+
+/** Writes a text in the pen's font. */
+export function write(colour: string, text: string, x: number, y: number, context = pen): void {
+  context.fillStyle = colour;
+  context.fillText(text, x, y);
+}
+
+/** Measures a text in the pen's font. */
+export function widthOf(text: string): number {
+  return pen.measureText(text).width;
+}
+
+/** Returns at most `count` of the items, evenly spread, so that a crowded view stays quick to draw. */
+export function sample<T>(items: ArrayLike<T>, count: number): T[] {
+  const step = Math.ceil(items.length / count);
+  return Array.from(items).filter((_, i) => i % step === 0);
+}
+
 /** Fills a box, and centers a text in it. */
-export function drawLabelBox(text: string, box: Box, textColour: string, backgroundColour: string): void {
-  const { x, y, width, height } = box;
-  pen.fillStyle = backgroundColour;
-  pen.fillRect(x, y, width, height);
-  pen.fillStyle = textColour;
-  pen.fillText(text, x + (width - pen.measureText(text).width) / 2, y + height / 2);
+export function drawLabelBox(
+  text: string,
+  { x, y, width, height }: Box,
+  textColour: string,
+  backgroundColour = colours.paper,
+): void {
+  fillRect(backgroundColour, x, y, width, height);
+  write(textColour, text, x + (width - widthOf(text)) / 2, y + height / 2);
 }
 
 export function colourOfTerm(term: number | undefined): string {
@@ -45,6 +83,6 @@ export function colourOfTerm(term: number | undefined): string {
 
 /** Returns the text on one line, shortened to `widthPx`, or "" if not even its first word fits. */
 export function fitText(text: string, widthPx: number): string {
-  const fitted = abridge(shownLine(text.slice(0, widthPx)), (form) => pen.measureText(form).width <= widthPx);
+  const fitted = abridge(shownLine(text.slice(0, widthPx)), (form) => widthOf(form) <= widthPx);
   return fitted === "…" ? "" : fitted;
 }

@@ -37,18 +37,19 @@ export class CodeView {
    * if that ran, or else to the first line that ran.
    *
    * @param when the words for the event, such as its time and node
-   * @param isAtSite whether this is the event in which the failure's line ran
    */
-  show({ place, line }: TimelineSelection, when: string, isAtSite: boolean): void {
+  show({ place, line }: TimelineSelection, when: string): void {
     const { lines, lists, ofEvents, values, valuesOfEvents, site } = this.listings;
+    const { run } = this;
     this.place = place;
+    const isAtSite = site !== undefined && run.turnOf[run.placeOf(site.n)] === run.turnOf[place];
     const isSite = ({ file, line }: FileLine): boolean => file === site?.file && line === site.line;
     // A line may run several times in an event. For the failure's line, show the values of the same execution as the
     // terminal does.
     this.lines = lists[ofEvents[place]].map((index, i) => ({
       ...lines[index],
-      look: isAtSite && isSite(lines[index]) ? site!.look : "ran",
-      values: (isAtSite && isSite(lines[index]) && site!.values) || values[valuesOfEvents[place]]?.[i],
+      look: isAtSite && isSite(lines[index]) ? site.look : "ran",
+      values: (isAtSite && isSite(lines[index]) && site.values) || values[valuesOfEvents[place]]?.[i],
     }));
     const starts = this.lines.filter(({ starts }) => starts !== undefined);
     const none = valuesOfEvents[place] === TURN_LOST ? NOT_RECORDED.toLowerCase() : "no lines were recorded";

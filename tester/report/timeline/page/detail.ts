@@ -34,7 +34,7 @@ export class Detail {
     const { run } = this;
     const event = run.events[place];
     const node = nodeOf(event);
-    const { first, last } = run.turns[run.turnOf[place]];
+    const { first, last } = run.turnAt(place);
     const parts: HTMLElement[] = [element("h2", "", this.heading(place))];
     parts.push(this.renderEventList(first, last, place));
     if (node !== ALL && node < run.servers) parts.push(...this.renderChanges(node, first, last));

@@ -6,8 +6,8 @@ import { nodeOf } from "../../../engine/trace/turns";
 import { find } from "../../element";
 import type { ClusterViewer } from "../../cluster-view/page/cluster-view";
 import { findCauseIndex } from "../../cluster-view/player";
+import type { Chart } from "./chart";
 import type { TimelineSelection, PageRun } from "./run";
-import type { View } from "./view";
 
 /** The keys that work without the full timeline. */
 const NARRATIVE_KEYS = ["n", "p", "c", "v", "f", "?"];
@@ -15,19 +15,17 @@ const NARRATIVE_KEYS = ["n", "p", "c", "v", "f", "?"];
 /** The part of the page that the keyboard controls. */
 interface KeyboardTarget {
   readonly run: PageRun;
-  readonly view: View;
+  readonly chart: Chart;
   readonly cluster: ClusterViewer;
   readonly choice: TimelineSelection;
   choose(choice: TimelineSelection): void;
   /** Opens the tab of the full timeline, unless the timeline is in view. */
   showChart(): void;
-  zoom(factor: number): void;
-  setAxis(): void;
   openCode(): void;
 }
 
 /** Returns the event index of the selected node's next or previous visible turn. */
-function findNextInLane({ run, view, choice }: KeyboardTarget, direction: 1 | -1): number | undefined {
+function findNextInLane({ run, chart: { view }, choice }: KeyboardTarget, direction: 1 | -1): number | undefined {
   const { shown } = view.rows;
   const currentTurn = run.turnOf[choice.place];
   const { node } = run.turns[currentTurn];
@@ -37,7 +35,7 @@ function findNextInLane({ run, view, choice }: KeyboardTarget, direction: 1 | -1
 }
 
 /** Returns the event index of the nearest turn in the neighboring lane. */
-function findInNextLane({ run, view, choice }: KeyboardTarget, direction: 1 | -1): number | undefined {
+function findInNextLane({ run, chart: { view }, choice }: KeyboardTarget, direction: 1 | -1): number | undefined {
   const currentTurn = run.turnOf[choice.place];
   const lane = view.lanes.indexOf(nodeOf(run.events[choice.place]));
   const node = view.lanes[lane < 0 ? 0 : lane + direction];
@@ -51,7 +49,7 @@ function findInNextLane({ run, view, choice }: KeyboardTarget, direction: 1 | -1
 
 /** Returns the index of the event at the other end of the selected event's message. */
 function findOtherEnd({ run, choice }: KeyboardTarget): number | undefined {
-  const { first, last } = run.turns[run.turnOf[choice.place]];
+  const { first, last } = run.turnAt(choice.place);
   for (let place = choice.place; place <= last; place++) {
     const { sent, end } = run.messageAt(place) ?? {};
     if (end === place) return sent;
@@ -79,7 +77,7 @@ export function createKeyHandler(timeline: KeyboardTarget): (event: KeyboardEven
   const go = (place: number | undefined): void => {
     if (place !== undefined) timeline.choose({ place });
   };
-  const { run, cluster } = timeline;
+  const { run, cluster, chart } = timeline;
   const goToStep = (step: number): unknown => step >= 0 && cluster.goToStep(step);
   const actions: { [key: string]: () => void } = {
     n: () => cluster.stepKeyEvent(1),
@@ -92,10 +90,10 @@ export function createKeyHandler(timeline: KeyboardTarget): (event: KeyboardEven
     ",": () => cluster.stepTurn(-1),
     f: () => timeline.openCode(),
     m: () => go(findOtherEnd(timeline)),
-    "+": () => timeline.zoom(1.5),
-    "=": () => timeline.zoom(1.5),
-    "-": () => timeline.zoom(1 / 1.5),
-    t: () => timeline.setAxis(),
+    "+": () => chart.zoom(1.5),
+    "=": () => chart.zoom(1.5),
+    "-": () => chart.zoom(1 / 1.5),
+    t: () => chart.toggleAxis(),
     "/": () => find("words").focus(),
     "?": () => find<HTMLDialogElement>("help").showModal(),
     ArrowDown: () => go(findNextInLane(timeline, 1)),

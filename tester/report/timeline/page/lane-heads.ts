@@ -3,18 +3,17 @@
  */
 import type { NodeId } from "../../../engine/trace/event";
 import { button, element, find } from "../../element";
-import type { PageRun } from "./run";
 import type { View } from "./view";
 
 export class LaneHeads {
   constructor(
-    private readonly run: PageRun,
     private readonly view: View,
     private readonly onToggle: (node: NodeId) => void,
   ) {}
 
   show(): void {
-    const { run, view } = this;
+    const { view } = this;
+    const { run } = view;
     const sections = view.sections.filter(({ name }) => name !== "");
     find("heads").replaceChildren(
       ...sections.map(({ name, nodes }) => this.positionAbove(nodes, element("b", "", name))),
@@ -33,7 +32,7 @@ export class LaneHeads {
   }
 
   private createToggle(node: NodeId): HTMLElement {
-    const name = this.run.animation.name(node);
+    const name = this.view.run.animation.name(node);
     const isShown = !this.view.filter.hidden.has(node);
     const toggleButton = button(name, () => this.onToggle(node));
     toggleButton.ariaPressed = String(isShown);

@@ -9,7 +9,8 @@ import { parseVoterChange } from "../../../engine/trace/voters";
 import { hueOf } from "../../cluster-view/colours";
 import { findConnectedSides } from "../../cluster-view/cuts";
 import type { LogRow } from "../../cluster-view/log-row";
-import { describeTrouble, type Moment, type ServerAppearance } from "../../cluster-view/moment";
+import type { Moment } from "../../cluster-view/moment";
+import { describeTrouble, type ServerAppearance } from "../../cluster-view/server-appearance";
 import { escape } from "../../html-text";
 import type { NarrativeStep } from "../../narrative/step";
 import { isCutAt, isStateStale, READ_EARLIER } from "../cut-turn";
@@ -122,7 +123,7 @@ function timerText(
 }
 
 function renderState(
-  { describer, data }: PageRun,
+  { animation, data }: PageRun,
   { id, isUp, isPaused, reach, role, title, term, note }: ServerAppearance,
   { groups }: Moment,
   place: number,
@@ -131,7 +132,7 @@ function renderState(
   // connection.
   const remark = data.replicaClass === undefined ? note : describeTrouble(isPaused, reach);
   const group = groups.find(({ servers }) => servers.includes(id))?.name;
-  const text = `${isUp && role === "leader" ? "★ " : ""}${title}${term === undefined ? "" : `, ${describer.numbers.term} ${term}`}`;
+  const text = `${isUp && role === "leader" ? "★ " : ""}${title}${term === undefined ? "" : `, ${animation.numbers.term} ${term}`}`;
   return `${escape(group ? `${group} ${text}` : text)} <small>${escape([remark, isStateStale(data, id, place) && READ_EARLIER].filter(Boolean).join(", "))}</small>`;
 }
 
@@ -155,7 +156,7 @@ export function renderMoment(run: PageRun, moment: Moment, selection: StepSelect
     return `<tr${blamed.includes(id) ? ' class="blamed"' : ""}><th>${animation.name(id)}</th>${all}</tr>`;
   });
   const committed = animation.picture.logWords?.committed ?? "committed";
-  const key = `<span class="entry on term0">1</span> ${committed}, of ${run.describer.numbers.term} 1 <span class="entry term0">1</span> not yet${rows.some((row) => row.includes(SNAPSHOT)) ? `${SNAPSHOT} snapshot` : ""}`;
+  const key = `<span class="entry on term0">1</span> ${committed}, of ${animation.numbers.term} 1 <span class="entry term0">1</span> not yet${rows.some((row) => row.includes(SNAPSHOT)) ? `${SNAPSHOT} snapshot` : ""}`;
   const source = servers.some(({ log }) => log.isInferred) ? "inferred log" : "log";
   const content = `State and ${servers.every(({ log }) => log.isApplied) ? "applied entries" : source}`;
   return `<div class="head"><b>${title}</b><small>${formatSeconds(moment.atUs)}</small><small class="end">${hasLogs ? key : "The logs are empty"}</small></div>

@@ -1,5 +1,5 @@
 /** Finds the event or message under a click on the timeline's canvas. */
-import type { TimelineSelection, PageRun } from "./run";
+import type { TimelineSelection } from "./run";
 import type { Segment, View } from "./view";
 
 /** The maximum distance between a click and the thing that it selects. */
@@ -13,8 +13,8 @@ function distanceToSegment(x: number, y: number, { x1, y1, x2, y2 }: Segment): n
 }
 
 /** Returns what a click on the canvas selects: a nearby turn, or else a nearby message, or else the row. */
-export function findNearest(run: PageRun, view: View, x: number, y: number): TimelineSelection {
-  const row = rowAt(run, view, x, y);
+export function findNearest(view: View, x: number, y: number): TimelineSelection {
+  const row = rowAt(view, x, y);
   if (row.distancePx <= REACH_PX) return { place: row.place };
   let best = { choice: { place: row.place } as TimelineSelection, distancePx: REACH_PX };
   for (const message of view.messagesInView()) {
@@ -27,18 +27,19 @@ export function findNearest(run: PageRun, view: View, x: number, y: number): Tim
   return best.choice;
 }
 
-function rowAt(run: PageRun, view: View, x: number, y: number): { place: number; distancePx: number } {
+function rowAt(view: View, x: number, y: number): { place: number; distancePx: number } {
+  const { turns } = view.run;
   let best: { place: number; distancePx: number; score: number } | undefined;
   for (const turn of view.shownInView()) {
     const dy = Math.abs(view.y(turn) - y);
     if (dy > Math.max(REACH_PX, view.rowPx)) continue;
-    const lane = view.x(run.turns[turn].node);
+    const lane = view.x(turns[turn].node);
     const dx = lane === undefined ? 20 : Math.abs(lane - x);
     const score = dy * 4 + dx;
     if (best === undefined || score < best.score) {
-      best = { place: run.turns[turn].first, distancePx: Math.hypot(dx, dy), score };
+      best = { place: turns[turn].first, distancePx: Math.hypot(dx, dy), score };
     }
   }
   // If there is no row at that height, select the next one.
-  return best ?? { place: run.turns[view.turnAt(y + view.scrollPx)].first, distancePx: Infinity };
+  return best ?? { place: turns[view.turnAt(y + view.scrollPx)].first, distancePx: Infinity };
 }

@@ -1,7 +1,6 @@
 /** Draws the minimap beside the full timeline. */
 import { isBad } from "../timeline-data";
-import { colourOfTerm, colours, SMALL_FONT } from "./canvas";
-import type { PageRun } from "./run";
+import { colourOfTerm, colours, fillRect, SMALL_FONT, write } from "./canvas";
 import { STEP_SYMBOLS } from "./remarks";
 import type { View } from "./view";
 
@@ -15,7 +14,6 @@ export class Overview {
   private background: HTMLCanvasElement | undefined;
 
   constructor(
-    private readonly run: PageRun,
     private readonly view: View,
     private readonly canvas: HTMLCanvasElement,
     onGo: (fraction: number) => void,
@@ -35,7 +33,7 @@ export class Overview {
   }
 
   draw(place: number): void {
-    const { canvas, pen, view, run } = this;
+    const { canvas, pen, view } = this;
     const width = canvas.clientWidth;
     const height = canvas.clientHeight;
     // The minimap is hidden on a phone.
@@ -47,21 +45,19 @@ export class Overview {
     pen.strokeStyle = colours.focus;
     pen.lineWidth = 2;
     pen.strokeRect(1, Math.max(1, view.scrollPx * scale), width - 2, Math.max(6, view.heightPx * scale - 2));
-    pen.fillStyle = colours.focus;
-    pen.fillRect(0, view.contentY(run.turnOf[place]) * scale - 1, width, 2);
+    fillRect(colours.focus, 0, view.contentY(view.run.turnOf[place]) * scale - 1, width, 2, pen);
   }
 
   private drawBackground(width: number, height: number): HTMLCanvasElement {
-    const { run, view, canvas } = this;
+    const { view, canvas } = this;
     canvas.width = width * devicePixelRatio;
     canvas.height = height * devicePixelRatio;
     const image = canvas.cloneNode() as HTMLCanvasElement;
     const pen = image.getContext("2d")!;
     pen.scale(devicePixelRatio, devicePixelRatio);
-    pen.fillStyle = colours.panel;
-    pen.fillRect(0, 0, width, height);
+    fillRect(colours.panel, 0, 0, width, height, pen);
     const scale = height / view.contentHeightPx;
-    const servers = view.lanes.filter((node) => node < run.servers);
+    const servers = view.lanes.filter((node) => node < view.run.servers);
     const column = (width - MARGIN_PX) / Math.max(1, servers.length);
     servers.forEach((node, i) => this.drawBands(pen, node, i * column, column, scale));
     this.drawMarks(pen, width, scale);
@@ -69,33 +65,43 @@ export class Overview {
   }
 
   private drawBands(pen: CanvasRenderingContext2D, node: number, left: number, column: number, scale: number): void {
-    const { run, view } = this;
-    const { places, values } = run.animation.states.spans[node];
-    const y = (place: number) => view.contentY(run.turnOf[place]) * scale;
+    const { view } = this;
+    const { places, values } = view.run.animation.states.spans[node];
+    const y = (place: number) => view.contentY(view.run.turnOf[place]) * scale;
     values.forEach((state, i) => {
       const top = y(places[i]);
-      const end = y(places[i + 1] ?? run.events.length - 1);
+      const end = y(places[i + 1] ?? view.run.events.length - 1);
       if (state.isCut || state.isPaused) {
-        pen.fillStyle = colours.shade;
-        pen.fillRect(left, top, column, end - top);
+        fillRect(colours.shade, left, top, column, end - top, pen);
       }
       if (!state.isUp) return;
       const fraction = BAND_FRACTIONS[state.role.value ?? "follower"];
-      pen.fillStyle = colourOfTerm(state.term.value);
-      pen.fillRect(left + (column * (1 - fraction)) / 2, top, column * fraction, Math.max(0.5, end - top));
+      fillRect(
+        colourOfTerm(state.term.value),
+        left + (column * (1 - fraction)) / 2,
+        top,
+        column * fraction,
+        Math.max(0.5, end - top),
+        pen,
+      );
     });
   }
 
   private drawMarks(pen: CanvasRenderingContext2D, width: number, scale: number): void {
-    const { run, view } = this;
+    const { view } = this;
     pen.font = SMALL_FONT;
     pen.textBaseline = "middle";
     const lowest = view.contentHeightPx * scale - MARGIN_PX / 2;
-    for (const mark of run.steps) {
+    for (const mark of view.run.steps) {
       const { place, kind } = mark;
-      const y = view.contentY(run.turnOf[place]) * scale;
-      pen.fillStyle = isBad(mark) ? colours.bad : colours.faint;
-      pen.fillText(STEP_SYMBOLS[kind], width - MARGIN_PX + 3, Math.min(y, lowest));
+      const y = view.contentY(view.run.turnOf[place]) * scale;
+      write(
+        isBad(mark) ? colours.bad : colours.faint,
+        STEP_SYMBOLS[kind],
+        width - MARGIN_PX + 3,
+        Math.min(y, lowest),
+        pen,
+      );
       if (kind === "violation") pen.fillRect(0, y - 1, width, 2);
     }
   }

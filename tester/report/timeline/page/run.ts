@@ -1,35 +1,25 @@
 /**
- * The timeline page's model of a run: its events, its turns (a node's handling of one event), its messages and
- * operations, and the lookups between them.
+ * The timeline page's index of a run. It answers which turn an event belongs to, which messages are in flight, and
+ * which server an event is about.
+ *
+ * A turn is a node's handling of one event, and is one row of the timeline. A `place` is an index into `events`. It
+ * differs from the event's number `n` only if the page omits the beginning of a long run.
  */
 import type { ObservedState } from "../../../explain/server-state";
 import type { StateFact } from "../../../explain/picture";
 import { EventDescriber } from "../../../engine/trace/event-describer";
-import { formatCall } from "../../../engine/trace/operations";
-import { methodName, type NodeId, type TraceEvent } from "../../../engine/trace/event";
+import type { NodeId, TraceEvent } from "../../../engine/trace/event";
 import { nodeOf, splitIntoSpans, type Span } from "../../../engine/trace/turns";
-import { findStallSpans } from "../../../engine/trace/stalls";
 import type { DrawnMessage } from "../../cluster-view/messages";
-import { ROUTINE_KINDS, RunAnimation } from "../../cluster-view/run-animation";
+import type { PlayerStep } from "../../cluster-view/player";
+import { RunAnimation } from "../../cluster-view/run-animation";
 import { IntervalIndex, type EventInterval } from "../../cluster-view/interval-index";
 import { nodesIn } from "../../nodes";
 import { AllFields } from "../all-fields";
-import type { Fold } from "../folds";
+import { collectBars, type Bar } from "../bars";
 import { toPlayerSteps } from "../steps";
 import type { FileLine, TimelineData } from "../timeline-data";
 import { WriteHistory } from "../write-history";
-
-/** A clerk's operation or a thread's stall, from the turn in which it started to the turn in which it ended. */
-export interface TimelineSpan {
-  node: NodeId;
-  fromTurn: number;
-  toTurn: number;
-  /** True if the operation never returned. */
-  isOpen: boolean;
-  label: string;
-  /** For a stall, its column beside the lane, from 1. */
-  column?: number;
-}
 
 /** The selection in the timeline: an event's index, and optionally one of its messages. */
 export interface TimelineSelection {
@@ -39,10 +29,6 @@ export interface TimelineSelection {
   line?: FileLine;
 }
 
-/** The routine events that don't affect whether two turns look alike. */
-const IGNORED_KINDS = new Set(["arm", "disarm", "fire", "noreply"]);
-
-/** A run, with the lookup tables that the page needs. A "place" is an index into `events`. */
 export class PageRun {
   readonly events: readonly TraceEvent[];
   readonly servers: number;
@@ -50,16 +36,17 @@ export class PageRun {
   /** For each event index, the index of its turn in `turns`. */
   readonly turnOf: Int32Array;
   readonly describer: EventDescriber;
+  /** Knows the servers' states and the messages at each event. */
   readonly animation: RunAnimation;
   readonly fields: AllFields;
   readonly writes: WriteHistory;
-  /** The clerks' operations, followed by the stalls (delays of one thread). */
-  readonly operations: readonly TimelineSpan[];
+  readonly bars: readonly Bar[];
   /** The servers, followed by the clerks. */
   readonly nodes: readonly NodeId[];
-  readonly steps: ReturnType<typeof toPlayerSteps>;
+  /** The steps of the failure's narrative. */
+  readonly steps: readonly PlayerStep[];
   /** The turns of the steps and of the failure's line, which are never folded. */
-  private readonly keyTurns: ReadonlySet<number>;
+  readonly keyTurns: ReadonlySet<number>;
   /** The messages, by the turns during which they are in flight. */
   private readonly flights = new IntervalIndex<EventInterval & { message: DrawnMessage }>();
 
@@ -80,46 +67,13 @@ export class PageRun {
     this.writes = new WriteHistory(data, this.fields);
     const keyEvents = [...data.steps, ...(data.listings?.site === undefined ? [] : [data.listings.site])];
     this.keyTurns = new Set(keyEvents.map(({ n }) => this.turnOf[this.placeOf(n)]));
-    this.operations = [...this.collectOperations(), ...this.collectStalls()];
+    this.bars = collectBars(this.events, (event) => this.turnOf[this.placeOf(event?.n ?? Infinity)]);
     this.nodes = nodesIn(this.events, this.servers);
   }
 
   /** Returns the source position at which an event printed or threw, such as `raft.ts:12:3`. */
   sourceAt(place: number): string | undefined {
     return this.data.sources?.[this.events[place].n];
-  }
-
-  /**
-   * Returns a text that is equal for turns that look alike, so that repeats can be folded. It is undefined for a turn
-   * that must never be folded, and "" for one with only ignored events.
-   */
-  signatureOfTurn(turn: number): string | undefined {
-    const { node, first, last } = this.turns[turn];
-    const events = this.events.slice(first, last + 1);
-    if (this.keyTurns.has(turn) || events.some(({ kind }) => !ROUTINE_KINDS.has(kind))) return undefined;
-    const signatures = events.flatMap(({ kind }, i) =>
-      IGNORED_KINDS.has(kind) ? [] : this.signatureOfEvent(first + i),
-    );
-    const state = this.animation.states.at(last).at(node);
-    return signatures.length === 0 ? "" : [node, state?.role.value, state?.commitIndex.value, ...signatures].join();
-  }
-
-  private signatureOfEvent(place: number): string {
-    const event = this.events[place];
-    const message = this.messageAt(place);
-    if (message !== undefined) return `${event.kind} ${message.from} ${message.to} ${this.label(message)}`;
-    // Prints that differ only in a time or a counter are alike.
-    if (event.kind === "log") return event.text.replace(/\d+/g, "");
-    return event.kind === "save" ? `save ${event.sizeBytes}` : event.kind;
-  }
-
-  /** Counts the messages of a fold, starting with the most frequent: `200 × heartbeat t1, 100 × refused t1`. */
-  summarizeMessagesIn({ first, last }: Fold): string {
-    const sent = this.messagesIn(first, last).filter((each) => this.turnsOf(each)[0] >= first);
-    return [...Map.groupBy(sent, (message) => this.label(message))]
-      .sort(([, a], [, b]) => b.length - a.length)
-      .map(([label, { length }]) => `${length} × ${label}`)
-      .join(", ");
   }
 
   /** Returns the index of event number `n`, or the nearest index if that event was omitted. */
@@ -150,9 +104,15 @@ export class PageRun {
     return kinds.of(node) ?? (groups.last[0].name === "" ? "" : "clerk");
   }
 
+  /** Returns a server's state as names and values. A replica knows a peer by its position in their group. */
   factsOf(state: ObservedState, id: NodeId): StateFact[] {
     const peers = this.animation.groups.last.find(({ servers }) => servers.includes(id))?.servers;
     return this.animation.picture.factsOf(state, (peer) => this.animation.name(peers?.[peer] ?? peer));
+  }
+
+  /** Returns the turn that contains the event at `place`. */
+  turnAt(place: number): Span {
+    return this.turns[this.turnOf[place]];
   }
 
   /** Returns the message that the event at index `place` sends, holds, delivers or loses. */
@@ -173,39 +133,8 @@ export class PageRun {
     return [this.turnOf[sent], this.turnOf[end]];
   }
 
+  /** Returns a message's short label, such as `heartbeat t1`. */
   label({ sent, end = sent }: DrawnMessage): string {
     return this.animation.descriptionOf(this.animation.flightAt(end)!).label;
-  }
-
-  methods(): string[] {
-    return [...new Set(this.animation.tracker.messages.map(({ method }) => methodName(method)))].sort();
-  }
-
-  private collectStalls(): TimelineSpan[] {
-    const found: TimelineSpan[] = [];
-    for (const { stall, end } of findStallSpans(this.events)) {
-      const [fromTurn, toTurn] = [stall.n, end?.n ?? Infinity].map((n) => this.turnOf[this.placeOf(n)]);
-      const beside = found.filter((each) => each.node === stall.server && each.toTurn >= fromTurn);
-      let column = 1;
-      while (beside.some((each) => each.column === column)) column++;
-      const label = `‖ ${stall.place.split("/").at(-1)}`;
-      found.push({ node: stall.server, fromTurn, toTurn, isOpen: end?.kind !== "unstall", label, column });
-    }
-    return found;
-  }
-
-  private collectOperations(): TimelineSpan[] {
-    const spans = new Map<number, TimelineSpan>();
-    this.events.forEach((event, place) => {
-      if (event.kind === "invoke") {
-        const fromTurn = this.turnOf[place];
-        const toTurn = this.turns.length - 1;
-        spans.set(event.operation, { node: event.server, fromTurn, toTurn, isOpen: true, label: formatCall(event) });
-      } else if (event.kind === "ok") {
-        const span = spans.get(event.operation);
-        if (span !== undefined) Object.assign(span, { toTurn: this.turnOf[place], isOpen: false });
-      }
-    });
-    return [...spans.values()];
   }
 }

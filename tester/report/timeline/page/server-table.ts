@@ -4,12 +4,18 @@
  */
 import type { NodeId } from "../../../engine/trace/event";
 import type { Known } from "../../../explain/server-state";
-import { roleTitleOf } from "../../cluster-view/moment";
-import { element } from "../../element";
+import { roleTitleOf } from "../../cluster-view/server-appearance";
+import { element, find } from "../../element";
 import { withoutClass } from "../all-fields";
 import { isStateStale, READ_EARLIER } from "../cut-turn";
 import { fieldButton, linkFieldNames } from "./field-links";
 import type { PageRun } from "./run";
+
+/** Shows the servers' states after the turn that contains the event at `place`. */
+export function showServers(run: PageRun, place: number, heading: string): void {
+  const end = run.animation.turnEnd(place);
+  find("fields").replaceChildren(element("h2", "", heading), serverTable(run, end), ...fieldLists(run, end));
+}
 
 function formatKnown({ value, isInferred }: Known<string>): string {
   return value === undefined ? "?" : `${isInferred ? "~" : ""}${value}`;
@@ -21,7 +27,7 @@ function row(cellName: "th" | "td", head: string, cells: readonly string[]): HTM
 }
 
 /** Returns a table with one row for each server. It omits the columns that are unknown for all servers. */
-export function serverTable(run: PageRun, place: number): HTMLElement {
+function serverTable(run: PageRun, place: number): HTMLElement {
   const states = run.animation.states.at(place);
   const facts = states.map((state, id) => run.factsOf(state, id));
   const columns = [...facts[0].keys()].filter(
@@ -50,7 +56,7 @@ const toggled = new Map<number, boolean>();
  * Returns a list of all fields for each server. The server that the event at `place` is about comes first, and its list
  * is open.
  */
-export function fieldLists(run: PageRun, place: number): HTMLElement[] {
+function fieldLists(run: PageRun, place: number): HTMLElement[] {
   const acting = run.serverAt(place);
   const servers = run.nodes.slice(0, run.servers).sort((a, b) => Number(b === acting) - Number(a === acting));
   return servers.flatMap((id, i) => {

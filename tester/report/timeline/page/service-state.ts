@@ -3,7 +3,8 @@
  * own fields, such as its store and its table of duplicates.
  */
 import { formatSeconds, type NodeId } from "../../../engine/trace/event";
-import { describeTrouble, type Moment, type ServerAppearance } from "../../cluster-view/moment";
+import type { Moment } from "../../cluster-view/moment";
+import { describeTrouble, type ServerAppearance } from "../../cluster-view/server-appearance";
 import { escape } from "../../html-text";
 import type { StepSelection } from "./moment-view";
 import type { PageRun } from "./run";

@@ -5,7 +5,7 @@
 import type { NodeId } from "../../../engine/trace/event";
 import { DARK, hueOf, LIGHT } from "../../cluster-view/colours";
 import { isSeparated } from "../../cluster-view/cuts";
-import type { ServerAppearance } from "../../cluster-view/moment";
+import type { ServerAppearance } from "../../cluster-view/server-appearance";
 import { escape } from "../../html-text";
 import type { Arrow, Drawing, Sign } from "../../narrative/step";
 

@@ -4,14 +4,18 @@
  */
 import { ALL, type Span } from "../../../engine/trace/turns";
 import type { NodeId } from "../../../engine/trace/event";
+import { getOrInsert } from "../../../base/get-or-insert";
 import { lowerBound } from "../../../base/lower-bound";
 import type { DrawnMessage } from "../../cluster-view/messages";
 import { findFolds, type Fold } from "../folds";
 import { layOutRows, type Axis, type Rows } from "../rows";
+import { signatureOfTurn } from "./repeats";
 import type { PageRun } from "./run";
 
 /** The width of the time column, to the left of the lanes. */
 export const GUTTER_PX = 84;
+/** If more rows are in view, only some of them get their texts. */
+export const ROWS_MAX = 1_500;
 /** The margin above the first row and below the last. */
 const EDGE_PX = 40;
 const LANE_MIN_PX = 54;
@@ -69,7 +73,7 @@ export class View {
   scrollPx = 0;
   scrollXPx = 0;
 
-  constructor(private readonly run: PageRun) {
+  constructor(readonly run: PageRun) {
     this.arrange();
   }
 
@@ -81,7 +85,7 @@ export class View {
     const isTurnShown = (turn: Span): boolean => this.isTurnShown(turn);
     const isFolded = axis === "rows" && this.isUnfiltered && !filter.repeats;
     const folds = isFolded
-      ? findFolds(layOutRows(run.turns, isTurnShown, axis).shown, (turn) => run.signatureOfTurn(turn))
+      ? findFolds(layOutRows(run.turns, isTurnShown, axis).shown, (turn) => signatureOfTurn(run, turn))
       : [];
     this.folds = folds.filter(({ first }) => !filter.unfolded.includes(first));
     this.rows = layOutRows(run.turns, isTurnShown, axis, { folds: this.folds, waitUs: run.data.waitUs });
@@ -224,12 +228,7 @@ export class View {
     const { hidden } = this.filter;
     if (hidden.has(message.from) || hidden.has(message.to)) return false;
     if (this.isUnfiltered) return true;
-    let passes = this.filterResults.get(message);
-    if (passes === undefined) {
-      passes = this.passes(message);
-      this.filterResults.set(message, passes);
-    }
-    return passes;
+    return getOrInsert(this.filterResults, message, () => this.passes(message));
   }
 
   get isUnfiltered(): boolean {
@@ -246,7 +245,7 @@ export class View {
   }
 
   private hasTerm(json: string, term: number): boolean {
-    return new RegExp(`"${this.run.describer.numbers.term}":${term}\\b`).test(json);
+    return new RegExp(`"${this.run.animation.numbers.term}":${term}\\b`).test(json);
   }
 
   private isTurnShown({ node, first, last }: Span): boolean {
