@@ -18,7 +18,8 @@ import type { Library, RunResult } from "../../run/library";
 import { compile } from "../../submission/compiler/compile";
 import { loadProgram } from "../../submission/load";
 import { formatProblem } from "../../submission/compiler/problem";
-import { explain } from "../../explain/explain";
+import { withRunReport } from "../../explain/explain";
+import { buildCodeContext } from "../../report/code-context";
 import { renderFailure, renderFailureWithoutCommands } from "../../report/failure";
 import { createPaint } from "../../report/terminal/paint";
 import { chooseProtocol, chooseRun } from "../choose";
@@ -58,10 +59,12 @@ async function executeRun(submission: string, { scenario, protocol, seed, edits 
   if (!compiled.ok) throw new UsageError(`${submission} doesn't compile: ${formatProblem(compiled.problems[0])}`);
   const { outcome, trace } = await runOnce(loadProgram(compiled.program), scenario, seed, edits);
   const { verdict, token, violation, reason = "", traceHash } = outcome;
-  const runReport = violation && explain({ shown: outcome, trace: trace.jsonl() });
+  const traced = violation && withRunReport({ shown: outcome, trace: trace.jsonl() });
   // A script's own scenario can't be replayed from the command line.
   const textOf = scenario.name === SCRIPT ? renderFailureWithoutCommands : renderFailure;
-  const message = runReport === undefined ? reason : textOf(runReport, { paint: createPaint(false), impl: submission });
+  const message = traced?.runReport
+    ? textOf(traced.runReport, { paint: createPaint(false), impl: submission, codeContext: buildCodeContext(traced) })
+    : reason;
   return { verdict, token, violation, message, events: trace.events, traceHash };
 }
 
