@@ -1,5 +1,5 @@
 /**
- * Recognizes conditions and `go` statements in a line of Go source. The tester needs them when it searches for the line
+ * Recognizes conditions in a line of Go source. The tester needs them when it searches for the line
  * that caused a failure.
  */
 import type { Syntax } from "../submission/language";
@@ -12,7 +12,4 @@ function conditionIn(line: string): [start: number, end: number] | undefined {
   return found === null ? undefined : [found[1].length, found[1].length + found[2].length];
 }
 
-export const GO_SYNTAX: Syntax = {
-  conditionIn,
-  startsThread: (line) => /^\s*go /.test(line),
-};
+export const GO_SYNTAX: Syntax = { conditionIn };

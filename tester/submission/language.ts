@@ -142,8 +142,6 @@ interface LanguageRunning {
 export interface Syntax {
   /** Returns where the condition starts and ends in the first line of a branch or a loop. */
   conditionIn(line: string): [start: number, end: number] | undefined;
-  /** Whether a line makes its call in a new thread. */
-  startsThread(line: string): boolean;
 }
 
 /** The fields of a violation that a language reads or changes. */

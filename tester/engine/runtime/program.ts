@@ -4,6 +4,13 @@
  */
 import type { ReplicaClass, Role, ServiceInterface } from "./entries";
 
+/** A statement that repeats code, leaves it, or starts a thread. A panic is a `throw`. */
+export interface Control {
+  kind: "loop" | "return" | "continue" | "break" | "goto" | "throw" | "go";
+  /** A `do` loop has two entries: at its first line, and at its condition. */
+  line: number;
+}
+
 /** A part of the submission's code that may or may not run. */
 export interface Branch {
   /**
@@ -23,6 +30,8 @@ export interface Branch {
   lines: number[];
   /** The branch's other lines: continuation lines of its statements, and the line of the `await` that it follows. */
   moreLines?: number[] | undefined;
+  /** Those of the branch's own statements that direct the flow of control. */
+  controls?: Control[] | undefined;
   /**
    * The condition that selects this branch, and the value that it must have. Branches of the same condition share an
    * `id`.
@@ -56,6 +65,8 @@ export interface Probe {
   isReceiver?: true | undefined;
   /** For a test: the `id` in the branches that it selects. */
   id?: number | undefined;
+  /** For a test on one line, in a language whose stack frames have columns: the column of its last token. */
+  lastColumn?: number | undefined;
 }
 
 /** The data needed to show which lines of a program ran. */

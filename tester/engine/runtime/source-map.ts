@@ -56,6 +56,12 @@ export class Positions {
     return { file: entry.originalSource.slice(OWN_SOURCE.length), line: entry.originalLine + 1 };
   }
 
+  /** Returns the student's column for a position, if that lies in this line of the student's file. */
+  columnIn(sourceLine: number, line: number, column: number): number | undefined {
+    const entry = this.mappingAt(line, column);
+    return entry?.originalLine === sourceLine - 1 ? entry.originalColumn + 1 : undefined;
+  }
+
   /** Rewrites one line. Returns undefined for a stack frame in the kit's own code. */
   private rewriteLine(line: string): string | undefined {
     let isForeign = false;

@@ -11,7 +11,7 @@
  * slow all runs. So after a caught exception, the lines up to the next note count as run.
  */
 import type { AnyNode, Function as FunctionNode, Identifier, IfStatement, Node, SwitchCase, TryStatement } from "acorn";
-import type { Branch } from "../../engine/runtime/program";
+import type { Branch, Control } from "../../engine/runtime/program";
 import type { Positions } from "../../engine/runtime/source-map";
 import { childrenOf, type Insertion } from "./insertions";
 import { isExportList, isQuoted } from "./syntax";
@@ -22,7 +22,12 @@ import { isExportList, isQuoted } from "./syntax";
  */
 const BRANCHES_MAX = 10_000;
 
-const EXIT_STATEMENT = /^(Return|Throw|Break|Continue)Statement$/;
+const EXITS: Partial<Record<string, Control["kind"]>> = {
+  ReturnStatement: "return",
+  ThrowStatement: "throw",
+  BreakStatement: "break",
+  ContinueStatement: "continue",
+};
 const WAIT_EXPRESSION = /^(Await|Yield)Expression$/;
 const SIMPLE = /^(ExpressionStatement|VariableDeclaration)$/;
 const LOOP = /^(While|DoWhile|For|ForIn|ForOf)Statement$/;
@@ -47,7 +52,7 @@ function isShortCircuit(node: AnyNode, right: Node): boolean {
 function isGuard(node: AnyNode): boolean {
   if (node.type !== "IfStatement" || node.alternate) return false;
   const last = node.consequent.type === "BlockStatement" ? node.consequent.body.at(-1) : node.consequent;
-  return EXIT_STATEMENT.test(last?.type ?? "");
+  return last !== undefined && last.type in EXITS;
 }
 
 function isInStatementList({ type }: AnyNode, field: string): boolean {
@@ -106,8 +111,11 @@ export class BranchNotes {
   private visit(node: AnyNode, within: number | undefined, isInQuote: boolean): number | undefined {
     if (isExportList(node)) return within;
     this.holders.set(node, within);
-    if (within !== undefined) this.addLine(node, this.branches[within]);
-    if (EXIT_STATEMENT.test(node.type) || WAIT_EXPRESSION.test(node.type)) this.exits++;
+    if (within !== undefined) {
+      this.addLine(node, this.branches[within]);
+      this.addControl(node, this.branches[within]);
+    }
+    if (node.type in EXITS || WAIT_EXPRESSION.test(node.type)) this.exits++;
     const { exits } = this;
     this.path.push(node);
     this.visitChildren(node, within, isInQuote);
@@ -147,6 +155,15 @@ export class BranchNotes {
     if (origin?.file !== file || lines.at(-1) === origin.line) return;
     if (/Statement$|^VariableDeclaration$/.test(node.type)) lines.push(origin.line);
     else if (branch.moreLines?.at(-1) !== origin.line) (branch.moreLines ??= []).push(origin.line);
+  }
+
+  private addControl(node: AnyNode, branch: Branch): void {
+    const kind = LOOP.test(node.type) ? "loop" : EXITS[node.type];
+    if (kind === undefined) return;
+    for (const part of node.type === "DoWhileStatement" ? [node, node.test] : [node]) {
+      const origin = this.originOf(part);
+      if (origin?.file === branch.file) (branch.controls ??= []).push({ kind, line: origin.line });
+    }
   }
 
   /**
@@ -191,7 +208,7 @@ export class BranchNotes {
     // A statement in a `try` may throw and be caught, so the code after it may be skipped.
     const isInTry = (this.path.at(-2) as TryStatement).block === block;
     const hasWaited = hasExit && SIMPLE.test(statement.type);
-    const isNeeded = hasWaited || ((hasExit || isInTry) && !isLast && !EXIT_STATEMENT.test(statement.type));
+    const isNeeded = hasWaited || ((hasExit || isInTry) && !isLast && !(statement.type in EXITS));
     const number = isNeeded ? this.addBranch("rest", statement, statement, within) : undefined;
     if (number === undefined) return within;
     // The line of an `await` runs again when it resumes, so it belongs to this branch too.

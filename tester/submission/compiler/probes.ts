@@ -193,6 +193,8 @@ export class Probes {
     const within = this.holders.get(kind === "call" ? named : node);
     const owner = kind === "field" ? this.owners.get(named) : undefined;
     const probe: Probe = { kind, ...origin, text, within, id: kind === "test" ? node.end : undefined };
+    if (kind === "test")
+      probe.lastColumn = this.positions.columnIn(origin.line, node.loc!.end.line, node.loc!.end.column);
     if (owner !== undefined) Object.assign(probe, { kind: "write", text: `${owner}.${text}` });
     const changed = kind === "call" ? changedBy(named as AnyNode, node) : undefined;
     if (changed !== undefined) probe.changes = this.sourceText(changed);

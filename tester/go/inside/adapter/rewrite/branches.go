@@ -28,10 +28,18 @@ type Branch struct {
 	// Its other lines, such as the continuation of a long statement.
 	MoreLines []int `json:"moreLines,omitempty"`
 	Test      *Test `json:"test,omitempty"`
+	// Those of its own statements that direct the flow of control.
+	Controls []Control `json:"controls,omitempty"`
 	// The number of the enclosing branch.
 	Within *int `json:"within,omitempty"`
 
 	number int
+}
+
+// Control is a statement that repeats code, leaves it, or starts a thread.
+type Control struct {
+	Kind string `json:"kind"`
+	Line int    `json:"line"`
 }
 
 // Test is the condition that selects a branch, and the value that it must have.
@@ -157,6 +165,9 @@ func (n *instrumenter) statement(statement ast.Stmt, within *Branch) *Branch {
 	if line := lineOf(statement.Pos()); !isA[*ast.BlockStmt](statement) && !slices.Contains(within.Lines, line) {
 		within.Lines = append(within.Lines, line)
 	}
+	if kind := n.controlKind(statement); kind != "" {
+		within.Controls = append(within.Controls, Control{kind, lineOf(statement.Pos())})
+	}
 	n.readsIn(statement)
 	switch statement := statement.(type) {
 	case *ast.BlockStmt:
@@ -281,6 +292,27 @@ func (n *instrumenter) leaves(node ast.Node) bool {
 		return is && n.builtin(call) == "panic"
 	}
 	return isA[*ast.ReturnStmt](node) || isA[*ast.BranchStmt](node)
+}
+
+// controlKind returns the Kind of a statement's Control, or "" if it has none.
+func (n *instrumenter) controlKind(statement ast.Stmt) string {
+	switch statement := statement.(type) {
+	case *ast.ForStmt, *ast.RangeStmt:
+		return "loop"
+	case *ast.ReturnStmt:
+		return "return"
+	case *ast.GoStmt:
+		return "go"
+	case *ast.BranchStmt:
+		if statement.Tok != token.FALLTHROUGH {
+			return statement.Tok.String()
+		}
+	case *ast.ExprStmt:
+		if n.leaves(statement) {
+			return "throw"
+		}
+	}
+	return ""
 }
 
 // mayInterrupt reports whether the code after a statement may run in a later event of the simulation, because the
