@@ -109,6 +109,7 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
     "ease-of-fixing",
     "explain",
     "explainers",
+    "finding",
     "first-to-fix",
     "law-words",
     "trace-index",

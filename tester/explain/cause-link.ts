@@ -7,6 +7,7 @@ import { isTrigger } from "../engine/trace/turns";
 import type { Violation } from "../laws/violation";
 import type { Finding } from "./finding";
 import { getOrInsert } from "../base/get-or-insert";
+import { isKind } from "./search-lists";
 
 /**
  * Returns the event before which a server has put its mistakes behind it, or 0. That is the acceptance of the newest
@@ -17,11 +18,8 @@ function findCatchUp(earlier: readonly TraceEvent[], end: TraceEvent, server: No
   const { servers } = earlier[0] as EventOf<"run">;
   const bootAt = earlier.findLast((event) => event.kind === "boot" && event.server === server)?.n ?? 0;
   const disputedIndex = end.kind === "apply" ? end.index : Infinity;
-  const appliesByIndex = Map.groupBy(
-    earlier.filter((event) => event.kind === "apply"),
-    ({ index }) => index,
-  );
-  const isAgreed = ({ index, n }: EventOf<"started">): boolean => {
+  const appliesByIndex = Map.groupBy(earlier.filter(isKind("apply")), ({ index }) => index);
+  const isAgreed = ({ index, n }: EventOf<"started">) => {
     const applies = appliesByIndex.get(index)?.filter((each) => each.n > n) ?? [];
     const hasMajority = 2 * new Set(applies.map((each) => each.server)).size > servers;
     return index < disputedIndex && hasMajority && applies.some((each) => each.server === server && each.n > bootAt);

@@ -7,6 +7,7 @@
 import type { NodeId, TraceEvent } from "../engine/trace/event";
 import type { Inspected } from "../engine/trace/inspected";
 import type { Violation } from "../laws/violation";
+import type { Blame, Cited } from "./finding";
 
 /** A rule of a protocol. A law says what must never happen, and a rule says what a server must do to prevent that. */
 export interface Rule {
@@ -25,71 +26,25 @@ export function rule(source: string, words: string, method?: Rule["method"]): Ru
   return { words, source, ...(method && { method }) };
 }
 
-/** Tells apart the cases of one rule or one kind of fact, where they point to different code. */
-export type Subcase =
-  | `unsaved-${"term" | "vote" | "snapshot"}`
-  | "incomplete-save"
-  // A leader miscounts confirmations.
-  | "unfit-reply"
-  | "earlier-term"
-  // A follower rejects AppendEntries.
-  | "other-term"
-  | "impossible-entry"
-  | "has-entry"
-  | "had-entry-at-boot"
-  | "lost-snapshot"
-  | "same-hint"
-  // A server makes no progress.
-  | "commit-announced"
-  | "timer-cleared"
-  // No one line sets the timer that is at fault.
-  | "unplaced-timer"
-
-  // A service mishandles an operation.
-  | "repeated"
-  | "bypasses-log";
-
 /** A rule that a server broke, and the event that shows the mistake. */
-export interface Broken extends Rule {
-  /** The rule's key in its protocol's table. */
+export interface Broken extends Rule, Blame {
+  /** The rule's key in its protocol's table, such as `one-vote-a-term`. */
   rule: string;
-  servers: NodeId[];
-  /** The event's number and virtual time. */
-  n: number;
-  atUs: number;
   /** One sentence that cites the evidence: `S2 voted for S1 in term 3, but now votes for S0 in the same term`. */
   what: string;
-  /** Set if this is a guess: it is consistent with how the run ended, but the trace doesn't prove it. */
-  isHint?: true | undefined;
-  /** The events whose source lines the report shows, most relevant first. Defaults to event `n`. */
-  ranAt?: number[] | undefined;
-  subcase?: Subcase | undefined;
-  /** The log index or term that it is about. It is compared with the index or term of the violation. */
-  index?: number | undefined;
-  term?: number | undefined;
-  /** The number of an earlier event that it refers to. */
-  earlier?: number | undefined;
   /** Set if `what` is the violation's own message. */
   repeatsViolation?: boolean | undefined;
 }
 
 /** An observation from the trace. It names no cause, so it is true whatever the bug is. */
-export interface Fact {
+export interface Fact extends Cited {
+  /** What was observed, such as `no-candidate`. It decides which code the report shows. */
   kind: string;
   /** A whole sentence: `No server ever asked for a vote.` */
   text: string;
-  /** The nodes whose source code the report may show. The first is the one that acted. */
-  nodes?: NodeId[] | undefined;
-  /**
-   * The numbers of the events that the fact is about, most relevant first. For an activity that has stopped, they are
-   * the run's last event and the activity's last occurrence.
-   */
-  at?: number[] | undefined;
-  /** The log index that it is about. */
-  index?: number | undefined;
+
   /** The API method that `text` mentions, as in `Rule.method`. */
   method?: Rule["method"];
-  subcase?: Subcase | undefined;
 }
 
 /** For a liveness failure: what a server was waiting for when the run ended, and since when. */
@@ -127,6 +82,8 @@ export interface Explanation {
    */
   layer?: string | undefined;
 }
+
+export const NO_EXPLANATION: Explanation = { broken: [], waiting: [], hidden: [] };
 
 /** An explanation, plus advice on what to read or run next. */
 export interface Diagnosis extends Explanation {

@@ -5,17 +5,16 @@
 import type { TraceEvent } from "../engine/trace/event";
 import { Trace } from "../engine/trace/trace";
 import type { Violation } from "../laws/violation";
-import { findStartOfWait } from "../run/order/beginning";
 import type { RunOutcome } from "../run/outcome";
 import type { ScenarioResult, SuiteResult } from "../run/result";
-import type { Explanation } from "./diagnosis";
+import { type Explanation, NO_EXPLANATION } from "./diagnosis";
 import { traceOf } from "./parsed-trace";
 import { adviceFor } from "./read-again";
 import type { RunReport } from "./run-report";
 import { explainRun } from "./service/explain-service";
 import { hasCauseBesidesStalls } from "./stalled-run";
 import { runReportOf } from "./wording/failure";
-import { explainOwnError, reportWithoutTrace, withAbsentServers, withScope } from "./wording/trace-notes";
+import { explainOwnError, reportWithoutTrace, withScope, withTraceNotes } from "./wording/trace-notes";
 
 /**
  * What a result has recorded of its run. `trace` is the whole trace as JSONL. If that was too long to keep,
@@ -59,46 +58,34 @@ export function withRunReports(suite: SuiteResult): ExplainedSuite {
 function buildReport({ shown: run, trace, traceExceeds, beginning, states }: TracedRun): RunReport {
   const { violation, verdict } = run;
   if (violation === undefined || verdict !== "fail") return runReportOf(run);
-  if (traceExceeds === undefined)
+  if (traceExceeds === undefined) {
     return trace === undefined ? runReportOf(run) : reportOnEvents(run, traceOf(run, trace).events, violation, states);
+  }
   if (beginning === undefined) return reportWithoutTrace(run);
   // The beginning of a long trace doesn't reach the violation, so diagnose it as if the run had failed at its end.
   const { events } = Trace.parse(beginning);
-  const { n, atUs } = events.at(-1)!;
-  const report = reportOnEvents(run, events, { ...violation, n, atUs }, states);
-  return report.diagnosis === undefined ? report : withScope(report, atUs);
+  const { n, atUs } = events[events.length - 1];
+  return withScope(reportOnEvents(run, events, { ...violation, n, atUs }, states), atUs);
 }
 
+/**
+ * Diagnoses a failure and builds its report. `run.stalls` is set if the run fails only because the tester delayed
+ * single threads. The report blames those delays, unless the diagnosis shows another cause.
+ */
 function reportOnEvents(
   run: RunOutcome,
   events: readonly TraceEvent[],
   violation: Violation,
   states: Traces["states"],
 ): RunReport {
-  const [first] = events;
   // A hunt is an exercise in which the student must find the bug, so it gets no diagnosis.
-  if (first.kind === "run" && first.facts.isHunt) return runReportOf(run);
-  const report = withAbsentServers(buildDiagnosedReport(run, events, violation, states), events, violation);
-  const causeAt = findStartOfWait(events)?.n ?? violation.writeAt;
-  return { ...report, failure: { ...report.failure!, causeAt } };
-}
-
-/**
- * Diagnoses a failure and builds its report. `run.stalls` is set if the run fails only because the tester delayed
- * single threads. The report then blames those delays, unless the diagnosis shows another cause, in which case it
- * doesn't mention them.
- */
-function buildDiagnosedReport(
-  run: RunOutcome,
-  events: readonly TraceEvent[],
-  violation: Violation,
-  states: Traces["states"],
-): RunReport {
+  if (events[0].kind === "run" && events[0].facts.isHunt) return runReportOf(run);
   const found = diagnoseSafely(events, violation, states);
-  const isCausedByStalls = run.stalls !== undefined && !hasCauseBesidesStalls(found, events, run.stallAt);
-  const explanation = isCausedByStalls ? { broken: found.broken, waiting: [], hidden: [] } : found;
-  const diagnosis = { ...explanation, ...adviceFor(explanation, events) };
-  return runReportOf(isCausedByStalls || run.stalls === undefined ? run : { ...run, stalls: undefined }, diagnosis);
+  const hasOtherCause = run.stalls !== undefined && hasCauseBesidesStalls(found, events, run.stallAt);
+  const shownRun = hasOtherCause ? { ...run, stalls: undefined } : run;
+  const explanation = shownRun.stalls ? { ...NO_EXPLANATION, broken: found.broken } : found;
+  const report = runReportOf(shownRun, { ...explanation, ...adviceFor(explanation, events) });
+  return withTraceNotes(report, events, violation);
 }
 
 /** The diagnosis parses data that the submission wrote. If that throws, the failure must still be reported. */

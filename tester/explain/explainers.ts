@@ -1,7 +1,6 @@
 /**
- * Finds the explainer for a run's protocol. An explainer describes why a run failed; it never decides the verdict.
- *
- * If an explainer is missing or throws, the report names no rule.
+ * Chooses the explainer for a run: that of its protocol, adapted to a dialect and to stalls if the run has them. An
+ * explainer describes why a run failed, and never decides the verdict.
  */
 import type { TraceEvent } from "../engine/trace/event";
 import { groupsIn } from "../engine/trace/groups";
@@ -10,23 +9,21 @@ import type { Violation } from "../laws/violation";
 import { baseProtocolOf } from "../protocols/base-protocol";
 import { dialects, protocolIn } from "../protocols/protocols";
 import type { Dialect } from "../protocols/raft/dialects/dialect";
-import type { Broken, Explanation, Explainer } from "./diagnosis";
+import { type Broken, type Explanation, type Explainer, NO_EXPLANATION } from "./diagnosis";
 import { brokenInWholeRun, splitIntoGroups } from "./groups";
+import { isAboutProgress } from "./ranking";
+import { isKind } from "./search-lists";
+import { keepDespiteStalls } from "./stalled-run";
+import { withTiming } from "./timing-diagnosis";
 import * as px from "./px/diagnose";
 import * as raft from "./raft/diagnose";
-import { isAboutProgress } from "./ranking";
-import { findingsBeforeStalls } from "./stalled-run";
-import { findTimingMistake, findEarlyCandidate } from "./timing";
-import { TIMING_RULES } from "./timing-rule";
 import * as vr from "./vr/diagnose";
-import { TIMING_MISTAKES, TIMING_FACTS } from "./wording/timing";
-import { namesIn, toBrokenRule, toFact } from "./wording/wording";
 
 const EXPLAINERS: Readonly<Partial<Record<string, Explainer>>> = { raft, vr, px };
 
 /** The fallback for a protocol without an explainer. It names no rule. */
 const FALLBACK_EXPLAINER: Explainer = {
-  diagnose: () => ({ broken: [], waiting: [], hidden: [] }),
+  diagnose: () => NO_EXPLANATION,
   brokenRules: () => [],
 };
 
@@ -35,40 +32,31 @@ const FALLBACK_EXPLAINER: Explainer = {
  * dialect drops, and `changed` names the law that checks the dialect's own rule.
  */
 function inDialect(explainer: Explainer, { changed, without }: Dialect): Explainer {
-  const isRequired = ({ rule }: Broken): boolean => !without.includes(rule);
+  const isRequired = ({ rule }: Broken) => !without.includes(rule);
   return {
     diagnose: (events, violation, states) => {
       const found = explainer.diagnose(events, violation, states);
-      // If the dialect's own rule was violated, the violation already names the cause. The paper's rules would only
-      // mislead.
-      const matters = (each: Broken | undefined) => each !== undefined && violation.law !== changed && isRequired(each);
-      return { ...found, broken: found.broken.filter(matters), otherMistake: [found.otherMistake].find(matters) };
+      // A violation of the dialect's own rule already names the cause. The paper's rules would only mislead.
+      const keep = (all: Broken[]) => (violation.law === changed ? [] : all.filter(isRequired));
+      const [otherMistake] = keep(found.otherMistake ? [found.otherMistake] : []);
+      return { ...found, broken: keep(found.broken), otherMistake };
     },
     brokenRules: (events, states) => explainer.brokenRules(events, states).filter(isRequired),
   };
 }
 
 /**
- * Wraps an explainer for a run with stalls (delays of single threads), which can mislead the detectors. It keeps only
- * the findings that the stalls can't have affected, and those of the rule that compares a reply with the disk. The
- * facts about a stuck run still hold, because no deadline runs during a stall.
+ * Wraps an explainer for a run with stalls (delays of single threads), which can mislead the detectors. The facts about
+ * a stuck run still hold, because no deadline runs during a stall.
  */
 function allowingForStalls(explainer: Explainer): Explainer {
-  const keepReliable = (found: readonly Broken[], events: readonly TraceEvent[]): Broken[] => {
-    const beforeStalls = findingsBeforeStalls(explainer, events);
-    return found.filter(
-      ({ n, rule, isHint }) =>
-        !isHint &&
-        (rule === "saved-before-answered" || beforeStalls.some((each) => each.n === n && each.rule === rule)),
-    );
-  };
   return {
     diagnose: (events, violation) => {
-      const found = explainer.diagnose(events, violation);
-      const { facts, waiting } = isAboutProgress(violation) ? found : { facts: [], waiting: [] };
-      return { broken: keepReliable(found.broken, events), facts, waiting, hidden: [] };
+      const { broken, facts, waiting } = explainer.diagnose(events, violation);
+      const progress = isAboutProgress(violation) ? { facts, waiting } : { facts: [] };
+      return { ...NO_EXPLANATION, ...progress, broken: keepDespiteStalls(broken, explainer, events) };
     },
-    brokenRules: (events) => keepReliable(explainer.brokenRules(events), events),
+    brokenRules: (events) => keepDespiteStalls(explainer.brokenRules(events), explainer, events),
   };
 }
 
@@ -77,7 +65,7 @@ function explainerOf(events: readonly TraceEvent[]): Explainer {
   const explainer = EXPLAINERS[baseProtocolOf(name)] ?? FALLBACK_EXPLAINER;
   const dialect = dialects.find((each) => each.name === name);
   const forDialect = dialect === undefined ? explainer : inDialect(explainer, dialect);
-  return events.some(({ kind }) => kind === "stall") ? allowingForStalls(forDialect) : forDialect;
+  return events.some(isKind("stall")) ? allowingForStalls(forDialect) : forDialect;
 }
 
 /**
@@ -101,24 +89,6 @@ export function diagnose(
 ): Explanation {
   const found = explainerOf(events).diagnose(events, violation, states);
   // A broken rule may cause any pattern of elections, and a stalled thread any delay.
-  const hasOtherCause = found.broken.some(({ isHint }) => !isHint) || events.some(({ kind }) => kind === "stall");
+  const hasOtherCause = found.broken.some(({ isHint }) => !isHint) || events.some(isKind("stall"));
   return hasOtherCause ? found : withTiming(found, events, violation);
-}
-
-/** Blames the program's timers if they account for the failure. Otherwise it adds at most one fact about them. */
-function withTiming(found: Explanation, events: readonly TraceEvent[], violation: Violation): Explanation {
-  const names = namesIn(events);
-  const facts = found.facts ?? [];
-  const timing = findTimingMistake(events, violation);
-  if (timing !== undefined) {
-    // If no line sets the timeout that is at fault, a leader's long silence may still point to the heartbeats' timer.
-    const silences = timing.subcase === "unplaced-timer" ? facts.filter(({ kind }) => kind === "no-heartbeat") : [];
-    return {
-      ...found,
-      broken: [toBrokenRule(timing, TIMING_RULES, TIMING_MISTAKES, names)],
-      facts: found.facts && silences,
-    };
-  }
-  const early = findEarlyCandidate(events, violation);
-  return early === undefined ? found : { ...found, facts: facts.toSpliced(1, 0, toFact(TIMING_FACTS, early, names)) };
 }

@@ -3,14 +3,51 @@
  * one event. Detectors report findings as they read the trace, and ranking.ts picks the likely cause.
  */
 import type { NodeId, TraceEvent } from "../engine/trace/event";
-import type { Broken, Fact } from "./diagnosis";
 import type { NodeEvent } from "./trace-index";
 
+/** Tells apart the cases of one rule or one kind of fact, where they point to different code. */
+export type Subcase =
+  | `unsaved-${"term" | "vote" | "snapshot"}`
+  | "incomplete-save"
+  // A leader miscounts confirmations.
+  | "unfit-reply"
+  | "earlier-term"
+  // A follower rejects AppendEntries.
+  | "other-term"
+  | "impossible-entry"
+  | "has-entry"
+  | "had-entry-at-boot"
+  | "lost-snapshot"
+  | "same-hint"
+  // A server makes no progress.
+  | "commit-announced"
+  | "timer-cleared"
+  // No one line sets the timer that is at fault.
+  | "unplaced-timer"
+  // A service mishandles an operation.
+  | "repeated";
+
+/** Who broke a rule, and in which event. */
+export interface Blame {
+  /** The server at fault comes first, and then the peer that it dealt with. */
+  servers: NodeId[];
+  /** The event's number and virtual time. */
+  n: number;
+  atUs: number;
+  /** Set if this is a guess: it is consistent with how the run ended, but the trace doesn't prove it. */
+  isHint?: true | undefined;
+  /** The events whose source lines the report shows, most relevant first. Defaults to event `n`. */
+  ranAt?: number[] | undefined;
+  subcase?: Subcase | undefined;
+  /** The log index or term that it is about. It is compared with the index or term of the violation. */
+  index?: number | undefined;
+  term?: number | undefined;
+  /** The number of an earlier event that it refers to. */
+  earlier?: number | undefined;
+}
+
 /** A broken rule, identified by its key in the protocol's table. `n`, `ranAt` and `earlier` cite the events. */
-export interface Finding<Rule extends string = string, Mistake = unknown> extends Omit<
-  Broken,
-  "words" | "source" | "what"
-> {
+export interface Finding<Rule extends string = string, Mistake = unknown> extends Blame {
   rule: Rule;
   /** What the first of `servers` did, as data. wording/ has a sentence for each kind. */
   mistake: Mistake;
@@ -27,7 +64,18 @@ export type Hint<Rule extends string, Mistake> = Pick<Finding<Rule, Mistake>, "r
   Partial<Finding<Rule, Mistake>>;
 
 /** The nodes and events that a fact is about. A finder returns them with the fact's kind and its own numbers. */
-export type Cited = Pick<Fact, "nodes" | "at" | "index" | "subcase">;
+export interface Cited {
+  /** The nodes whose source code the report may show. The first is the one that acted. */
+  nodes?: NodeId[] | undefined;
+  /**
+   * The numbers of the events that the fact is about, most relevant first. For an activity that has stopped, they are
+   * the run's last event and the activity's last occurrence.
+   */
+  at?: number[] | undefined;
+  /** The log index that it is about. */
+  index?: number | undefined;
+  subcase?: Subcase | undefined;
+}
 
 /**
  * A server may break a rule many times, often harmlessly, so we keep only its first and last findings for each rule.

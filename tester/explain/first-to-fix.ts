@@ -9,6 +9,7 @@ import { bySimplicity, isOwnError } from "../run/order/simplicity";
 import { isStuck } from "../run/order/early-stop";
 import { LONG_EVENTS } from "../run/limits";
 import type { FailuresToChooseFrom } from "../run/order/first-failure";
+import type { RunOutcome } from "../run/outcome";
 import type { ScenarioResult } from "../run/result";
 import { isFailedFollowUp, isFailure } from "../score/run";
 import { sumBy } from "../base/sum";
@@ -22,25 +23,32 @@ const LOOK_AHEAD_EVENTS = 5_000;
 /** How many later results to search for proof of a suspected cause. */
 const LOOK_AHEAD_RESULTS = 10;
 
-function traitsOf({ shown: run, runReport }: ExplainedResult): FailureTraits {
+/** Returns the run that represents a finished test. */
+function runOf({ shown, scenario }: ScenarioResult): RunOutcome {
+  if (shown === undefined) throw new Error(scenario);
+  return shown;
+}
+
+function isExtraRun(result: ScenarioResult): boolean {
+  return isFailedFollowUp(runOf(result));
+}
+
+function traitsOf(result: ExplainedResult): FailureTraits {
   return {
-    isExtraRun: isFailedFollowUp(run!),
-    isOwnError: isOwnError(run!),
-    clarity: clarityOf(runReport?.failure),
+    isExtraRun: isExtraRun(result),
+    isOwnError: isOwnError(runOf(result)),
+    clarity: clarityOf(result.runReport?.failure),
   };
 }
 
-/**
- * Returns the position of the lab step that a result's run belongs to. `shown` is the run that was chosen to represent
- * the test.
- */
+/** Returns the position of the lab step that a result belongs to. */
 function stepOf({ shown: run }: ScenarioResult): number {
   return run === undefined ? AFTER_STEPS : labStepOfRun(run);
 }
 
 /** Returns the tests of the earliest step. Ignores failed extra runs, unless there is no other failure. */
 function selectEarliestStep(unfinished: readonly ExplainedResult[]): ExplainedResult[] {
-  const ownRunFailures = unfinished.filter(({ shown: run }) => !isFailedFollowUp(run!));
+  const ownRunFailures = unfinished.filter((each) => !isExtraRun(each));
   const step = Math.min(...ownRunFailures.map(stepOf));
   return ownRunFailures.length === 0 ? [...unfinished] : ownRunFailures.filter((each) => stepOf(each) === step);
 }
@@ -74,12 +82,12 @@ function endsStep({ lab, scenario: name }: ScenarioResult, step: number): boolea
  * be brief because such an error usually ends many tests.
  */
 function isGoodEnough(best: ExplainedResult, later: readonly ExplainedResult[]): boolean {
-  // A failed extra run (a follow-up) is never enough, because a later test may fail in its own run.
-  if (isFailedFollowUp(best.shown!)) return false;
+  // A failed extra run is never enough, because a later test may fail in its own run.
+  if (isExtraRun(best)) return false;
   // The test hit a `todo`, or all tests of its step have run, so no later result can be chosen.
   if (best.verdict === "not-started" || [best, ...later].some((each) => endsStep(each, stepOf(best)))) return true;
   // An error is already the easiest kind of failure. After a runaway program or a long run, more runs would be slow.
-  if (isOwnError(best.shown!) || isStuck(best) || isLong(best)) return true;
+  if (isOwnError(runOf(best)) || isStuck(best) || isLong(best)) return true;
   if (lacksEvidence(best) && later.length < LOOK_AHEAD_RESULTS) return false;
   return sumBy(later, ({ shown: run }) => run?.stats.events ?? 0) >= LOOK_AHEAD_EVENTS;
 }
@@ -97,21 +105,23 @@ export async function chooseFirstToFix({
   const results = [explainIfShort(failure)];
   // A test without points is optional. It waits for the results of the others.
   if (failure.points === 0) return isRepeated ? results[0] : undefined;
+  const bestSoFar = () => firstToFix(results) ?? results[0];
+  const needsMore = () => !firstToFix(results, false) || (isRepeated && mayMissEarlierStep(bestSoFar(), results));
   const runs = others[Symbol.asyncIterator]();
-  while (firstToFix(results, false) === undefined || (isRepeated && mayMissEarlierStep(results))) {
+  while (needsMore()) {
     const next = await runs.next();
     if (next.done) break;
-    results.push(explainIfBetter(next.value, firstToFix(results)!));
+    results.push(explainIfBetter(next.value, bestSoFar()));
   }
-  const best = firstToFix(results)!;
+  const best = bestSoFar();
   // If an extra run failed and its cause is unknown, wait, because another test's extra run may show the cause. But if
   // this run also failed last time, it was already the best choice then.
-  const shouldWait = isFailedFollowUp(best.shown!) && !hasKnownCause(best) && !isLong(best) && !isRepeated;
+  const shouldWait = isExtraRun(best) && !hasKnownCause(best) && !isLong(best) && !isRepeated;
   return shouldWait ? undefined : best;
 }
 
-function isLong({ shown: run }: ScenarioResult): boolean {
-  return run!.stats.events > LONG_EVENTS;
+function isLong(result: ScenarioResult): boolean {
+  return runOf(result).stats.events > LONG_EVENTS;
 }
 
 /** A long run takes seconds to diagnose, so it gets a diagnosis only once it has been chosen and inspected. */
@@ -120,15 +130,14 @@ function explainIfShort(result: ScenarioResult): ExplainedResult {
 }
 
 /** A run that failed last time is played out of order, but the student's edit may have broken an earlier step. */
-function mayMissEarlierStep(results: readonly ExplainedResult[]): boolean {
-  const best = firstToFix(results)!;
+function mayMissEarlierStep(best: ExplainedResult, results: readonly ExplainedResult[]): boolean {
   if (labStepsOf(best.lab).length === 0 || stepOf(best) === 0) return false;
   return results.slice(1).every(({ lab, scenario: name }) => labStepOfTest({ lab, name }) < stepOf(best));
 }
 
 /** A diagnosis takes about as long as a run, so a run that can't replace the best failure gets none. */
 function explainIfBetter(result: ScenarioResult, best: ExplainedResult): ExplainedResult {
-  const order = bySimplicity(result.shown!, best.shown!);
+  const order = bySimplicity(runOf(result), runOf(best));
   const mayBeBetter = order < 0 || (order === 0 && !hasKnownCause(best));
   return mayBeBetter ? explainIfShort(result) : { ...result, runReport: undefined };
 }

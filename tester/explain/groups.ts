@@ -1,8 +1,9 @@
 /** Splits a run into its groups of replicas, so that each can be diagnosed as if it ran alone. */
 import { groupsIn, GroupView } from "../engine/trace/groups";
-import type { EventOf, TraceEvent } from "../engine/trace/event";
+import type { EventOf, TraceEvent, NodeId } from "../engine/trace/event";
 import type { Inspected } from "../engine/trace/inspected";
-import type { Broken, Fact } from "./diagnosis";
+import type { Violation } from "../laws/violation";
+import type { Broken, Explanation } from "./diagnosis";
 
 export interface GroupTrace {
   view: GroupView;
@@ -44,8 +45,30 @@ export function brokenInWholeRun(broken: Broken, { view, places }: GroupTrace): 
   return { ...broken, servers, n: places[broken.n], earlier: broken.earlier && places[broken.earlier], ...ranAt };
 }
 
-/** Translates a fact in the same way. */
-export function factInWholeRun(fact: Fact, { view, places }: GroupTrace): Fact {
-  const nodes = fact.nodes?.map((id) => view.nodeOf(id));
-  return { ...fact, nodes, at: fact.at?.map((n) => places[n]) };
+/** Translates a whole explanation in the same way. */
+export function explanationInWholeRun(explanation: Explanation, group: GroupTrace): Explanation {
+  const { view, places } = group;
+  const { broken, otherMistake, facts = [], waiting, hidden } = explanation;
+  return {
+    broken: broken.map((each) => brokenInWholeRun(each, group)),
+    otherMistake: otherMistake && brokenInWholeRun(otherMistake, group),
+    facts: facts.map((fact) => ({
+      ...fact,
+      nodes: fact.nodes?.map((id) => view.nodeOf(id)),
+      at: fact.at?.map((n) => places[n]),
+    })),
+    waiting: waiting.map((wait) => ({ ...wait, server: view.nodeOf(wait.server) })),
+    hidden,
+  };
+}
+
+/** Translates a violation the other way, to the numbers of one group's trace. */
+export function violationInGroup(violation: Violation, group: GroupTrace): Violation {
+  const n = group.places.filter((place) => place <= violation.n).length - 1;
+  const servers = violation.servers.filter((id) => includesAny(group, [id])).map((id) => group.view.numberOf(id));
+  return { ...violation, n, servers };
+}
+
+export function includesAny({ view }: GroupTrace, servers: readonly NodeId[]): boolean {
+  return servers.some((id) => view.group.servers.includes(id));
 }

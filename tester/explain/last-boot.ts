@@ -1,5 +1,6 @@
 /** Finds what a server did from its last boot to the end of a run. */
 import type { NodeId, TraceEvent, EventOf } from "../engine/trace/event";
+import { isKind } from "./search-lists";
 import type { TraceIndex } from "./trace-index";
 
 export interface ActivitySinceBoot {
@@ -12,8 +13,8 @@ export interface ActivitySinceBoot {
 
 export function activityOfLastBoot(id: NodeId, run: TraceIndex): ActivitySinceBoot {
   const own = run.between(id);
-  const events = own.slice(own.findLastIndex(({ kind }) => kind === "boot"));
-  const change = events.findLast((event) => event.kind === "boot" || event.kind === "crash" || event.kind === "state");
-  const last = events.findLast((event) => event.kind === "apply" || event.kind === "applySnapshot");
+  const events = own.slice(own.findLastIndex(isKind("boot")));
+  const change = events.findLast(isKind("boot", "crash", "state"));
+  const last = events.findLast(isKind("apply", "applySnapshot"));
   return { events, change, applied: last?.index ?? 0 };
 }

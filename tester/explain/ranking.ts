@@ -50,7 +50,7 @@ export function rankFindings<F extends Finding>(
   violation: Violation,
 ): RankedFindings<F> {
   const past = causalPast(run, violation);
-  const isInPast = ({ servers, n }: F): boolean => servers.length === 0 || n <= (past.get(servers[0]) ?? -1);
+  const isInPast = ({ servers, n }: F) => servers.length === 0 || n <= (past.get(servers[0]) ?? -1);
   const proven = found.filter(({ isHint }) => !isHint).sort((a, b) => a.n - b.n);
   const elsewhere = isAboutProgress(violation) ? proven.filter((each) => !isInPast(each)) : [];
   const mistakes = [...proven.filter(isInPast), ...elsewhere];

@@ -37,8 +37,7 @@ export function adviceFor(
   const first = broken.at(0);
   if (run.kind !== "run" || run.facts.hasOwnHandout || first === undefined) return { readAgain: "" };
   const past = events.slice(0, first.n);
-  const isChange = (event: TraceEvent): boolean =>
-    event.kind === "start" && parseVoterChange(event.command) !== undefined;
+  const isChange = (event: TraceEvent) => event.kind === "start" && parseVoterChange(event.command) !== undefined;
   if (run.facts.changesVoters && past.some(isChange)) return { readAgain: "" };
   const { name } = protocolIn(events);
   const readAgain = readAgainFor(first.rule, name);

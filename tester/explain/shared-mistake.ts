@@ -1,7 +1,7 @@
 /** The mistakes that the diagnosis of any protocol may find. */
 import type { Violation } from "../laws/violation";
 import type { ForeignSnapshot } from "./foreign-snapshot";
-import type { ServiceMistake } from "./service/hints";
+import type { ServiceMistake } from "./service/mistakes";
 
 export type SharedMistake =
   | ServiceMistake

@@ -21,13 +21,13 @@ const REPEATING_FACTS = ["refusals", "same-snapshot"];
  * shows it before its own server's first stall. One that doesn't count may still be true, and may have misled the other
  * servers, so no later finding counts either.
  */
-export function findingsBeforeStalls(explainer: Explainer, events: readonly TraceEvent[]): Broken[] {
+function findingsBeforeStalls(explainer: Explainer, events: readonly TraceEvent[]): Broken[] {
   const stalls = findStallSpans(events).map(({ stall }) => stall);
   const all = explainer.brokenRules(events);
   // Caches the findings of the trace up to each stall. The key `undefined` stands for no stall, and so for the whole
   // trace.
   const findingsByStall = new Map<TraceEvent | undefined, Broken[]>([[undefined, all]]);
-  const isShownBefore = (stall: TraceEvent | undefined, { n, rule }: Broken): boolean => {
+  const isShownBefore = (stall: TraceEvent | undefined, { n, rule }: Broken) => {
     if (!findingsByStall.has(stall)) {
       // The stall's own turn is unfinished, and a finding about an earlier turn may rest on later events.
       const turn = events.slice(0, stall!.n).findLast(isTrigger);
@@ -38,6 +38,15 @@ export function findingsBeforeStalls(explainer: Explainer, events: readonly Trac
   const ownStall = ({ servers }: Broken) => stalls.find(({ server }) => servers.length === 0 || server === servers[0]);
   const doubtful = all.find((each) => !isShownBefore(ownStall(each), each));
   return all.filter((each) => each.n < (doubtful?.n ?? Infinity) || isShownBefore(stalls[0], each));
+}
+
+/** Keeps the proven findings that the stalls can't have faked. A reply that contradicts the disk is always one. */
+export function keepDespiteStalls(found: Broken[], explainer: Explainer, events: readonly TraceEvent[]): Broken[] {
+  const reliable = findingsBeforeStalls(explainer, events);
+  return found.filter(
+    ({ n, rule, isHint }) =>
+      !isHint && (rule === "saved-before-answered" || reliable.some((each) => each.n === n && each.rule === rule)),
+  );
 }
 
 /**

@@ -23,6 +23,7 @@ import type { Violation } from "../laws/violation";
 import { protocolIn } from "../protocols/protocols";
 import { findStartOfWait } from "../run/order/beginning";
 import type { Finding, Cited } from "./finding";
+import { isKind } from "./search-lists";
 import type { TIMING_RULES } from "./timing-rule";
 import { RECENT_US } from "./trace-index";
 
@@ -151,15 +152,15 @@ function findTooLong({ candidacies, attempts, recentSplits, timeouts, waitedUs }
 function findLongFirstTimeout(events: readonly TraceEvent[], [first]: readonly Candidacy[]): Timeout[] {
   if (first === undefined) return [];
   const before = events.slice(0, first.fire.n);
-  if (before.some(({ kind }) => kind === "send" || kind === "pause")) return [];
-  const lengthUs = first.fire.atUs - before.findLast(({ kind }) => kind === "boot")!.atUs;
+  if (before.some(isKind("send", "pause"))) return [];
+  const lengthUs = first.fire.atUs - before.findLast(isKind("boot"))!.atUs;
   return lengthUs > LONGEST_US ? [{ server: first.server, lengthUs, after: "boot" }] : [];
 }
 
 function sceneOf(events: readonly TraceEvent[], violation: Violation): Scene {
   const timing = readElectionTiming(events);
   const sinceUs = violation.law === "leader" ? (findStartOfWait(events)?.atUs ?? violation.atUs) : violation.atUs;
-  const isInWait = ({ fire, server }: Candidacy): boolean => fire.atUs > sinceUs && violation.servers.includes(server);
+  const isInWait = ({ fire, server }: Candidacy) => fire.atUs > sinceUs && violation.servers.includes(server);
   // Where leaders take turns, all servers rightly move to the same term on their own.
   const splits = protocolIn(events).differences?.takesTurns === undefined ? timing.splits : [];
   return {

@@ -5,7 +5,7 @@
  * matter.
  */
 import type { Probe } from "../../engine/runtime/program";
-import { builtField, changedField, isMessage, pathOf } from "../replay/names";
+import { builtField, changedField, isMessage, pathOf, endOfPath } from "../replay/names";
 import { setsTimer } from "../stuck/timers";
 import type { Part, StatePart, Vocabulary } from "./vocabulary";
 
@@ -39,7 +39,7 @@ export function reads(part: Part): Action {
 }
 
 export function calls(method: keyof typeof METHODS): Action {
-  const isCall = (probe: Probe): boolean => probe.kind === "call" && METHODS[method].test(pathOf(probe).at(-1) ?? "");
+  const isCall = (probe: Probe) => probe.kind === "call" && METHODS[method].test(endOfPath(probe));
   return [(probe) => isCall(probe) && (method === "rearm" || pathOf(probe).length > 1)];
 }
 

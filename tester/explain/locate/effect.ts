@@ -12,6 +12,7 @@ import type { LoggedTurn } from "../replay/logged-turns";
 import { builtField, changedField } from "../replay/names";
 import type { RecordedStep } from "../replay/probed";
 import type { Recording } from "../replay/recording";
+import { isKind } from "../search-lists";
 import { ANYTHING, APPLIES, calls, type Action } from "./actions";
 import type { RunCursor } from "./run-cursor";
 
@@ -33,7 +34,7 @@ function findCallBehind(cursor: RunCursor, method: "save" | "send"): RecordedSte
   if (turn === undefined || cursor.event?.kind !== method) return undefined;
   const probes = cursor.probesOf(calls(method));
   const steps = run.lines.stepsOf(turn).filter(({ probe }) => probes.includes(probe));
-  const isWrapper = (step: RecordedStep): boolean => steps.some((inner) => callerOf(run, inner) === step);
+  const isWrapper = (step: RecordedStep) => steps.some((inner) => callerOf(run, inner) === step);
   const innermost = steps.filter((step) => !isWrapper(step));
   const effects = turn.effects.filter(({ kind }) => kind === method);
   const isPaired =
@@ -44,7 +45,7 @@ function findCallBehind(cursor: RunCursor, method: "save" | "send"): RecordedSte
 /** Returns the steps that one of the interface's methods took in the cursor's turn. */
 function stepsIn(cursor: RunCursor, method: string): RecordedStep[] {
   const { run, turn } = cursor;
-  const isOwn = ({ probe }: RecordedStep): boolean =>
+  const isOwn = ({ probe }: RecordedStep) =>
     run.structure.functionAround(probe)?.name?.toLowerCase() === method.toLowerCase();
   return turn === undefined ? [] : run.lines.stepsOf(turn).filter(isOwn);
 }
@@ -63,7 +64,7 @@ function findStateChange(cursor: RunCursor): RecordedStep | undefined {
   // The search needs an earlier turn to compare with, and a boot has none.
   if (turn?.previous === undefined) return undefined;
   const fields = fieldsBehind(run, stepsIn(cursor, "getState"));
-  const isNew = (write: RecordedStep): boolean =>
+  const isNew = (write: RecordedStep) =>
     // An empty result means that the written value wasn't recorded, so the write may have changed the field.
     write.result === "" ||
     write.result !== run.lastBefore(write, run.structure.writersOf(changedField(write.probe)))?.result;
@@ -103,9 +104,9 @@ function findProducer(cursor: RunCursor, effect: TraceEvent): [AnnotatedStep | u
 function effectAt(run: Recording, event: TraceEvent | undefined): TraceEvent | undefined {
   if (event === undefined || !isTrigger(event)) return event;
   const effects = run.lines.turnAt(event.n)?.effects ?? [];
-  const isReply = (each: TraceEvent): boolean =>
+  const isReply = (each: TraceEvent) =>
     each.kind === "started" || (each.kind === "answer" && event.kind === "deliver" && each.call === event.call);
-  return effects.find(isReply) ?? effects.find(({ kind }) => kind === "state");
+  return effects.find(isReply) ?? effects.find(isKind("state"));
 }
 
 /** Returns the statement that made the effect at the cursor. */

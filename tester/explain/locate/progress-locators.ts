@@ -10,6 +10,7 @@
 import type { Probe } from "../../engine/runtime/program";
 import { findChoosingStep, inputsOf, readsOf } from "../replay/flow";
 import type { RecordedStep } from "../replay/probed";
+import { isKind } from "../search-lists";
 import { findTimerSource } from "../stuck/timers";
 import {
   APPENDS,
@@ -57,7 +58,7 @@ function locateLeaderMessageHandler(cursor: RunCursor): Suspect {
 /** If the leader's last message set no new timer, its handler is at fault. Otherwise the old timer wasn't cleared. */
 function locateOldTimer(cursor: RunCursor): Suspect {
   const timer = findTimerSource(cursor.run, cursor.turn);
-  const hasSetTimer = cursor.back("deliver").turn?.effects.some(({ kind }) => kind === "arm");
+  const hasSetTimer = cursor.back("deliver").turn?.effects.some(isKind("arm"));
   const handler = hasSetTimer ? undefined : locateLeaderMessageHandler(cursor);
   return handler === undefined ? timer : { ...handler, remark: timer?.remark };
 }
@@ -74,7 +75,7 @@ export function locateTimer(cursor: RunCursor): Suspect {
 function locateRefusedVote(cursor: RunCursor): Suspect {
   const votes = cursor.probesOf(reads("vote"));
   const logs = cursor.probesOf(reads("lastLog"));
-  const uses = (test: RecordedStep, probes: Probe[]): boolean =>
+  const uses = (test: RecordedStep, probes: Probe[]) =>
     inputsOf(cursor.run, test).some(({ probe }) => probes.includes(probe));
   const last = cursor.steps(TESTS).findLast((test) => uses(test, [...votes, ...logs]));
   const comparison = cursor.check("lastLog");
@@ -110,7 +111,7 @@ function locateRefusal(cursor: RunCursor): Suspect {
 function locateNotCommitted(cursor: RunCursor): Suspect {
   if (cursor.is("commit-announced")) return locateNotApplied(cursor);
   // A write without a recorded value gives NaN, so it never counts as behind.
-  const isBehind = (write: RecordedStep | undefined): boolean => Number(write?.result || NaN) < cursor.subject.index!;
+  const isBehind = (write: RecordedStep | undefined) => Number(write?.result || NaN) < cursor.subject.index!;
   const match = cursor.lastInTurn(changes("match"));
   const commit = cursor.lastInTurn(changes("commit"));
   // The commit index moved in this turn, and no stale matchIndex held it back, so the trouble lies in applying.

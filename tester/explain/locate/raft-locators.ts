@@ -10,6 +10,7 @@
 import type { RuleName } from "../raft/rule";
 import { conditionsOf, inputsOf, readsOf } from "../replay/flow";
 import type { RecordedStep } from "../replay/probed";
+import { isKind } from "../search-lists";
 import { APPENDS, builds, calls, changes, CHANGES, PRINTS, reads, TESTS } from "./actions";
 import { findStatementBehind } from "./effect";
 import type { Suspect, RunCursor, Locator } from "./run-cursor";
@@ -48,8 +49,7 @@ export function locateVoteCount(cursor: RunCursor): Suspect {
   // A new leader sends heartbeats at once, so they show where it won if no field holds its role.
   const victory = cursor.lastInTurn(changes("role")) ?? cursor.first(APPENDS);
   const roles = cursor.probesOf(reads("role"));
-  const isRoleCheck = (all: RecordedStep[]): boolean =>
-    all.length <= 2 && all.some(({ probe }) => roles.includes(probe));
+  const isRoleCheck = (all: RecordedStep[]) => all.length <= 2 && all.some(({ probe }) => roles.includes(probe));
   // A condition of an earlier turn ran before the deciding vote arrived.
   const guardsOf = (step: RecordedStep | undefined): RecordedStep[] =>
     conditionsOf(run, step).filter((test) => test.turn === turn);
@@ -83,7 +83,7 @@ function locateSecondVote(cursor: RunCursor): Suspect {
 export function locateUnsaved(cursor: RunCursor, part: StatePart): Suspect {
   const change = cursor.last(changes(part));
   if (change === undefined) return undefined;
-  const isSaved = change.turn.effects.some(({ kind }) => kind === "save" || kind === "crash");
+  const isSaved = change.turn.effects.some(isKind("save", "crash"));
   if (!isSaved) return { ...change, note: { kind: "saved-nothing" } };
   const encoder = cursor.last(calls("encode"));
   return encoder?.turn === change.turn && encoder.position > change.position ? encoder : change;
@@ -118,8 +118,7 @@ function locateEarlyCommit(cursor: RunCursor): Suspect {
 function locatePreviousCheck(cursor: RunCursor): RecordedStep | undefined {
   const previous = cursor.probesOf(reads("previous"));
   const end = cursor.first(reads("entries"))?.position ?? Infinity;
-  const compares = (test: RecordedStep): boolean =>
-    inputsOf(cursor.run, test).some(({ probe }) => previous.includes(probe));
+  const compares = (test: RecordedStep) => inputsOf(cursor.run, test).some(({ probe }) => previous.includes(probe));
   return cursor.steps(TESTS).findLast((test) => test.position < end && compares(test));
 }
 

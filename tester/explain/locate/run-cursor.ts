@@ -8,7 +8,7 @@ import type { Probe } from "../../engine/runtime/program";
 import { PROBE_REPORTS_MAX } from "../../engine/runtime/wire";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import type { AnnotatedStep } from "../annotated-step";
-import type { Subcase } from "../diagnosis";
+import type { Subcase } from "../finding";
 import { findChoosingStep, conditionsOf, findDecidingStep, inputsOf, useOf } from "../replay/flow";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { isDecisive } from "../replay/names";
@@ -25,8 +25,7 @@ interface Subject {
   /** The events, most relevant first. */
   at: readonly number[];
   index?: number | undefined;
-  /** The event in which a client began the write that went wrong. */
-  writeAt?: number | undefined;
+
   /** The event of the violation. Some laws are judged only after the run has gone on. */
   until?: number | undefined;
   /** Whether the fact is about an exchange that keeps repeating, rather than about one event. */
@@ -146,7 +145,7 @@ export class RunCursor {
   last(action: Action, fits?: (step: RecordedStep) => boolean): RecordedStep | undefined {
     const { run, subject } = this;
     const probes = this.probesOf(action);
-    const nodes = subject.nodes.length > 0 ? [subject.nodes[0]] : Array.from({ length: run.servers }, (_, id) => id);
+    const nodes = subject.nodes.length > 0 ? [subject.nodes[0]] : run.ids;
     const turns = nodes.flatMap((node) => run.lastTurn(node, this.n) ?? []);
     const steps = turns.flatMap((turn) => run.lastBefore(endOf(turn), probes, fits) ?? []);
     const step = steps.sort((a, b) => b.turn.n - a.turn.n).at(0);
@@ -161,7 +160,7 @@ export class RunCursor {
   matchingPass<Found extends RecordedStep>(step: Found | undefined): Found | undefined {
     const { event, run } = this;
     if (step === undefined || step.turn !== this.turn || event === undefined) return step;
-    const isPass = ({ probe, result }: RecordedStep): boolean =>
+    const isPass = ({ probe, result }: RecordedStep) =>
       probe === step.probe && (probe.kind !== "test" || result === step.result);
     const passes = run.lines.stepsOf(step.turn).filter(isPass);
     if (passes.length < 2) return step;

@@ -19,6 +19,7 @@ import type { StepLine } from "../replay/ran-line";
 import type { Recording } from "../replay/recording";
 import type { Delivery, Stretch } from "../replay/service-tasks";
 import { listBranchLines, listStepLines } from "../replay/step-lines";
+import { isKind } from "../search-lists";
 import { findFailingRequest } from "../service/failing-request";
 import { findStore, findUnusualReply, findDivergence } from "../service/reply-facts";
 import { RequestSteps } from "../service/request-steps";
@@ -99,7 +100,7 @@ function showWrite(run: Recording, write: ServiceOperation, index: number, { arr
     .filter(({ own: passSteps }) => passSteps.length > 0);
   const replier = passes.findLast(({ entry }) => entry.server === arrival.server) ?? passes.at(0);
   if (replier === undefined) return showTurn(run, applies);
-  const storesWrite = ({ own: passSteps }: typeof replier): boolean => findStore(steps, passSteps, write) !== undefined;
+  const storesWrite = ({ own: passSteps }: typeof replier) => findStore(steps, passSteps, write) !== undefined;
   const withSameEffect = [replier, ...passes].filter((each) => storesWrite(each) === storesWrite(replier));
   const [{ entry }] = withSameEffect.sort((a, b) => a.own.length - b.own.length);
   const step = showDelivery(run, entry, write);
@@ -182,7 +183,7 @@ function showClerk(run: Recording, operation: ServiceOperation): Suspect {
  */
 export function showFailingRequest(run: Recording, violation: Violation, observedAt?: number): Suspect {
   const cited = [...(violation.evidenceAt ?? []), observedAt ?? []].flat().map((n) => run.events[n]);
-  const restore = cited.findLast(({ kind }) => kind === "boot" || kind === "applySnapshot");
+  const restore = cited.findLast(isKind("boot", "applySnapshot"));
   if (restore !== undefined) return restore.kind === "applySnapshot" ? showDelivery(run, restore) : undefined;
   const request = findFailingRequest(RequestSteps.of(run).service, violation);
   if (request === undefined) return undefined;

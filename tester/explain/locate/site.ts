@@ -79,7 +79,7 @@ function findEnclosingPlace(
       line,
       within: { name: undefined, first: Math.max(1, line - MARGIN), last: Math.min(source.length, line + MARGIN) },
     };
-  const indentOf = (number: number): number => source[number - 1].search(/\S/);
+  const indentOf = (number: number) => source[number - 1].search(/\S/);
   let { last } = innermost;
   // Include the closing brackets that follow the function's last statement.
   while (/^\s*[)\]}][\s)\]},;]*$/.test(source[last] ?? "") && indentOf(last + 1) >= indentOf(innermost.line)) last++;
@@ -110,7 +110,7 @@ export function buildSite(run: Recording, step: AnnotatedStep): Site | undefined
  * "this was true".
  */
 function buildNote(run: Recording, annotated: AnnotatedStep): Pick<Site, "note" | "isOfCondition" | "isTrue"> {
-  const wordNote = (note: StepNote): string => word(STEP_NOTES, note, namesIn(run.events));
+  const wordNote = (note: StepNote) => word(STEP_NOTES, note, namesIn(run.events));
   if (annotated.note !== undefined) return { note: wordNote(annotated.note) };
   const tests = run.lines
     .executionOf(annotated)
@@ -123,7 +123,7 @@ function buildNote(run: Recording, annotated: AnnotatedStep): Pick<Site, "note" 
   const earlier = run.lines
     .stepsOf(annotated.turn)
     .findLast((step) => step.probe === lineTest?.probe && step.position < lineTest.position);
-  const isLoop = /^\s*(while|for)\b/.test(run.structure.textAt(annotated.probe));
+  const isLoop = run.structure.hasControl(annotated.probe, "loop");
   const note = isDecided ? conditionNote({ text: run.structure.textAt(annotated.probe), outcome }) : undefined;
   if (note === undefined) return {};
   const hasEnded = isLoop && outcome === "false" && earlier?.result === "true";

@@ -37,7 +37,7 @@ export class StuckSearch extends Search {
     const locators = this.isRaft ? { ...PROGRESS_LOCATORS, ...OPERATION_LOCATORS } : OPERATION_LOCATORS;
     const facts = this.factsFor(locators);
     // If a server has broken a rule, a leader that steps down is probably its victim.
-    const fact = facts.find(({ kind }) => kind !== "steps-down" || report.failure!.origin === undefined);
+    const fact = facts.find(({ kind }) => kind !== "steps-down" || this.rule === undefined);
     const nodes = fact?.nodes ?? [];
     const mayBeLocked = fact !== undefined || isDeadlock(violation) || isAboutProgress(violation);
     const lockHolder = mayBeLocked ? this.locateHeldLock(nodes) : undefined;
@@ -57,11 +57,11 @@ export class StuckSearch extends Search {
    */
   private locateStoppedReader(nodes: readonly NodeId[]): Located | undefined {
     const { run, violation } = this;
-    const isUnmet = run.events.at(violation.n)?.kind === "unmet" && !this.hasProvenRule && this.hasClients;
+    if (!this.isUnmet || this.hasProvenRule || !this.hasClients) return undefined;
     // A replica that falls behind is held up only by its own service.
-    const others = isAboutReplicas(run.events, violation) ? [] : [...Array(run.servers).keys()];
+    const others = isAboutReplicas(run.events, violation) ? [] : run.ids;
     const servers = [...nodes, ...violation.servers, ...others];
-    const reader = isUnmet ? findStoppedReader(run, servers, violation.n) : undefined;
+    const reader = findStoppedReader(run, servers, violation.n);
     if (reader === undefined) return undefined;
     const step = reader.wait ?? (reader.lastPass && showPass(run, reader.lastPass));
     return { step, stuck: { kind: "locked", remark: reader.remark } };
@@ -79,9 +79,9 @@ export class StuckSearch extends Search {
 
   /** Without a fact, finds what the first of the violation's servers was waiting for. */
   private findFirstWaiting(): Stuck | undefined {
-    const { diagnosis, failure } = this.report;
+    const { diagnosis } = this.report;
     const waiting = diagnosis?.waiting.find(({ server }) => this.violation.servers.includes(server));
-    if (waiting === undefined || failure!.origin !== undefined || diagnosis!.facts?.length) return undefined;
+    if (waiting === undefined || this.rule !== undefined || diagnosis?.facts?.length) return undefined;
     return { kind: "waiting", wait: waiting };
   }
 }

@@ -12,7 +12,7 @@ import type { EventOf, TraceEvent } from "../../engine/trace/event";
 import { fieldsIn, inputsOf, readsOf } from "../replay/flow";
 import { builtField, changedField } from "../replay/names";
 import type { RecordedStep } from "../replay/probed";
-import { type Recording } from "../replay/recording";
+import type { Recording } from "../replay/recording";
 
 /** The usual names of the fields of a server's state. */
 export const STATE_NAMES = {
@@ -123,7 +123,7 @@ export class Vocabulary {
 
   /** Whether a probe sets the command of a message for the service. A log entry has a command too, but also a term. */
   readonly isApply = (probe: Probe): boolean => {
-    const isTerm = (each: Probe): boolean =>
+    const isTerm = (each: Probe) =>
       builtField(each)?.toLowerCase() === "term" &&
       each.within === probe.within &&
       Math.abs(each.line - probe.line) <= LINES_APART;
@@ -133,7 +133,7 @@ export class Vocabulary {
   /** Returns the fields that `getState` reads in the turns that change its result, among the reads that fit. */
   private fieldsReadByGetState(fits: (read: RecordedStep, event: EventOf<"state">) => boolean): string[] {
     const { run } = this;
-    const isReport = ({ probe }: RecordedStep): boolean =>
+    const isReport = ({ probe }: RecordedStep) =>
       run.structure.functionAround(probe)?.name?.toLowerCase() === "getstate";
     const reads = this.sample("state").map(([event, steps]) =>
       steps

@@ -14,6 +14,7 @@ import { callerOf, callersOf, fieldsBehind, readsOf, writerOf } from "../replay/
 import type { LoggedTurn } from "../replay/logged-turns";
 import { changedField } from "../replay/names";
 import type { RecordedStep } from "../replay/probed";
+import { isKind } from "../search-lists";
 import { findBlockingStep, callChain, distinctTurns } from "../stuck/blocking-step";
 import { findBlockingCondition } from "../stuck/conditions";
 import { NodeActivity, type Wait } from "../stuck/node-activity";
@@ -85,7 +86,7 @@ function lastCheckOfMessage(cursor: RunCursor): RecordedStep | undefined {
     .findLast((test) => readsOf(run, test).some(({ probe }) => reads.includes(probe)));
   // A leading "?" marks a turn whose steps weren't all recorded.
   if (lastCheck === undefined || turn!.probed.startsWith("?")) return undefined;
-  const usesChannel = ({ probe }: RecordedStep): boolean =>
+  const usesChannel = ({ probe }: RecordedStep) =>
     structure.functionAround(probe) === structure.functionAround(lastCheck.probe) &&
     structure.textAt(probe).includes("<-");
   return lines.stepsOf(lastCheck.turn).slice(lastCheck.position).some(usesChannel) ? undefined : lastCheck;
@@ -114,10 +115,10 @@ export function whyNot(cursor: RunCursor, action: Action, activity = activityOf(
 
 /** If a loop's last pass went back to its wait without reaching a target, returns the condition that sent it back. */
 function findSkippedPass({ run }: RunCursor, wait: BlockingStep, targets: readonly Probe[]): BlockingStep | undefined {
-  const outerFunction = run.structure.around(wait.probe).at(-1);
+  const outerFunction = run.structure.ownFunctionOf(wait.probe);
   const steps = run.lines
     .stepsOf(wait.turn)
-    .filter(({ probe, position }) => position < wait.position && run.structure.around(probe).at(-1) === outerFunction);
+    .filter(({ probe, position }) => position < wait.position && run.structure.ownFunctionOf(probe) === outerFunction);
   const wakeUpPosition = steps.findLastIndex(({ probe }) => probe === wait.probe);
   const pass =
     wakeUpPosition < 0 ? [] : steps.slice(wakeUpPosition).filter(({ probe }) => probe.line > wait.probe.line);
@@ -165,8 +166,7 @@ function ownFieldsBehind({ run, names }: RunCursor, steps: readonly RecordedStep
  */
 function findRenewal(cursor: RunCursor, activity: NodeActivity, blocking: BlockingStep): BlockingStep | undefined {
   const { run } = activity;
-  const isRenewal = ({ turn, probe }: RecordedStep): boolean =>
-    !run.isRoutine(probe) && findMessage(cursor, turn) !== undefined;
+  const isRenewal = ({ turn, probe }: RecordedStep) => !run.isRoutine(probe) && findMessage(cursor, turn) !== undefined;
   const writes = ownFieldsBehind(cursor, [blocking]).map((field) =>
     run.lastBefore(blocking, run.structure.writersOf(field), isRenewal),
   );
@@ -220,7 +220,7 @@ export function findWaitOfRequest(cursor: RunCursor): AnnotatedStep | undefined 
 export function findWaitAfterMajority(cursor: RunCursor): BlockingStep | undefined {
   const { run } = cursor;
   const activity = activityOf(cursor);
-  const requests = activity.turns.flatMap(({ effects }) => effects.filter((event) => event.kind === "send"));
+  const requests = activity.turns.flatMap(({ effects }) => effects.filter(isKind("send")));
   const missing = requests.filter(({ call }) => !activity.eventsSinceBoot.some((event) => endsCall(event, call)));
   const leaderWrites = cursor.probesOf(changes("role")).filter((probe) => /lead/i.test(run.structure.textAt(probe)));
   const targets = callChain(activity, leaderWrites.length > 0 ? leaderWrites : cursor.probesOf(APPENDS))
@@ -234,7 +234,7 @@ export function findWaitAfterMajority(cursor: RunCursor): BlockingStep | undefin
   const hasNoBlockingCondition = findBlockingCondition(run, targets, activity.turns.slice(0, 1)) === undefined;
   // A task whose last condition was false may have counted the votes, and then failed to wake the one that waits.
   const hasCounted = cursor.lastInTurn(TESTS)?.result === "false";
-  const isInTheWay = ({ turn, probe, object }: Wait): boolean =>
+  const isInTheWay = ({ turn, probe, object }: Wait) =>
     activity.turns.includes(turn) &&
     !object.startsWith("timer") &&
     (turn === cursor.turn ? hasNoBlockingCondition : !hasCounted && !ended.some((step) => step.probe === probe)) &&

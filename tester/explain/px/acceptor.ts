@@ -6,7 +6,7 @@ import type { JsonText, NodeId } from "../../engine/trace/event";
 import type { Promised, SlotCommand } from "../../protocols/px/message";
 
 /** When something happened: the event's number, and which boot of the server it belongs to. */
-interface EventInLife {
+export interface EventInLife {
   incarnation: number;
   n: number;
 }
@@ -59,7 +59,7 @@ export class Acceptor {
   ): (Acceptance & { slot: number }) | undefined {
     const reported = new Map(accepted.map((each) => [each.slot, each]));
     const decidedSlots = new Set(decided.map(({ slot }) => slot));
-    const isReported = (slot: number, { ballot, command }: Acceptance): boolean => {
+    const isReported = (slot: number, { ballot, command }: Acceptance) => {
       const known = reported.get(slot);
       return decidedSlots.has(slot) || (known !== undefined && (known.ballot >= ballot || known.command === command));
     };

@@ -2,10 +2,8 @@
 import { canonical } from "../../engine/trace/canonical";
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import type { SlotCommand } from "../../protocols/px/message";
-import type { Findings } from "../finding";
-import type { PaxosMistake, Proposed } from "./mistakes";
-import type { PaxosRuleName } from "./rule";
-import type { ObservedPaxosServer } from "./observed-server";
+import type { Proposed } from "./mistakes";
+import type { ObservedPaxosServer, PaxosFindings } from "./observed-server";
 
 interface Proposal extends SlotCommand {
   proposer: NodeId;
@@ -23,7 +21,7 @@ export class Decisions {
 
   /** @param needed the number of other servers that form a majority together with the leader */
   constructor(
-    private readonly findings: Findings<PaxosRuleName, PaxosMistake>,
+    private readonly findings: PaxosFindings,
     private readonly servers: number,
     private readonly needed: number,
   ) {}

@@ -84,7 +84,7 @@ function findFollowerOfOldBallots(run: TraceIndex, watch: PaxosWatch, untilUs: n
  */
 function lastLeader(run: TraceIndex, watch: PaxosWatch, untilUs: number): EventOf<"state"> | undefined {
   const recentDeliveries = run.eventsOf("deliver").filter(({ atUs }) => atUs > untilUs - RECENT_US);
-  const isHeard = ({ server }: EventOf<"state">): boolean =>
+  const isHeard = ({ server }: EventOf<"state">) =>
     recentDeliveries.some(({ call }) => watch.calls.get(call)?.send.server === server);
   return leadersAtEnd(run.events)
     .filter(isHeard)

@@ -1,6 +1,9 @@
 /** The state that one Multi-Paxos server has revealed in its messages and through `getState`. */
+import type { Findings } from "../finding";
 import type { Acceptor } from "./acceptor";
 import type { Candidacy } from "./candidacy";
+import type { PaxosMistake } from "./mistakes";
+import type { PaxosRuleName } from "./rule";
 
 export interface ObservedPaxosServer {
   incarnation: number;
@@ -15,3 +18,5 @@ export interface ObservedPaxosServer {
    */
   decided: number;
 }
+
+export type PaxosFindings = Findings<PaxosRuleName, PaxosMistake>;

@@ -15,6 +15,7 @@ import { collectFacts, findNeedlessElection, type RaftFact } from "./facts/facts
 import { type VoterHistory, findVoterHistory } from "./facts/voters";
 import { selectPossibleCauses } from "./origins";
 import { keepReliable, hasOwnIndices } from "./own-indices";
+import { playTurns } from "./playback";
 import { RULES, type RuleName, type RaftFinding } from "./rule";
 import { type UnreadablePart, findUnreadableParts } from "./unreadable-parts";
 import { type RaftWait, findWaits } from "./waiting";
@@ -135,8 +136,7 @@ function runDetectors(
 ): { world: World; findings: RaftFinding[] } {
   const world = new World(events, states);
   const findings = new Findings<RuleName, RaftMistake>();
-  world.show(createDetectors(findings));
-  const isContradicted = ({ rule, n }: RaftFinding): boolean =>
-    MEMORY_RULES.includes(rule) && world.misleadingSaves.has(n);
+  playTurns(world, createDetectors(findings));
+  const isContradicted = ({ rule, n }: RaftFinding) => MEMORY_RULES.includes(rule) && world.misleadingSaves.has(n);
   return { world, findings: findings.all.filter((each) => !isContradicted(each)) };
 }

@@ -45,7 +45,7 @@ export class LogInMemory {
 
   /** Whether a saved log has the same entries, apart from those that either has compacted. */
   equals(saved: SavedState): boolean {
-    const isShared = (i: number): boolean => {
+    const isShared = (i: number) => {
       const index = saved.base + 1 + i;
       return this.has({ index, term: termOfEntry(saved, index)! }) !== false;
     };

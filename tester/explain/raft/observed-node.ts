@@ -1,6 +1,6 @@
 /**
- * What the Raft diagnosis knows about each server and each RPC, as far as the trace has revealed it. world.ts updates
- * these records event by event, and the detectors read them.
+ * What the Raft diagnosis knows about each server and each RPC, as far as the trace has revealed it. bookkeeping.ts
+ * updates these records event by event, and the detectors read them.
  *
  * A turn is a server's handling of one event, its trigger. An incarnation is a server's life from one boot to the next
  * crash, counted from 1.

@@ -6,6 +6,7 @@ import { brief } from "../../engine/trace/brief";
 import { groupsIn } from "../../engine/trace/groups";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
+import { isKind } from "../search-lists";
 import type { ObservedEntry } from "../server-state";
 import type { SavedState } from "./saved-state";
 import { SNAPSHOT_INDEX, type SavedLogChange } from "./server-tracker";
@@ -19,8 +20,8 @@ const COMMAND_MAX = 120;
  * log.
  */
 export function withSavedLogs(events: readonly TraceEvent[], states: readonly Inspected[]): readonly Inspected[] {
-  const hasField = (name: string): boolean => states.some(({ fields }) => fields.includes(`"${name}":`));
-  const hasSnapshots = events.some(({ kind }) => kind === "snapshot" || kind === "applySnapshot");
+  const hasField = (name: string) => states.some(({ fields }) => fields.includes(`"${name}":`));
+  const hasSnapshots = events.some(isKind("snapshot", "applySnapshot"));
   if (hasField("log") && (!hasSnapshots || SNAPSHOT_INDEX.some(hasField))) return states;
   try {
     return [...states, ...collectLogsOfGroups(events)].sort((a, b) => a.n - b.n);
@@ -62,8 +63,7 @@ function collectLogChanges(events: readonly TraceEvent[]): Inspected[] {
 function diffLogs(before: SavedState | undefined, { base, entries }: SavedState): SavedLogChange | undefined {
   const old = before?.base === base ? before.entries : undefined;
   let kept = 0;
-  const isUnchanged = (i: number): boolean =>
-    old?.[i]?.term === entries[i].term && old[i].command === entries[i].command;
+  const isUnchanged = (i: number) => old?.[i]?.term === entries[i].term && old[i].command === entries[i].command;
   while (kept < entries.length && isUnchanged(kept)) kept++;
   if (kept === entries.length && kept === old?.length) return undefined;
   const later = entries

@@ -31,7 +31,7 @@ function findUnreadableMessages(world: World): UnreadablePart[] {
   const calls = [...world.calls.values()].filter(({ send }) => send.server < world.servers);
   if (calls.length > 0 && calls.every(({ request }) => request === undefined)) return [{ kind: "messages" }];
   const parts: UnreadablePart[] = [];
-  const hasRequest = (kind: string): boolean => calls.some(({ request }) => request?.kind === kind);
+  const hasRequest = (kind: string) => calls.some(({ request }) => request?.kind === kind);
   const ofLeaders = calls.filter(({ isByLeader }) => isByLeader);
   const unread = ofLeaders.filter(({ request }) => request === undefined);
   if (2 * unread.length > ofLeaders.length) parts.push({ kind: "leader-messages" });

@@ -6,6 +6,7 @@ import type { EventOf, NodeId } from "../../engine/trace/event";
 import type { Violation } from "../../laws/violation";
 import { absencesAt, type Absence } from "../absent-servers";
 import { isAboutProgress } from "../ranking";
+import { maxBy } from "../search-lists";
 import { UNDER_WAY_US, type NodeEvent } from "../trace-index";
 import { isVoteCall } from "./detectors/elections/vote-calls";
 import { appliedBy, type ObservedNode } from "./observed-node";
@@ -22,8 +23,7 @@ export type RaftWait = { server: NodeId; sinceUs: number } & (
   | { kind: "down" | "paused" }
   | { kind: "leader"; term: number; applied: number; silentPeers: Peer[] }
   | { kind: "former-leader"; term: number; applied: number; ledTerm: number }
-  | { kind: "candidate"; term: number }
-  | { kind: "former-candidate"; term: number; electionTerm: number }
+  | { kind: "candidate" | "former-candidate"; term: number; electionTerm: number }
   | { kind: "leaderless"; term: number; applied: number }
   /** A "follower" is in the usual gap between two heartbeats. The leader of an "abandoned" server has gone silent. */
   | { kind: "follower" | "abandoned"; term: number; applied: number; leader: Peer }
@@ -49,16 +49,15 @@ function findWaitingClerks(world: World): RaftWait[] {
   }
   return [...open.values()].flatMap((invoke): RaftWait[] => {
     const { n, server, atUs } = invoke;
-    const calls = [...world.calls.values()].filter(({ send }) => send.server === server && send.n > n);
-    const last = calls.findLast(({ isReturned }) => isReturned);
-    if (last === undefined) return [];
-    return [{ kind: "clerk", server, sinceUs: atUs, invoke, requests: calls.length, lastReply: last.answer! }];
+    const calls = world.allCalls.filter(({ send }) => send.server === server && send.n > n);
+    const lastReply = calls.findLast(({ isReturned }) => isReturned)?.answer;
+    return lastReply ? [{ kind: "clerk", server, sinceUs: atUs, invoke, requests: calls.length, lastReply }] : [];
   });
 }
 
 function findServerWait(server: ObservedNode, world: World): RaftWait {
   const { id, term, isLeader, isUp } = server;
-  const sinceLast = (kind: NodeEvent["kind"]): number => world.last(id, kind)?.atUs ?? 0;
+  const sinceLast = (kind: NodeEvent["kind"]) => world.last(id, kind)?.atUs ?? 0;
   if (!isUp) return { kind: "down", server: id, sinceUs: sinceLast("crash") };
   if (world.isPausedAtEnd(id)) return { kind: "paused", server: id, sinceUs: sinceLast("pause") };
   if (!isLeader) return findNonLeaderWait(server, world);
@@ -69,22 +68,19 @@ function findServerWait(server: ObservedNode, world: World): RaftWait {
 /** Goes by what happened last: the server led, ran for election, or heard from a leader. */
 function findNonLeaderWait(server: ObservedNode, world: World): RaftWait {
   const { id, term } = server;
-  const now = { server: id, term, applied: appliedBy(server) };
   const heard = findLastLeaderMessage(world, id);
-  const heardUs = heard?.atUs ?? -1;
   const election = lastElection(world, server);
-  const led = world.eventsOf("state", id).findLast((state) => state.isLeader);
-  if (led !== undefined && led.atUs > Math.max(election?.atUs ?? -1, heardUs))
-    return { kind: "former-leader", ...now, sinceUs: led.atUs, ledTerm: led.term };
-  if (election !== undefined && election.atUs > heardUs) {
-    const candidacy = { server: id, term, sinceUs: election.atUs };
-    return election.term === term
-      ? { kind: "candidate", ...candidacy }
-      : { kind: "former-candidate", ...candidacy, electionTerm: election.term };
+  const led = world.eventsOf("state", id).findLast(({ isLeader }) => isLeader);
+  const latest = maxBy([heard, election, led], (event) => event?.atUs ?? -1);
+  const now = { server: id, term, applied: appliedBy(server), sinceUs: (latest ?? world.last(id, "boot"))?.atUs ?? 0 };
+  if (led && latest === led) return { kind: "former-leader", ...now, ledTerm: led.term };
+  if (election && latest === election) {
+    const kind = election.term === term ? "candidate" : "former-candidate";
+    return { kind, ...now, electionTerm: election.term };
   }
-  if (heard === undefined) return { kind: "leaderless", ...now, sinceUs: world.last(id, "boot")?.atUs ?? 0 };
+  if (heard === undefined) return { kind: "leaderless", ...now };
   const kind = isLedBy(server, heard, world) ? "follower" : "abandoned";
-  return { kind, ...now, sinceUs: heardUs, leader: peerOf(world, id, heard.from) };
+  return { kind, ...now, leader: peerOf(world, id, heard.from) };
 }
 
 /** Whether the sender of a server's last message from a leader still leads its term, and is in touch with it. */
@@ -94,9 +90,9 @@ function isLedBy({ id, term }: ObservedNode, heard: EventOf<"deliver">, world: W
 }
 
 /** Whether `peer` can talk to server `id` at the end of the run, and its last message has only just arrived. */
-function isInTouch({ events }: World, id: NodeId, peer: NodeId, last: NodeEvent | undefined): boolean {
-  if (last === undefined || events.at(-1)!.atUs - last.atUs > UNDER_WAY_US) return false;
-  return !absencesAt(events, events.length, id).has(peer);
+function isInTouch(world: World, id: NodeId, peer: NodeId, last: NodeEvent | undefined): boolean {
+  const endUs = world.events[world.events.length - 1].atUs;
+  return last !== undefined && endUs - last.atUs <= UNDER_WAY_US && peerOf(world, id, peer).absence === undefined;
 }
 
 /** Returns `peer` as server `id` sees it at the end of the run. */
@@ -107,7 +103,7 @@ function peerOf({ events }: World, id: NodeId, peer: NodeId): Peer {
 /** Returns the arrival of the last message from a leader. A message from an older term is no sign of a leader. */
 function findLastLeaderMessage(world: World, id: NodeId): EventOf<"deliver"> | undefined {
   const states = world.eventsOf("state", id);
-  const reportedTermBefore = (n: number): number => states.findLast((state) => state.n < n)?.term ?? 0;
+  const reportedTermBefore = (n: number) => states.findLast((state) => state.n < n)?.term ?? 0;
   return world.eventsOf("deliver", id).findLast(({ call, n }) => {
     const { request, isByLeader } = world.calls.get(call) ?? {};
     return request === undefined ? isByLeader : request.kind !== "vote" && request.term >= reportedTermBefore(n);
@@ -119,7 +115,7 @@ function findLastLeaderMessage(world: World, id: NodeId): EventOf<"deliver"> | u
  * follower.
  */
 function lastElection(world: World, { id, incarnation }: ObservedNode): { atUs: number; term: number } | undefined {
-  const own = [...world.calls.values()].filter((call) => call.send.server === id && call.incarnation === incarnation);
+  const own = world.allCalls.filter((call) => call.send.server === id && call.incarnation === incarnation);
   const last = own.findLast(isVoteCall);
   return last && { atUs: last.send.atUs, term: last.request.term };
 }

@@ -10,8 +10,7 @@
  */
 import { PROBE_REPORTS_MAX } from "../../engine/runtime/wire";
 import type { Probe } from "../../engine/runtime/program";
-import { languageOfFile } from "../../submission/languages";
-import { builtField, isMessage, pathOf, targetOf } from "./names";
+import { builtField, isMessage, pathOf, targetOf, endOfPath } from "./names";
 import type { RecordedStep } from "./probed";
 import type { Recording } from "./recording";
 
@@ -32,8 +31,8 @@ export function callerOf(run: Recording, step: RecordedStep | undefined): Record
 /** Returns the calls that a step's thread has made in its turn to reach it, innermost first. */
 export function callersOf(run: Recording, step: RecordedStep): RecordedStep[] {
   const call = callerOf(run, step);
-  const startsThread = call && languageOfFile(call.probe.file)?.syntax.startsThread(run.structure.textAt(call.probe));
-  return call === undefined || startsThread ? [] : [call, ...callersOf(run, call)];
+
+  return call === undefined || run.structure.hasControl(call.probe, "go") ? [] : [call, ...callersOf(run, call)];
 }
 
 /** Returns the conditions in a step's own function that let it run, the nearest first. */
@@ -84,7 +83,7 @@ export function sourceOf(run: Recording, read: RecordedStep): RecordedStep | und
   if (callee !== enclosing && callee?.name === path.at(-1)) return previous;
   // Otherwise try, in order: a write to the field, an assignment to the variable, and the call that passed it as a
   // parameter.
-  const setsVariable = (probe: Probe): boolean =>
+  const setsVariable = (probe: Probe) =>
     probe.kind !== "field" &&
     targetOf(probe).length === 1 &&
     [enclosing, undefined].includes(structure.functionAround(probe));
@@ -104,8 +103,7 @@ export function writerOf(run: Recording, read: RecordedStep): RecordedStep | und
     const writes =
       assigned.length > 0 ? assigned : run.structure.findProbes(name, (probe) => builtField(probe) === name);
     // An element of an array, or a field of one of many objects, is recognized by its value.
-    const agrees = ({ result }: RecordedStep): boolean =>
-      name !== path.at(-1) || result === "" || result === read.result;
+    const agrees = ({ result }: RecordedStep) => name !== path.at(-1) || result === "" || result === read.result;
     const writer = run.lastBefore(read, writes, agrees);
     if (writer !== undefined) return writer;
   }
@@ -145,7 +143,7 @@ export function findChoosingStep(run: Recording, write: RecordedStep | undefined
   // A value that equals one of the statement's reads was copied rather than computed. That includes taking the larger
   // of two values.
   const isComputed = write?.result !== "" && !reads.some(({ result }) => result === write?.result);
-  const isNumericVariable = ({ probe, result }: RecordedStep): boolean =>
+  const isNumericVariable = ({ probe, result }: RecordedStep) =>
     pathOf(probe).length === 1 && /^\d+$/.test(result) && !write!.probe.text.includes(`[${probe.text}]`);
   const copied = isComputed ? undefined : reads.findLast(isNumericVariable);
   const source = copied && sourceOf(run, copied);
@@ -155,8 +153,8 @@ export function findChoosingStep(run: Recording, write: RecordedStep | undefined
 /** Follows a value that is only passed to a function, to the step at which that function reads it. */
 export function useOf(run: Recording, read: RecordedStep): RecordedStep {
   const calls = run.lines.executionOf(read).filter(({ probe }) => probe.kind === "call");
-  const names = calls.map(({ probe }) => pathOf(probe).at(-1));
-  const isUse = ({ probe, result }: RecordedStep): boolean =>
+  const names = calls.map(({ probe }) => endOfPath(probe));
+  const isUse = ({ probe, result }: RecordedStep) =>
     result === read.result &&
     pathOf(probe).length === 1 &&
     names.includes(run.structure.functionAround(probe)?.name ?? "");

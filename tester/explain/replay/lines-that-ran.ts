@@ -9,7 +9,7 @@
  */
 import { getOrInsert } from "../../base/get-or-insert";
 import type { Branch, Code, Probe } from "../../engine/runtime/program";
-import { type NodeId, type TraceEvent } from "../../engine/trace/event";
+import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import { mapEventsToTurns, type LoggedTurn } from "./logged-turns";
 import { ProgramStructure } from "./program-structure";
@@ -23,7 +23,7 @@ import {
   type RecordedStep,
 } from "./probed";
 import { isSameFunction, type ListedLine } from "./ran-line";
-import { hasFrameAt, parseFrame, type SourcePlace } from "../../engine/trace/stack-frame";
+import { hasFrameAt, parseFrame } from "../../engine/trace/stack-frame";
 
 /** A line that ran. */
 export interface RanLine extends ListedLine {
@@ -80,7 +80,7 @@ export class RunLines {
     for (const { ran = "" } of states) times.set(ran, (times.get(ran) ?? 0) + 1);
     for (const [ran, turns] of times)
       for (const branch of this.quotableIn(ran)) this.counts.set(branch, this.countOf(branch) + turns);
-    const isOperand = ({ kind }: Branch): number => Number(kind === "operand");
+    const isOperand = ({ kind }: Branch) => Number(kind === "operand");
     for (const branch of branches.filter(({ test }) => test).sort((a, b) => isOperand(a) - isOperand(b))) {
       const place = `${branch.file}:${branch.decidedAt}`;
       const others = this.tests.get(place) ?? [];
@@ -153,7 +153,7 @@ export class RunLines {
 
   /** Returns the steps of the same execution of a step's statement. A field of a new object counts as a statement. */
   executionOf({ turn, probe, position }: RecordedStep): RecordedStep[] {
-    const isStart = (line: number): boolean => line <= 1 || this.statements.has(`${probe.file}:${line}`);
+    const isStart = (line: number) => line <= 1 || this.statements.has(`${probe.file}:${line}`);
     let { line } = probe;
     while (probe.kind !== "field" && !isStart(line)) line--;
     const executions = this.executionsOf(
@@ -186,7 +186,7 @@ export class RunLines {
     const hasThrown = hasFrameAt(turn.frames, place);
     if (!hasThrown || executions.length <= 1 || this.isFinal(executions.at(-1)!)) return executions.at(-1);
     const [least, ...others] = executions.sort((a, b) => a.length - b.length);
-    const isAlike = (steps: RecordedStep[]): boolean => steps.every(({ result }, i) => result === least[i].result);
+    const isAlike = (steps: RecordedStep[]) => steps.every(({ result }, i) => result === least[i].result);
     return others.some(({ length }) => length > least.length) || others.every(isAlike) ? least : undefined;
   }
 
@@ -202,23 +202,17 @@ export class RunLines {
     const { structure } = this;
     const { probe, turn } = execution.at(-1)!;
     const top = turn.frames.map(parseFrame).find((frame) => frame && structure.texts.has(frame.file));
-    const text = structure.textAt(place);
-    if (top?.file !== place.file || top.line !== place.line || /\b(throw|panic)\b/.test(text)) return false;
-    if (probe.kind === "test") return !this.endsBefore(probe, top);
+    if (top?.file !== place.file || top.line !== place.line || structure.hasControl(place, "throw")) return false;
+    // What threw may stand after the condition, such as the body of a loop that the tester has stopped.
+    if (probe.kind === "test") return probe.line !== top.line || (top.column ?? 0) <= (probe.lastColumn ?? Infinity);
     if (probe.kind === "write") return true;
     const unreported = structure.probes
       .filter(this.statementAt(place))
       .filter((each) => !execution.some((step) => step.probe === each));
-    const mayBeWhole = /&&|\|\||\?/.test(text)
+    const mayBeWhole = /&&|\|\||\?/.test(structure.textAt(place))
       ? unreported.every(({ kind }) => kind !== "test" && kind !== "write")
       : unreported.length === 0;
     return mayBeWhole && (!this.isFinal(execution) || structure.repeatedPartOf(probe)?.name === undefined);
-  }
-
-  /** Whether an expression ends before a place in its line, such as the body of a loop that the tester has stopped. */
-  private endsBefore({ file, line, text }: Probe, place: SourcePlace): boolean {
-    const start = this.structure.texts.get(file)?.[line - 1]?.lastIndexOf(text) ?? -1;
-    return line === place.line && start >= 0 && start + text.length < (place.column ?? 0);
   }
 
   /**
@@ -238,9 +232,8 @@ export class RunLines {
   /** Returns the last of the further indented lines that continue a line. */
   private lastLineOf({ file, line }: SourceLine): number {
     const source = this.structure.texts.get(file) ?? [];
-    const indentOf = (number: number): number => source[number - 1]?.search(/\S/) ?? -1;
-    const continues = (next: number): boolean =>
-      !this.statements.has(`${file}:${next}`) && indentOf(next) > indentOf(line);
+    const indentOf = (number: number) => source[number - 1]?.search(/\S/) ?? -1;
+    const continues = (next: number) => !this.statements.has(`${file}:${next}`) && indentOf(next) > indentOf(line);
     let last = line;
     while (continues(last + 1)) last++;
     return last;
@@ -261,7 +254,7 @@ export class RunLines {
     const functionsThatRan = new Set(path.map((branch) => this.structure.functionOf(branch)));
     const lines = new Map<string, RanLine>();
     const tested = new Map<RanLine, ConditionOutcome>();
-    const add = (branch: Branch, line: number, within: Branch): void => {
+    const add = (branch: Branch, line: number, within: Branch) => {
       const { file } = branch;
       const place = `${file}:${line}`;
       const text = this.structure.textAt({ file, line });
@@ -302,7 +295,7 @@ export class RunLines {
    */
   private listedUnder(branch: Branch, functionsThatRan: ReadonlySet<Branch>): Branch {
     const own = this.structure.functionOf(branch);
-    const outer = own.name === undefined ? this.structure.around(own).at(-1) : undefined;
+    const outer = own.name === undefined ? this.structure.ownFunctionOf(own) : undefined;
     return outer !== undefined && functionsThatRan.has(outer) ? this.listedUnder(outer, functionsThatRan) : own;
   }
 }

@@ -17,11 +17,16 @@ export function pathOf(probe: Probe): string[] {
     let depth = 0;
     const parts = probe.text.replace(/^len\((.*)\)$/, "$1").match(/[\w$]+|[([]|[)\]]/g) ?? [];
     // A bracket only changes the depth: both of its comparisons are false for balanced brackets.
-    const isOuter = (part: string): boolean =>
+    const isOuter = (part: string) =>
       "([".includes(part) ? depth++ < 0 : ")]".includes(part) ? depth-- < 0 : depth === 0 && part !== "length";
     paths.set(probe, parts.filter(isOuter));
   }
   return paths.get(probe)!;
+}
+
+/** Returns the last name outside of all brackets, such as a field's or a called method's. */
+export function endOfPath(probe: Probe): string {
+  return pathOf(probe).at(-1) ?? "";
 }
 
 /** Whether a variable holds a message, judging by the names that almost every program gives to those. */

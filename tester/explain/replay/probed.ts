@@ -64,7 +64,7 @@ export function splitIntoExecutions(reports: readonly RecordedStep[]): RecordedS
 
 /** Returns an expression as it stands in the source, if it does. The compiler adds digits to names that collide. */
 function asWritten(text: string, source: string): string | undefined {
-  const normalize = (code: string): string => code.replace(/[\s!]/g, "").replaceAll("'", '"');
+  const normalize = (code: string) => code.replace(/[\s!]/g, "").replaceAll("'", '"');
   const renamed = text.replace(/\b([A-Za-z_$][\w$]*?)\d+\b/g, (whole, stem: string) =>
     source.includes(whole) ? whole : stem,
   );
@@ -89,6 +89,6 @@ export function valuesIn(execution: readonly Report[], source: string, nowUs = 0
     if (text !== undefined && ![text, ""].includes(result) && text !== "Date.now()" && !values.has(text))
       values.set(text, asDuration(result, nowUs));
   }
-  const rank = ({ value }: ProbedValue): number => Number(value.startsWith("{"));
+  const rank = ({ value }: ProbedValue) => Number(value.startsWith("{"));
   return [...values].map(([text, value]) => ({ text, value })).sort((a, b) => rank(a) - rank(b));
 }

@@ -3,9 +3,9 @@
  * A branch is a function or a block of the source, and a probe is an expression that reports its value in a replay.
  */
 import { getOrInsert } from "../../base/get-or-insert";
-import type { Branch, Code, Probe } from "../../engine/runtime/program";
-import { changedField, pathOf } from "./names";
+import type { Branch, Code, Control, Probe } from "../../engine/runtime/program";
 import type { ListedLine } from "./ran-line";
+import { changedField, pathOf, endOfPath } from "./names";
 
 export type ProbeFilter = (probe: Probe) => boolean;
 
@@ -13,7 +13,6 @@ export type ProbeFilter = (probe: Probe) => boolean;
 const LINE_BREAK = /\r\n?|[\n\u2028\u2029]/;
 
 const SHORT_LINES = 4;
-const LOOP = /^[\s}]*(\w+: )?(for|while|do)\b/;
 
 export class ProgramStructure {
   readonly probes: readonly Probe[];
@@ -22,6 +21,7 @@ export class ProgramStructure {
   private readonly byFunction: ReadonlyMap<Branch, Branch[]>;
   private readonly byName: ReadonlyMap<string, [string, Probe][]>;
   private readonly numbers: ReadonlyMap<Probe, number>;
+  private readonly controls = new Set<string>();
   private readonly repeatedParts = new Map<Probe, Branch | undefined>();
 
   constructor({ branches = [], probes = [], texts = {} }: Code) {
@@ -32,6 +32,8 @@ export class ProgramStructure {
     const names = probes.flatMap((probe) => [...new Set(pathOf(probe))].map((name): [string, Probe] => [name, probe]));
     this.byName = Map.groupBy(names, ([name]) => name);
     this.numbers = new Map(probes.map((probe, number) => [probe, number]));
+    for (const { file, controls = [] } of branches)
+      for (const { line, kind } of controls) this.controls.add(`${file}:${line}:${kind}`);
   }
 
   numberOf(probe: Probe): number {
@@ -52,6 +54,11 @@ export class ProgramStructure {
     return this.texts.get(file)?.[line - 1] ?? "";
   }
 
+  /** Whether a statement of one of these kinds starts in a line. */
+  hasControl({ file, line }: Pick<ListedLine, "file" | "line">, ...kinds: Control["kind"][]): boolean {
+    return kinds.some((kind) => this.controls.has(`${file}:${line}:${kind}`));
+  }
+
   /** Returns the branches around a probe or a branch, innermost first. The last one is the function. */
   around({ within }: Pick<Probe, "within">): Branch[] {
     if (within === undefined) return [];
@@ -59,13 +66,18 @@ export class ProgramStructure {
     return branch.kind === "function" ? [branch] : [branch, ...this.around(branch)];
   }
 
+  /** Returns the innermost function around a probe or a branch, which may be a callback. */
+  ownFunctionOf(part: Pick<Probe, "within">): Branch | undefined {
+    return this.around(part).at(-1);
+  }
+
   functionOf(branch: Branch): Branch {
-    return branch.kind === "function" ? branch : (this.around(branch).at(-1) ?? branch);
+    return branch.kind === "function" ? branch : (this.ownFunctionOf(branch) ?? branch);
   }
 
   /** Returns the innermost function with a name, so that a callback counts as part of the function that holds it. */
   functionAround(part: Pick<Probe, "within">): Branch | undefined {
-    const own = this.around(part).at(-1);
+    const own = this.ownFunctionOf(part);
     return own === undefined || own.name !== undefined ? own : (this.functionAround(own) ?? own);
   }
 
@@ -112,13 +124,13 @@ export class ProgramStructure {
   }
 
   isLoop({ kind, file, decidedAt }: Branch): boolean {
-    return kind === "block" && LOOP.test(this.textAt({ file, line: decidedAt }));
+    return kind === "block" && this.hasControl({ file, line: decidedAt }, "loop");
   }
 
   /** Returns the innermost loop or function around a probe. A loop's header is in neither. */
   repeatedPartOf(probe: Probe): Branch | undefined {
     return getOrInsert(this.repeatedParts, probe, () =>
-      LOOP.test(this.textAt(probe))
+      this.hasControl(probe, "loop")
         ? undefined
         : this.around(probe).find((branch) => branch.kind === "function" || this.isLoop(branch)),
     );
@@ -133,7 +145,7 @@ export class ProgramStructure {
   /** Returns the calls of a function, or else the places that pass it on. A callback has the place where it stands. */
   callersOf({ name, file, line, within }: Branch): Probe[] {
     if (name === undefined) return within === undefined ? [] : [{ kind: "call", file, line, within, text: "" }];
-    const calls = this.findProbes(name, (probe) => probe.kind === "call" && pathOf(probe).at(-1) === name);
+    const calls = this.findProbes(name, (probe) => probe.kind === "call" && endOfPath(probe) === name);
     // A method of a field, such as `this.queue.push`, counts only if nothing else has that name.
     const direct = calls.filter((probe) => pathOf(probe).length <= 2);
     if (calls.length > 0) return direct.length > 0 ? direct : calls;

@@ -12,8 +12,7 @@ const JUMP = /\b(return|continue|break|case)\b/;
  * true comes last.
  */
 export function rarestLines(lines: readonly StepLine[], count: number): StepLine[] {
-  const decisiveness = ({ outcome, text }: StepLine): number =>
-    2 * Number(outcome !== undefined) + Number(JUMP.test(text));
+  const decisiveness = ({ outcome, text }: StepLine) => 2 * Number(outcome !== undefined) + Number(JUMP.test(text));
   const body = lines.filter(({ part }) => part !== "head").reverse();
   const rarest = body
     .sort((a, b) => Number(a.isIdle) - Number(b.isIdle) || a.turns - b.turns || decisiveness(b) - decisiveness(a))

@@ -4,7 +4,7 @@
  * one event.
  */
 import type { Code, Probe } from "../../engine/runtime/program";
-import { nameOf, formatSeconds, serverOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
+import { nameOf, serverOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import { RunLines, type SourceLine } from "./lines-that-ran";
 import type { LoggedTurn } from "./logged-turns";
@@ -43,7 +43,7 @@ export class Recording {
     const { structure, lines } = this;
     const isFlag = probe.kind === "test" && pathOf(probe).length > 1 && /^!?[\w.#]+(\(\))?$/.test(probe.text);
     const isConstant = isFlag && structure.selectedBy(probe).some((branch) => lines.countOf(branch) === 0);
-    return isConstant || this.spectrum.shareOf(structure.around(probe).at(-1)) > ROUTINE_SHARE;
+    return isConstant || this.spectrum.shareOf(structure.ownFunctionOf(probe)) > ROUTINE_SHARE;
   }
 
   /** Returns how specific a step is to its turn. For a condition, that depends on its outcome. */
@@ -60,8 +60,8 @@ export class Recording {
    * same kind, on the same node and from the same peer.
    */
   recordedLike(n: number): number {
-    const isLost = (event: TraceEvent): boolean => this.lines.turnAt(event.n)?.isLost === true;
-    const keyOf = (event: TraceEvent): string => `${event.kind} ${serverOf(event)} ${"from" in event && event.from}`;
+    const isLost = (event: TraceEvent) => this.lines.turnAt(event.n)?.isLost === true;
+    const keyOf = (event: TraceEvent) => `${event.kind} ${serverOf(event)} ${"from" in event && event.from}`;
     const event: TraceEvent | undefined = this.events[n];
     if (event === undefined || !isLost(event)) return n;
     return this.events.findLast((each) => each.n < n && !isLost(each) && keyOf(each) === keyOf(event))?.n ?? n;
@@ -71,6 +71,10 @@ export class Recording {
     return (this.events[0] as EventOf<"run">).servers;
   }
 
+  get ids(): NodeId[] {
+    return [...Array(this.servers).keys()];
+  }
+
   nameOf(node: NodeId): string {
     return nameOf(node, this.servers);
   }
@@ -78,10 +82,6 @@ export class Recording {
   requestOf(call: number): EventOf<"send"> | undefined {
     this.requests ??= new Map(this.events.flatMap((event) => (event.kind === "send" ? [[event.call, event]] : [])));
     return this.requests.get(call);
-  }
-
-  timeOf({ atUs }: LoggedTurn): string {
-    return formatSeconds(atUs);
   }
 
   /** Returns a node's last recorded turn up to event `n`. */

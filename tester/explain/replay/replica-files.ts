@@ -37,7 +37,7 @@ export function findReplicaFiles(run: Recording): ReadonlySet<string> {
     const paths = texts.get(file)!.flatMap((line) => IMPORT.exec(line)?.[1] ?? []);
     const imported = paths.map((path) => resolve(file, path)).flatMap((path) => [`${path}.ts`, `${path}/index.ts`]);
     const packages = texts.get(file)!.flatMap((line) => PACKAGE_IMPORT.exec(line)?.[1] ?? []);
-    const isInPackage = (each: string): boolean => packages.some((path) => path.endsWith(`/${resolve(each, ".")}`));
+    const isInPackage = (each: string) => packages.some((path) => path.endsWith(`/${resolve(each, ".")}`));
     for (const each of [...imported, ...[...texts.keys()].filter(isInPackage)])
       if (texts.has(each) && !handlers.has(each)) files.add(each);
   }

@@ -18,7 +18,7 @@ import { PROBE_REPORTS_MAX } from "../../engine/runtime/wire";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { languageOfFile } from "../../submission/languages";
 import type { LoggedTurn } from "./logged-turns";
-import { pathOf } from "./names";
+import { pathOf, endOfPath } from "./names";
 import type { RecordedStep } from "./probed";
 import type { Recording } from "./recording";
 import { findReplicaFiles } from "./replica-files";
@@ -134,7 +134,7 @@ export class ServiceTasks {
   follow(first: Stretch, n = Infinity): { stretches: Stretch[]; waits: RecordedStep[] } {
     const stretches: Stretch[] = [];
     const open = new Map<number | undefined, RecordedStep>();
-    const mayMatter = (turn: LoggedTurn): boolean =>
+    const mayMatter = (turn: LoggedTurn) =>
       [...open.keys()].some((id) => turn.probed.includes(` -${id}\n`)) || (!!first.pass && this.hasPass(turn));
     for (const turn of this.turnsFrom(first.turn).filter((each) => each.n <= n)) {
       for (const stretch of turn === first.turn || mayMatter(turn) ? this.stretchesIn(turn) : []) {
@@ -244,7 +244,7 @@ export class ServiceTasks {
   }
 
   private deliveriesReadIn({ steps }: Stretch, waiting: readonly Delivery[]): Delivery[] {
-    const isIndex = (probe: Probe): boolean => /^(command)?index$/i.test(pathOf(probe).at(-1) ?? "");
+    const isIndex = (probe: Probe) => /^(command)?index$/i.test(endOfPath(probe));
     const reads = steps.filter(({ probe }) => probe.kind === "read" && this.isInService(probe) && isIndex(probe));
     return waiting.filter(({ index }) => reads.some(({ result }) => result === `${index}`));
   }

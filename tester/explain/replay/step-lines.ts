@@ -33,7 +33,7 @@ function branchesOf({ code, structure, lines }: Recording, steps: readonly Recor
   const ran = new Set([...new Set(steps.map(({ turn }) => turn))].flatMap((turn) => lines.branchesOf(turn)));
   const unprobed = [...ran].filter((each) => each.kind !== "function" && !each.test && !probed.has(each));
   // Of several cases of one statement, the recording doesn't say which was this task's.
-  const isOnlyCase = (branch: Branch): boolean =>
+  const isOnlyCase = (branch: Branch) =>
     ![...taskBranches, ...unprobed].some((each) => each !== branch && each.kind === "block" && isSibling(each, branch));
   for (const branch of unprobed)
     if (taskBranches.has(structure.around(branch)[0]) && isOnlyCase(branch)) taskBranches.add(branch);
@@ -64,7 +64,7 @@ function isLookup({ text }: ProbedValue): number {
 }
 
 function countTurns({ lines }: Recording, { file, line }: RanLine, branches: readonly Branch[]): number {
-  const holds = (branch: Branch): boolean =>
+  const holds = (branch: Branch) =>
     branch.file === file &&
     [...branch.lines, ...(branch.moreLines ?? []), branch.test ? branch.decidedAt : 0].includes(line);
   return Math.min(...branches.filter(holds).map((branch) => lines.countOf(branch)));
@@ -97,7 +97,7 @@ export function listBranchLines(
   steps: readonly RecordedStep[] = [],
   hasValues: (step: RecordedStep) => boolean = () => true,
 ): StepLine[] {
-  const isInClutter = (branch: Branch): boolean => CLUTTER.test(run.structure.functionOf(branch).name ?? "");
+  const isInClutter = (branch: Branch) => CLUTTER.test(run.structure.functionOf(branch).name ?? "");
   // Make up a turn that ran only these branches, in the format that `linesOf` expects: `,3,7`.
   const numbers = branches.flatMap((branch) => (isInClutter(branch) ? [] : `,${run.code.branches!.indexOf(branch)}`));
   let isInClutterCall = false;

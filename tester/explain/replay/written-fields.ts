@@ -65,8 +65,7 @@ function explainedBy({ result }: RecordedStep, { names, isWhole }: Target, chang
   const { field, before, after } = change;
   const name = names.at(-1);
   if (name === lastNameOf(field)) return !isWhole || result === "" || result === after ? field : undefined;
-  const timesIn = (text: string): number =>
-    text.split(/[{}]|, /).filter((member) => member === `${name}: ${result}`).length;
+  const timesIn = (text: string) => text.split(/[{}]|, /).filter((member) => member === `${name}: ${result}`).length;
   return isWhole && timesIn(after) > timesIn(before) ? `${field}.${name}` : undefined;
 }
 

@@ -9,54 +9,41 @@ import { protocolIn } from "../../protocols/protocols";
 import { findStuckClerk } from "../../run/order/stuck-clerk";
 import type { Explanation, Fact } from "../diagnosis";
 import { diagnose } from "../explainers";
+import { isKind } from "../search-lists";
 import { collectStopFacts } from "../stop-facts";
 import { wordStopFact } from "../wording/run-facts";
 import { SERVICE_FACTS } from "../wording/clerks/facts";
 import { describeLayer } from "../wording/clerks/layers";
 import { namesIn, toFact } from "../wording/wording";
 import { collectServiceFacts } from "./facts";
-import { SERVICE_RULES } from "./hints";
 import { diagnoseLayers, hasLayers } from "./layers";
+import { isServiceRule } from "./mistakes";
 import { collectLabelFacts } from "./request-facts";
 import { ServiceRun } from "./service-run";
 
-/** Diagnoses a failed run. An "invoke" event starts a client's operation, and a rule with `isHint` is only a guess. */
+/** Diagnoses a failed run of any protocol, with or without clients. */
 export function explainRun(
   events: readonly TraceEvent[],
   violation: Violation,
   states?: readonly Inspected[],
 ): Explanation {
-  const replicas = explainReplicas(events, violation, states);
-  if (!events.some(({ kind }) => kind === "invoke")) return replicas;
-  const run = new ServiceRun(events);
-  const labelFacts = collectLabelFacts(run, violation);
-  // If two writes carry the same request ID, that explains whatever a server does with the second.
-  const hasDuplicateRequestId = labelFacts.some(({ kind }) => kind === "same-label");
-  const broken = replicas.broken.filter(({ isHint }) => !(isHint && hasDuplicateRequestId));
-  const [first] = broken;
-  const blamesService = SERVICE_RULES.some((rule) => rule === first?.rule);
-  const facts = [
-    ...replicas.facts,
-    ...labelFacts.map((fact) => toFact(SERVICE_FACTS, fact, run)),
-    ...(blamesService ? [] : wordServiceFacts(run, violation)),
-  ];
-  return { ...replicas, broken, facts };
+  const layered = hasLayers(events) ? diagnoseLayers(events, violation, states) : undefined;
+  const { facts = [], ...explanation } = layered?.explanation ?? diagnose(events, violation, states);
+  // The facts about an error or an exceeded budget come first.
+  const stopFacts = collectStopFacts(events, violation).map((fact) => wordStopFact(fact, namesIn(events)));
+  const layer = layered && describeLayer(layered.layer, protocolIn(events).title);
+  const found = { ...explanation, layer, facts: [...stopFacts, ...facts] };
+  const hasClients = events.some(isKind("invoke"));
+  return hasClients ? withClientFacts(found, new ServiceRun(events), violation) : found;
 }
 
-/** Returns the protocol's diagnosis. The facts about an error or an exceeded budget come first. */
-function explainReplicas(
-  events: readonly TraceEvent[],
-  violation: Violation,
-  states?: readonly Inspected[],
-): Explanation & { facts: Fact[] } {
-  const layered = hasLayers(events) ? diagnoseLayers(events, violation, states) : undefined;
-  const explanation = layered?.explanation ?? diagnose(events, violation, states);
-  const stopFacts = collectStopFacts(events, violation).map((fact) => wordStopFact(fact, namesIn(events)));
-  return {
-    ...explanation,
-    ...(layered && { layer: describeLayer(layered.layer, protocolIn(events).title) }),
-    facts: [...stopFacts, ...(explanation.facts ?? [])],
-  };
+function withClientFacts({ facts = [], ...found }: Explanation, run: ServiceRun, violation: Violation): Explanation {
+  const labelFacts = collectLabelFacts(run, violation).map((fact) => toFact(SERVICE_FACTS, fact, run));
+  // If two writes carry the same request ID, that explains whatever a server does with the second, so guesses go.
+  const dropsGuesses = labelFacts.some(isKind("same-label"));
+  const broken = found.broken.filter(({ isHint }) => !(isHint && dropsGuesses));
+  const serviceFacts = isServiceRule(broken.at(0)?.rule) ? [] : wordServiceFacts(run, violation);
+  return { ...found, broken, facts: [...facts, ...labelFacts, ...serviceFacts] };
 }
 
 function wordServiceFacts(run: ServiceRun, violation: Violation): Fact[] {

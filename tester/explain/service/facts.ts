@@ -3,13 +3,13 @@
  * true whatever the bug is.
  */
 import type { NodeId, EventOf } from "../../engine/trace/event";
-import { parseFields } from "../../engine/trace/json-text";
 import type { Violation } from "../../laws/violation";
 import type { Cited } from "../finding";
-import { REFUSAL } from "./hints";
+import { REFUSAL } from "./early-replies";
 import type { LabelFact } from "./request-facts";
-import type { ServiceOperation, ServiceRun } from "./service-run";
+import type { ServiceOperation, ServiceRun, RpcAttempt } from "./service-run";
 import { type SlowOperationFact, findSlowOperations } from "./slow-operation";
+import { type SnapshotFact, findLastSnapshot, findLargestField } from "./snapshot-facts";
 import { type StuckOperationFact, findStuckOperation } from "./stuck-operation";
 
 export type ServiceFact = ResultFact | SnapshotFact | StuckOperationFact | SlowOperationFact | LabelFact;
@@ -23,14 +23,10 @@ type ResultFact = Cited &
     | { kind: "retries"; client: NodeId; times: number; lost: number; unanswered: number }
   );
 
-/** About a saved state or a snapshot that is too large. Sizes are in characters. */
-type SnapshotFact = Cited &
-  (
-    | { kind: "largest-field"; server: NodeId; field: string; size: number; snapshotSize: number }
-    | { kind: "last-snapshot"; server: NodeId; newest: EventOf<"save"> | undefined; appliedSince: number }
-  );
-
-/** Returns the facts that suit the violated law, most useful first. */
+/**
+ * Returns the facts that suit the violated law, most useful first. An operation has its start (`invoke`), its result
+ * (`ok`), its requests (`attempts`), and the one among them whose reply it took (`endedBy`).
+ */
 export function collectServiceFacts(run: ServiceRun, violation: Violation): ServiceFact[] {
   const { law } = violation;
   if (law === "operation-speed") return findSlowOperations(run);
@@ -65,40 +61,17 @@ function findReplyWithoutEntry(run: ServiceRun, operation: ServiceOperation): Re
   return hasApplied ? [] : [{ kind: "no-entry", operation, answer }];
 }
 
-/** Counts the copies of the last unanswered request. A get that reached no leader had no effect, so it is ignored. */
+/** Whether a request may have had an effect that its clerk never learned of. A get at a follower has none. */
+function isInDoubt({ send, isAtLeader, isReturned }: RpcAttempt): boolean {
+  return !isReturned && (isAtLeader === true || !/get$/i.test(send.method));
+}
+
+/** Counts the copies of the last request whose effect was in doubt. */
 function countRetries({ invoke, attempts }: ServiceOperation): ResultFact[] {
-  const last = attempts.findLast(
-    ({ send, isAtLeader, isReturned }) => !isReturned && (isAtLeader || !/get$/i.test(send.method)),
-  )?.send;
+  const last = attempts.findLast(isInDoubt)?.send;
   const copies = attempts.filter(({ send }) => send.method === last?.method && send.args === last.args);
   if (copies.length < 2) return [];
   const failed = copies.filter(({ isReturned }) => !isReturned);
   const lost = failed.filter(({ arrival }) => arrival === undefined).length;
   return [{ kind: "retries", client: invoke.server, times: copies.length, lost, unanswered: failed.length - lost }];
-}
-
-/** Finds the largest field of the largest current snapshot, if that snapshot has several fields. */
-function findLargestField(run: ServiceRun): SnapshotFact[] {
-  const newest = run.ids.flatMap((id) => run.eventsOf("save", id).findLast((save) => save.snapshot) ?? []);
-  const longest = newest.sort((a, b) => b.snapshot!.length - a.snapshot!.length).at(0);
-  if (longest?.snapshot === undefined) return [];
-  const { server, snapshot } = longest;
-  const fields = Object.entries(parseFields(snapshot)).map(([field, value]) => ({
-    field,
-    size: JSON.stringify(value).length,
-  }));
-  if (fields.length < 2 || !snapshot.startsWith("{")) return [];
-  const [largest] = fields.sort((a, b) => b.size - a.size);
-  return [{ kind: "largest-field", server, ...largest, snapshotSize: snapshot.length, nodes: [server] }];
-}
-
-/** Finds when the server with the largest saved state last took a snapshot. */
-function findLastSnapshot(run: ServiceRun): SnapshotFact[] {
-  const lastSaves = run.ids.flatMap((id) => run.eventsOf("save", id).slice(-1));
-  const server = lastSaves.sort((a, b) => b.sizeBytes - a.sizeBytes).at(0)?.server;
-  if (server === undefined) return [];
-  const snapshots = run.eventsOf("save", server).filter((save) => save.snapshot);
-  const newest = snapshots.find(({ snapshot }) => snapshot === snapshots.at(-1)!.snapshot);
-  const appliedSince = run.eventsOf("apply", server, newest?.n ?? 0).length;
-  return [{ kind: "last-snapshot", server, newest, appliedSince, nodes: [server] }];
 }

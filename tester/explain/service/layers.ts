@@ -1,14 +1,17 @@
-/** Explains a service's run by layer: it finds whether the replicas or the service on top of them are at fault. */
-import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
+/**
+ * Finds which layer of a service is at fault: the replicas, such as Raft, or the service on top of them. A group is one
+ * cluster of replicas. A sharded service has several.
+ */
+import type { EventOf, TraceEvent } from "../../engine/trace/event";
 import { groupsIn } from "../../engine/trace/groups";
 import type { Inspected } from "../../engine/trace/inspected";
 import { parseFrame } from "../../engine/trace/stack-frame";
 import type { Violation } from "../../laws/violation";
 import { isLawOfReplicas } from "../../protocols/judge-run";
 import { protocolIn } from "../../protocols/protocols";
-import type { Broken, Explanation } from "../diagnosis";
+import { type Broken, type Explanation, NO_EXPLANATION } from "../diagnosis";
 import { brokenRules, diagnose } from "../explainers";
-import { brokenInWholeRun, factInWholeRun, splitIntoGroups, type GroupTrace } from "../groups";
+import { splitIntoGroups, type GroupTrace, includesAny, explanationInWholeRun, violationInGroup } from "../groups";
 import { isAboutProgress } from "../ranking";
 import { leadersAtEnd } from "../trace-index";
 
@@ -27,33 +30,6 @@ export interface LayeredExplanation {
   explanation: Explanation;
 }
 
-const EMPTY_EXPLANATION: Explanation = { broken: [], waiting: [], hidden: [] };
-
-function includesAny({ view }: GroupTrace, servers: readonly NodeId[]): boolean {
-  return servers.some((id) => view.group.servers.includes(id));
-}
-
-/** Returns the protocol's diagnosis, translated to the event and server numbers of the whole run. */
-function diagnoseGroup(group: GroupTrace, violation: Violation): Explanation {
-  const { view, events, places } = group;
-  const n = places.filter((place) => place <= violation.n).length - 1;
-  const servers = violation.servers.filter((id) => includesAny(group, [id])).map((id) => view.numberOf(id));
-  const {
-    broken,
-    otherMistake,
-    facts = [],
-    waiting,
-    hidden,
-  } = diagnose(events, { ...violation, n, servers }, group.states);
-  return {
-    broken: broken.map((each) => brokenInWholeRun(each, group)),
-    otherMistake: otherMistake && brokenInWholeRun(otherMistake, group),
-    facts: facts.map((fact) => factInWholeRun(fact, group)),
-    waiting: waiting.map((wait) => ({ ...wait, server: view.nodeOf(wait.server) })),
-    hidden,
-  };
-}
-
 export function isAboutReplicas(events: readonly TraceEvent[], { law }: Violation): boolean {
   return isLawOfReplicas(protocolIn(events), law) || REPLICA_DEMANDS.includes(law);
 }
@@ -63,11 +39,7 @@ export function hasLayers([run]: readonly TraceEvent[]): boolean {
   return run?.kind === "run" && (run.facts.tellsLayers === true || groupsIn(run).length > 0);
 }
 
-/**
- * Diagnoses a failed run of a service, and finds the layer at fault. The cases are, in order: the violated law is about
- * the replicas, the run has no replicas, an error was thrown, and the law is about the service. A group is one cluster
- * of replicas, and its `places` map its event numbers to those of the whole run.
- */
+/** Diagnoses a failed run of a service, and finds the layer at fault. */
 export function diagnoseLayers(
   events: readonly TraceEvent[],
   violation: Violation,
@@ -78,12 +50,13 @@ export function diagnoseLayers(
   if (own !== undefined && isAboutReplicas(events, violation))
     return inLayer("replica-law", diagnoseGroup(own, violation));
   if (groups.length === 0) return inLayer("unknown");
+  // An error belongs to the layer whose file threw it.
   const thrownAt = parseFrame(violation.frames.at(0));
   if (thrownAt === undefined) return explainServiceLaw(events, violation, groups);
   return inLayer(thrownAt.file === protocolIn(events).replica.file ? "replica-error" : "unknown");
 }
 
-function inLayer(kind: Layer["kind"], explanation = EMPTY_EXPLANATION): LayeredExplanation {
+function inLayer(kind: Layer["kind"], explanation = NO_EXPLANATION): LayeredExplanation {
   return { layer: { kind }, explanation };
 }
 
@@ -96,14 +69,12 @@ function explainServiceLaw(
   violation: Violation,
   groups: readonly GroupTrace[],
 ): LayeredExplanation {
-  const hasMistake = groups.some(({ events: own, states, places }) =>
-    brokenRules(own, states).some(({ n }) => places[n] <= violation.n),
-  );
+  const hasMistake = groups.some((group) => hasMistakeBefore(group, violation));
   // If a program has its own message format, the laws that would expose a bug in the service can't read its messages.
   // Since such a bug can't be ruled out, don't blame the replicas.
   const mayBlame = hasMistake && !(events[0] as EventOf<"run">).facts.hasOwnMessages;
   const broken = mayBlame ? firstCauseIn(groups, violation) : [];
-  if (broken.length > 0) return inLayer("replica-mistake-first", { ...EMPTY_EXPLANATION, broken });
+  if (broken.length > 0) return inLayer("replica-mistake-first", { ...NO_EXPLANATION, broken });
   const last = events[violation.n];
   // A lab may report a stuck run under a law of its own, so the demand in the last event decides.
   const isStuck = last?.kind === "unmet" && isAboutProgress({ law: last.demand });
@@ -131,6 +102,10 @@ function explainStuckService(
   return inLayer("either", informative);
 }
 
+function hasMistakeBefore({ events, states, places }: GroupTrace, violation: Violation): boolean {
+  return brokenRules(events, states).some(({ n }) => places[n] <= violation.n);
+}
+
 /** Returns the earliest certain mistake of any group that can have led to the violation. */
 function firstCauseIn(groups: readonly GroupTrace[], violation: Violation): Broken[] {
   const firsts = groups.flatMap((group) => diagnoseGroup(group, violation).broken.slice(0, 1));
@@ -138,4 +113,9 @@ function firstCauseIn(groups: readonly GroupTrace[], violation: Violation): Brok
     .filter(({ isHint }) => isHint !== true)
     .sort((a, b) => a.n - b.n)
     .slice(0, 1);
+}
+
+/** Returns the protocol's diagnosis of one group, as if it ran alone. */
+function diagnoseGroup(group: GroupTrace, violation: Violation): Explanation {
+  return explanationInWholeRun(diagnose(group.events, violationInGroup(violation, group), group.states), group);
 }

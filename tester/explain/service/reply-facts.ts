@@ -7,8 +7,9 @@
  */
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { inputsOf, readsOf } from "../replay/flow";
-import { changedField, pathOf } from "../replay/names";
+import { changedField, pathOf, endOfPath } from "../replay/names";
 import type { RecordedStep } from "../replay/probed";
+import { isKind } from "../search-lists";
 import type { RequestSteps, TrySteps } from "./request-steps";
 import type { ServiceOperation, Try } from "./service-run";
 
@@ -72,7 +73,7 @@ function findAnsweredRetry({ service }: RequestSteps, attempt: Try): ReplyFact |
   const { operation, send, arrival, answer } = attempt;
   const { trigger, effects = [] } = service.turnOf(answer!) ?? {};
   const first = operation.tries.find((each) => each.send.args === send.args && each.send.to === send.to)!;
-  if (trigger !== arrival || effects.some(({ kind }) => kind === "save" || kind === "send")) return undefined;
+  if (trigger !== arrival || effects.some(isKind("save", "send"))) return undefined;
   if (first.arrival === arrival || !first.isAtLeader) return undefined;
   return { kind: "retry-answered-at-once", attempt, first };
 }
@@ -89,7 +90,7 @@ function findOtherEntry(
   const boot = service.eventsOf("boot", entry.server, other.arrival.n, attempt.arrival.n).at(-1);
   // The handler has registered itself under these values, to be woken later.
   const keys = handler.filter(({ probe }) => changedField(probe)).flatMap((step) => readsOf(run, step));
-  const nameOf = ({ probe }: RecordedStep): string => pathOf(probe).at(-1) ?? "";
+  const nameOf = ({ probe }: RecordedStep) => endOfPath(probe);
   const shared = keys.find((key) => entries.hasField(entry, nameOf(key), key.result));
   return { other, boot, shared: shared && { name: nameOf(shared), value: shared.result } };
 }
@@ -123,7 +124,7 @@ export function findDivergence(
     // `fork` is the first condition with different outcomes in the two passes. Report the first field before it that
     // they read differently.
     const fork = ownPass.findIndex((step, i) => step.probe.kind === "test" && step.result !== pass.at(i)?.result);
-    const isDifferent = (step: RecordedStep, i: number): boolean =>
+    const isDifferent = (step: RecordedStep, i: number) =>
       i < fork && step.probe === pass.at(i)?.probe && step.probe.kind === "read" && step.result !== pass[i].result;
     const at = ownPass.findIndex((step, i) => isDifferent(step, i) && pathOf(step.probe).length > 1);
     const difference = { index: entry.index, executed, skipped };

@@ -88,7 +88,7 @@ export class RequestEntries {
   private triesIn(entry: Entry): Try[] {
     return getOrInsert(this.holders, `${entry.index} ${entry.command}`, () => {
       const first = this.applies.get(entry.index)!.find(({ command }) => command === entry.command)!;
-      const sizeOf = ({ send }: Try): number => countShared(this.scalarsOf(entry.command), this.scalarsOf(send.args));
+      const sizeOf = ({ send }: Try) => countShared(this.scalarsOf(entry.command), this.scalarsOf(send.args));
       const fitting = this.atLeaders.filter((each) => each.arrival.n < first.n && this.isIn(entry.command, each));
       const most = fitting.reduce((size, each) => Math.max(size, sizeOf(each)), 0);
       const best = fitting.filter((each) => sizeOf(each) === most);

@@ -33,7 +33,7 @@ export function collectLabelFacts(run: ServiceRun, violation: Violation): LabelF
 
 /** Returns a request's fields, except for the operation's name, key and value. */
 function labelOf({ invoke: { op, key, value } }: ServiceOperation, { send }: RpcAttempt): Label {
-  const isOwn = (field: unknown): boolean =>
+  const isOwn = (field: unknown) =>
     typeof field === "string" && (field.toLowerCase() === op || field === key || field === value);
   return Object.entries(parseFields(send.args)).filter(([, field]) => !isOwn(field));
 }

@@ -9,7 +9,7 @@
  */
 import type { TraceEvent } from "../../engine/trace/event";
 import type { LoggedTurn } from "../replay/logged-turns";
-import { pathOf } from "../replay/names";
+import { endOfPath } from "../replay/names";
 import type { RecordedStep } from "../replay/probed";
 import type { StepLine } from "../replay/ran-line";
 import type { Recording } from "../replay/recording";
@@ -34,7 +34,7 @@ const SAMPLE = 8;
 const cache = new WeakMap<Recording, RequestSteps>();
 
 function waitsForIndex(handler: readonly RecordedStep[], { index }: Delivery): boolean {
-  return handler.some(({ probe, result }) => result === `${index}` && /index$/i.test(pathOf(probe).at(-1) ?? ""));
+  return handler.some(({ probe, result }) => result === `${index}` && /index$/i.test(endOfPath(probe)));
 }
 
 export class RequestSteps {
@@ -131,8 +131,8 @@ export class RequestSteps {
     const best = scores.reduce((most, score) => Math.max(most, score), 1);
     const possibleWakers = passes.filter((_, i) => scores[i] > 0);
     const wakers = passes.filter((_, i) => scores[i] === best);
-    const isOwn = ({ pass }: Stretch): boolean => this.isOwn(pass!.delivery!, own, handler);
-    const isAwaited = ({ pass }: Stretch): boolean => waitsForIndex(handler, pass!.delivery!);
+    const isOwn = ({ pass }: Stretch) => this.isOwn(pass!.delivery!, own, handler);
+    const isAwaited = ({ pass }: Stretch) => waitsForIndex(handler, pass!.delivery!);
     const replies = this.repliesIn(turn);
     const inOrder =
       wakers.length === replies.length || this.tasks.isCut(turn) ? wakers[replies.indexOf(own.answer!)] : undefined;

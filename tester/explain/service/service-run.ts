@@ -7,6 +7,7 @@ import { methodName, type EventOf, type NodeId, type TraceEvent } from "../../en
 import { groupsIn } from "../../engine/trace/groups";
 import { argumentsOf } from "../../engine/trace/operations";
 import type { Violation } from "../../laws/violation";
+import { isKind, maxBy } from "../search-lists";
 import { TraceIndex, type NodeEvent } from "../trace-index";
 
 /** One RPC of a client. If the network duplicated the request, this holds the first arrival and the first reply. */
@@ -104,9 +105,9 @@ export class ServiceRun extends TraceIndex {
     const named = this.operations.filter(({ invoke }) => servers.includes(invoke.server));
     if (law === "no-answer-without-majority") return named.findLast(({ ok }) => ok !== undefined);
     if (this.events[n]?.kind !== "unmet") return this.operations.find(({ ok }) => ok?.n === n);
-    const waitOf = ({ invoke, ok }: ServiceOperation): number => (ok?.atUs ?? atUs) - invoke.atUs;
+    const waitOf = ({ invoke, ok }: ServiceOperation) => (ok?.atUs ?? atUs) - invoke.atUs;
     const late = named.filter(({ ok }) => ok === undefined || law === "longest-wait");
-    return late.sort((a, b) => waitOf(b) - waitOf(a)).at(0);
+    return maxBy(late, waitOf);
   }
 
   /**
@@ -114,15 +115,15 @@ export class ServiceRun extends TraceIndex {
    */
   appliedBy(server: NodeId, n: number): number | undefined {
     const own = this.between(server, 0, n);
-    const last = own.findLast(({ kind }) => kind === "apply" || kind === "applySnapshot" || kind === "boot");
+    const last = own.findLast(isKind("apply", "applySnapshot", "boot"));
     if (last !== undefined && "index" in last) return last.index;
     return this.restoreBefore(server, n) === undefined ? 0 : undefined;
   }
 
   /** Returns the event at which a server last restored a snapshot, unless it has since restarted without one. */
-  restoreBefore(server: NodeId, n: number): TraceEvent | undefined {
+  restoreBefore(server: NodeId, n: number): NodeEvent | undefined {
     const own = this.between(server, 0, n);
-    const last = own.findLast(({ kind }) => kind === "applySnapshot" || kind === "boot");
+    const last = own.findLast(isKind("applySnapshot", "boot"));
     const hasSaved = own.some((event) => event.kind === "save" && !!event.snapshot && event.n < (last?.n ?? 0));
     return last?.kind === "applySnapshot" || hasSaved ? last : undefined;
   }

@@ -3,6 +3,7 @@ import { sumBy } from "../../base/sum";
 import type { TraceEvent, NodeId } from "../../engine/trace/event";
 import type { Turn } from "../../engine/trace/turns";
 import type { Cited } from "../finding";
+import { isKind } from "../search-lists";
 import type { ServiceOperation, ServiceRun } from "./service-run";
 
 /** A speed test measures at least this many operations. */
@@ -60,7 +61,7 @@ function findDelays(run: ServiceRun, operation: ServiceOperation): Delay[] {
 function hasSentSince(run: ServiceRun, invoke: ServiceOperation["invoke"], fire: Turn["trigger"]): boolean {
   const events = run.between(fire.server, invoke.n, fire.n);
   const arrival = events.findIndex((event) => event.kind === "deliver" && event.from === invoke.server);
-  return events.slice(arrival + 1).some(({ kind }) => kind === "send");
+  return events.slice(arrival + 1).some(isKind("send"));
 }
 
 function isArrival({ kind }: TraceEvent): boolean {
@@ -82,7 +83,7 @@ export function findSlowOperations(run: ServiceRun): SlowOperationFact[] {
     ({ step }) => step,
   );
   const [delays = []] = [...byStage.values()].sort((a, b) => sumBy(b, lengthOf) - sumBy(a, lengthOf));
-  const mean = (total: number): number => Math.round((10 * total) / operations.length) / 10;
+  const mean = (total: number) => Math.round((10 * total) / operations.length) / 10;
   const totalUs = sumBy(operations, ({ invoke, ok }) => ok!.atUs - invoke.atUs);
   const requests = sumBy(operations, ({ attempts }) => attempts.length);
   const { invoke, endedBy } = operations.at(-1)!;

@@ -4,7 +4,7 @@ import { parseFields } from "../../engine/trace/json-text";
 import type { Violation } from "../../laws/violation";
 import { SLOW_US } from "../../run/order/stuck-clerk";
 import type { Cited } from "../finding";
-import { REFUSAL } from "./hints";
+import { REFUSAL } from "./early-replies";
 import { type RpcAttempt, type ServiceOperation, type ServiceRun, stringsCarriedBy } from "./service-run";
 
 /** An RPC returns within 7 s, so a client that is silent for longer has stopped retrying. */
@@ -79,7 +79,7 @@ function findSilence(run: ServiceRun, operation: ServiceOperation, end: Violatio
 
 /** Finds the request that a server left unanswered longest, unless a fault on that server explains the wait. */
 function findLongWait(run: ServiceRun, operation: ServiceOperation, end: Violation): StuckOperationFact[] {
-  const waitOf = ({ arrival, answer }: Arrived): number => (answer ?? end).atUs - arrival.atUs;
+  const waitOf = ({ arrival, answer }: Arrived) => (answer ?? end).atUs - arrival.atUs;
   const during = ({ arrival, answer }: Arrived): TraceEvent[] => run.between(arrival.server, arrival.n, answer?.n);
   const request = operation.attempts
     .filter(hasArrived)
@@ -97,7 +97,7 @@ function findLongWait(run: ServiceRun, operation: ServiceOperation, end: Violati
 /** Returns an entry that holds a request's values, if the server applied one before it replied. It may be another's. */
 function findMatchingApply(run: ServiceRun, { send, arrival, answer }: Arrived): EventOf<"apply"> | undefined {
   const values = Object.values(parseFields(send.args)).filter((value) => !/^(get|put|append|)$/i.test(String(value)));
-  const holds = (command: string, text: string): boolean =>
+  const holds = (command: string, text: string) =>
     /^\d+$/.test(text) ? command.split(/\D+/).includes(text) : command.includes(text);
   const texts = values.map((value) => JSON.stringify(value));
   const applies = run.eventsOf("apply", send.to, arrival.n, answer?.n);
@@ -134,8 +134,8 @@ function findAtLeader(run: ServiceRun, { invoke, ok }: ServiceOperation, recent:
   const last = atLeaders.findLast(({ answer }) => answer) ?? atLeaders.at(-1);
   if (last === undefined) return undefined;
   const leader = last.send.to;
-  const keyOf = ({ send }: RpcAttempt): string => [send.method, ...stringsCarriedBy(send, invoke)].join();
-  const isLikeLast = (each: RpcAttempt): boolean => keyOf(each) === keyOf(last);
+  const keyOf = ({ send }: RpcAttempt) => [send.method, ...stringsCarriedBy(send, invoke)].join();
+  const isLikeLast = (each: RpcAttempt) => keyOf(each) === keyOf(last);
   const received = atLeaders.filter((each) => isLikeLast(each) && each.send.to === leader);
   const applied = run.eventsOf("apply", leader, received[0].arrival.n, ok?.n).length;
   const successor = run.successorOf(leader, last.arrival.n);
@@ -144,7 +144,7 @@ function findAtLeader(run: ServiceRun, { invoke, ok }: ServiceOperation, recent:
 
 function findAtFollowers(run: ServiceRun, { attempts }: ServiceOperation, recent: RpcAttempt[]): AtFollowers {
   const servers = [...new Set(recent.map(({ send }) => send.to))].sort((a, b) => a - b);
-  const wentElsewhere = ({ send, isAtLeader }: RpcAttempt): boolean =>
+  const wentElsewhere = ({ send, isAtLeader }: RpcAttempt) =>
     !servers.includes(send.to) || (isAtLeader === true && servers.length > 1);
   const requests = attempts.slice(attempts.findLastIndex(wentElsewhere) + 1);
   return {

@@ -24,7 +24,7 @@ const WAITS_MAX = 200;
 /** Returns the latest turn of each path through the code. With `peer`, it leaves out the replies of other peers. */
 export function distinctTurns(turns: readonly LoggedTurn[], peer?: NodeId): LoggedTurn[] {
   const paths = new Set<string>();
-  const concerns = ({ trigger }: LoggedTurn): boolean =>
+  const concerns = ({ trigger }: LoggedTurn) =>
     peer === undefined ||
     (trigger?.kind === "return" ? trigger.from === peer : trigger?.kind !== "noreply" || trigger.to === peer);
   return turns.filter((each) => concerns(each) && addIfNew(paths, each.ran)).slice(0, TURNS_MAX);
@@ -41,7 +41,7 @@ export function callChain(activity: NodeActivity, targets: readonly Probe[], sto
   for (let level = targets; levels.length <= CALLS_MAX && level.length > 0;) {
     levels.push([...level]);
     const open = level.filter((probe) => activity.lastStepAt(timerSetters(structure, [probe])) === undefined);
-    const functions = open.flatMap((probe) => structure.around(probe).at(-1) ?? []);
+    const functions = open.flatMap((probe) => structure.ownFunctionOf(probe) ?? []);
     level = functions.filter((each) => addIfNew(seen, each)).flatMap((each) => structure.callersOf(each));
   }
   return levels;
@@ -57,9 +57,9 @@ function findStoppedTimer(
   const setters = timerSetters(structure, chain);
   const timer = findLastTimer(activity, setters);
   if (timer?.kind !== "lapse") return timer;
-  const isInTimerCallback = (setter: Probe): boolean =>
+  const isInTimerCallback = (setter: Probe) =>
     activity.turns.some(
-      (turn) => turn.trigger?.kind === "fire" && activity.hasRun(turn, structure.around(setter).at(-1)!),
+      (turn) => turn.trigger?.kind === "fire" && activity.hasRun(turn, structure.ownFunctionOf(setter)!),
     );
   const rearmingCalls = setters.filter(isInTimerCallback);
   return (
@@ -83,7 +83,7 @@ export function findBlockingStep(
 ): BlockingStep | undefined {
   const { run, structure } = activity;
   // If other tasks have passed a wait since, it holds up only its own. That matters only if it is this peer's task.
-  const holdsUp = (wait: Wait): boolean =>
+  const holdsUp = (wait: Wait) =>
     !wait.isOvertaken || (peer !== undefined && (requestOf(activity, wait)?.to ?? peer) === peer);
   const open = activity.openWaits().slice(-WAITS_MAX);
   const waits = open.filter(
@@ -96,7 +96,7 @@ export function findBlockingStep(
   if (definite?.kind === "wait") return definite;
   // The handler of a reply may send again, but rightly doesn't if all is well. So in a reply's turn, a condition counts
   // as blocking only if it ends a loop.
-  const isReply = ({ trigger }: LoggedTurn): boolean => peer !== undefined && trigger?.kind === "return";
+  const isReply = ({ trigger }: LoggedTurn) => peer !== undefined && trigger?.kind === "return";
   const conditionAt = (level: readonly Probe[]): BlockingStep | undefined =>
     turns.flatMap((turn) => findBlockingCondition(run, level, [turn], isReply(turn)) ?? []).at(0);
   const nearest = levels.map((level) => findBlockingWait(activity, level, newWaits) ?? conditionAt(level));

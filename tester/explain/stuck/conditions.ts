@@ -7,10 +7,11 @@
 import type { Branch, Probe } from "../../engine/runtime/program";
 import { readsOf } from "../replay/flow";
 import type { LoggedTurn } from "../replay/logged-turns";
-import { pathOf } from "../replay/names";
+import { endOfPath } from "../replay/names";
 import type { RecordedStep } from "../replay/probed";
 import type { ProgramStructure } from "../replay/program-structure";
 import type { Recording } from "../replay/recording";
+import { isKind } from "../search-lists";
 import type { BlockingStep } from "./waits";
 
 /** A condition on the way to a target, and the result that leads away from it. */
@@ -21,24 +22,20 @@ interface Fork {
   endsLoop?: boolean;
 }
 
-function hasExit(structure: ProgramStructure, { file, lines }: Branch, how: RegExp): boolean {
-  return lines.some((line) => how.test(structure.textAt({ file, line })));
-}
-
 /** Returns the decisions that can keep `branch` from running, once the branch around it runs. */
 function forksAt(structure: ProgramStructure, branch: Branch): Fork[] {
   const own = structure.branchesIn(structure.functionOf(branch));
   const isLoop = structure.isLoop(branch);
-  const isExit = (each: Branch): boolean => {
+  const isExit = (each: Branch) => {
     // A "rest" branch is the code that follows a statement which may exit early, so the earlier returns and continues
     // can skip it.
     if (branch.kind === "rest")
       return (
         each.decidedAt >= branch.decidedAt &&
         own.indexOf(each) < own.indexOf(branch) &&
-        hasExit(structure, each, /\b(return|continue)\b/)
+        each.controls?.some(isKind("return", "continue"))
       );
-    return isLoop && structure.around(each).includes(branch) && hasExit(structure, each, /\b(return|break)\b/);
+    return isLoop && structure.around(each).includes(branch) && each.controls?.some(isKind("return", "break"));
   };
   const exits = own.filter((each) => each.kind === "block" && isExit(each));
   return [
@@ -53,7 +50,7 @@ function forksAt(structure: ProgramStructure, branch: Branch): Fork[] {
  */
 function skipsItself(run: Recording, test: RecordedStep): boolean {
   const reads = readsOf(run, test);
-  return reads.length === 2 && reads.some(({ probe }) => /^(me|self|id)$/.test(pathOf(probe).at(-1) ?? ""));
+  return reads.length === 2 && reads.some(({ probe }) => /^(me|self|id)$/.test(endOfPath(probe)));
 }
 
 /** Returns the step at which a turn took this fork away from the target, or undefined if it didn't. */

@@ -9,12 +9,14 @@ import type { AnnotatedStep, StepNote } from "../annotated-step";
 import { callersOf } from "../replay/flow";
 import { parseReports, type RecordedStep } from "../replay/probed";
 import type { Recording } from "../replay/recording";
+import { findBlockedCall } from "./blocked-call";
 
 type Stall = EventOf<"stall">;
 
 /** Marks the first thread in the report of a deadlock, which lists the likeliest cause first. */
-export function locateDeadlock(run: Recording, { servers, n, frames }: Violation): AnnotatedStep | undefined {
-  return heldAt(run, servers[0], n, parseFrame(frames.at(0)), { kind: "deadlocked" });
+export function locateDeadlock(run: Recording, violation: Violation): AnnotatedStep | undefined {
+  const { frames } = findBlockedCall(violation) ?? violation;
+  return heldAt(run, violation.servers[0], violation.n, parseFrame(frames.at(0)), { kind: "deadlocked" });
 }
 
 /**

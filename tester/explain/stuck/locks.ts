@@ -12,6 +12,7 @@ import type { AnnotatedStep } from "../annotated-step";
 import type { SourceLine } from "../replay/lines-that-ran";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { endOf, type Recording } from "../replay/recording";
+import { isKind } from "../search-lists";
 import { NodeActivity, type Wait } from "./node-activity";
 import { blockingCallers } from "./waits";
 
@@ -69,7 +70,7 @@ function findHeldLockOn(run: Recording, node: NodeId, n: number, isSuspect: bool
   if (turn === undefined) return undefined;
   const activity = new NodeActivity(run, node, 0, Math.min(n, turn.effects.at(-1)?.n ?? turn.n));
   const later = run.events.slice(activity.to + 1, n + 1).filter((event) => serverOf(event) === node);
-  const hasSentMessage = later.some(({ kind }) => kind === "send" || kind === "answer");
+  const hasSentMessage = later.some(isKind("send", "answer"));
   const isNodeGone = [...activity.eventsSinceBoot, ...later].some(
     ({ kind }) => kind === "crash" || (kind === "kill" && !isSuspect),
   );
@@ -139,13 +140,12 @@ function annotateHolder(activity: NodeActivity, hold: LockHolder): AnnotatedStep
  */
 function hasLeft({ structure }: NodeActivity, { waiter, holder, taken }: LockHolder, exit: SourceLine): boolean {
   if (holder === undefined) return true;
-  const text = structure.textAt(exit);
-  if (!/\b(continue|break|goto)\b/.test(text)) return !text.includes("(");
+  if (!structure.hasControl(exit, "continue", "break", "goto")) return !structure.textAt(exit).includes("(");
   return holder === waiter && waiter.probe.file === taken.file && waiter.probe.line <= taken.line;
 }
 
 function turnOfExit(activity: NodeActivity, { waiter, atUs, exit }: LockHolder): LoggedTurn {
-  const ranExit = (turn: LoggedTurn): boolean =>
+  const ranExit = (turn: LoggedTurn) =>
     activity.run.lines.linesOf(turn).some(({ file, line }) => file === exit!.file && line === exit!.line);
   const turns = activity.turns.filter((turn) => turn.atUs >= atUs);
   return turns.findLast(ranExit) ?? turns.at(-1) ?? waiter.turn;
@@ -157,8 +157,8 @@ function turnOfExit(activity: NodeActivity, { waiter, atUs, exit }: LockHolder):
  */
 function findCallToWait(activity: NodeActivity, wait: Probe, taken: Probe): Probe | undefined {
   const { structure } = activity;
-  const isInLocker = (probe: Probe): boolean => structure.around(probe).at(-1) === structure.around(taken).at(-1);
-  const isInLoop = (probe: Probe): boolean => structure.around(probe).some((each) => structure.isLoop(each));
+  const isInLocker = (probe: Probe) => structure.ownFunctionOf(probe) === structure.ownFunctionOf(taken);
+  const isInLoop = (probe: Probe) => structure.around(probe).some((each) => structure.isLoop(each));
   let paths = isInLocker(wait) ? [] : [[wait]];
   for (let calls = 0; calls < CALLS_MAX; calls++) {
     paths = paths.flatMap((path) => blockingCallers(activity, path[0]).map((caller) => [caller, ...path]));

@@ -8,20 +8,21 @@
 import type { Probe } from "../../engine/runtime/program";
 import type { EventOf } from "../../engine/trace/event";
 import type { LoggedTurn } from "../replay/logged-turns";
-import { pathOf } from "../replay/names";
+import { endOfPath } from "../replay/names";
 import type { ProgramStructure } from "../replay/program-structure";
 import type { Recording } from "../replay/recording";
+import { isKind } from "../search-lists";
 import { pendingTimers } from "../trace-index";
 import { NodeActivity } from "./node-activity";
 import { blockingStepAt, endsTimer, type BlockingStep } from "./waits";
 
 export function setsTimer(probe: Probe): boolean {
-  return probe.kind === "call" && /^(setTimeout|setInterval|AfterFunc)$/.test(pathOf(probe).at(-1) ?? "");
+  return probe.kind === "call" && /^(setTimeout|setInterval|AfterFunc)$/.test(endOfPath(probe));
 }
 
 /** Returns the calls that make one of these places a timer's callback. */
 export function timerSetters(structure: ProgramStructure, places: readonly Probe[]): Probe[] {
-  const isAt = (setter: Probe, { file, line }: Probe): boolean =>
+  const isAt = (setter: Probe, { file, line }: Probe) =>
     file === setter.file &&
     (line === setter.line || (line === setter.line + 1 && structure.textAt(setter).endsWith("(")));
   return structure.find((probe) => setsTimer(probe) && places.some((place) => isAt(probe, place)));
@@ -39,7 +40,7 @@ export function findLastTimer(activity: NodeActivity, setters: readonly Probe[])
     kind: "timer",
     remark: { kind: "timer-pending", set: settingStep, delayUs, isInterval },
   });
-  const timers = settingStep.turn.effects.filter((event) => event.kind === "arm");
+  const timers = settingStep.turn.effects.filter(isKind("arm"));
   const isPending = timers.length === 1 && !activity.eventsSinceBoot.some((each) => endsTimer(each, timers[0].timer));
   const hasNoTimerFired = activity.turns.every(({ trigger, n }) => trigger?.kind !== "fire" || n <= activity.from);
   const wasSetBeforePeriod = settingStep.turn.n <= activity.from;
@@ -70,7 +71,7 @@ export function findTimerSource(run: Recording, turn: LoggedTurn | undefined): B
   const armed = before.turnsSinceBoot.find(({ effects }) =>
     effects.some((each) => each.kind === "arm" && each.timer === timer),
   );
-  const arms = armed?.effects.filter((each) => each.kind === "arm") ?? [];
+  const arms = armed?.effects.filter(isKind("arm")) ?? [];
   const calls = armed === undefined ? [] : lines.stepsOf(armed).filter(({ probe }) => setsTimer(probe));
   const callback = lines.branchesOf(turn).at(0);
   const setters = timerSetters(structure, callback?.kind === "function" ? structure.callersOf(callback) : []);

@@ -11,6 +11,7 @@ import type { Probe } from "../../engine/runtime/program";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { languageOfFile } from "../../submission/languages";
 import type { AnnotatedStep, Awaited, Remark } from "../annotated-step";
+import { isKind } from "../search-lists";
 import type { NodeActivity, Wait } from "./node-activity";
 
 /** What keeps a step from running. */
@@ -38,10 +39,9 @@ export function precedes(activity: NodeActivity, wait: Probe, target: Probe, isF
 
 /** A language with threads has no `await` at the call of a function that blocks. Returns such calls. */
 export function blockingCallers({ structure }: NodeActivity, probe: Probe): Probe[] {
-  const language = languageOfFile(probe.file);
-  const own = structure.around(probe).at(-1);
-  if (!language?.hasThreads || own === undefined) return [];
-  return structure.callersOf(own).filter((caller) => !language.syntax.startsThread(structure.textAt(caller)));
+  const own = structure.ownFunctionOf(probe);
+  if (!languageOfFile(probe.file)?.hasThreads || own === undefined) return [];
+  return structure.callersOf(own).filter((caller) => !structure.hasControl(caller, "go"));
 }
 
 /** Returns the newest wait that has held up one of the targets for at least half of the period. */
@@ -55,7 +55,7 @@ export function findBlockingWait(
   // Thousands of tasks may wait at one place, so only the newest one at each is examined.
   const places = new Set<Probe>();
   const long = waits.toReversed().filter(({ turn, probe }) => turn.atUs <= latestUs && addIfNew(places, probe));
-  const holdsUp = (wait: Wait, at: readonly Probe[]): boolean =>
+  const holdsUp = (wait: Wait, at: readonly Probe[]) =>
     at.some((each) => targets.some((to) => precedes(activity, each, to, wait.object.startsWith("reply"))));
   const wait =
     long.find((each) => holdsUp(each, [each.probe])) ??
@@ -65,10 +65,9 @@ export function findBlockingWait(
 
 /** Tasks may pile up behind what holds up the first of them. Returns the period's first one that waits like `wait`. */
 function findFirstSimilarWait(activity: NodeActivity, wait: Wait, waits: readonly Wait[]): Wait {
-  const keyOf = (each: Wait): string => JSON.stringify(findAwaited(activity, each) ?? null);
+  const keyOf = (each: Wait) => JSON.stringify(findAwaited(activity, each) ?? null);
   const key = keyOf(wait);
-  const isAlike = (each: Wait): boolean =>
-    each.probe === wait.probe && each.turn.n >= activity.from && keyOf(each) === key;
+  const isAlike = (each: Wait) => each.probe === wait.probe && each.turn.n >= activity.from && keyOf(each) === key;
   return waits.find((each) => each === wait || isAlike(each))!;
 }
 
@@ -86,10 +85,10 @@ export function blockingStepAt(activity: NodeActivity, wait: Wait): BlockingStep
 export function requestOf(activity: NodeActivity, { object, turn }: Wait): EventOf<"send"> | undefined {
   const [kind, number] = object.split(" ");
   if (kind !== "reply") return undefined;
-  const isOpen = ({ call }: EventOf<"send">): boolean => !activity.eventsSinceBoot.some((each) => endsCall(each, call));
-  const named = activity.eventsSinceBoot.filter((event) => event.kind === "send").at(Number(number) - 1);
+  const isOpen = ({ call }: EventOf<"send">) => !activity.eventsSinceBoot.some((each) => endsCall(each, call));
+  const named = activity.eventsSinceBoot.filter(isKind("send")).at(Number(number) - 1);
   // A wait for several replies names only its last request, which may have been answered.
-  return [named ?? [], turn.effects.filter((event) => event.kind === "send")].flat().find(isOpen);
+  return [named ?? [], turn.effects.filter(isKind("send"))].flat().find(isOpen);
 }
 
 /** Whether several tasks sleep at one place, and this one last dealt only with other peers. */

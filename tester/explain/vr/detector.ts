@@ -157,7 +157,7 @@ export class VrWatch {
     view: number,
     claimed: number,
   ): void {
-    const blame = (mistake: VrMistake): void => this.findings.blame("last-normal-view", event, mistake);
+    const blame = (mistake: VrMistake) => this.findings.blame("last-normal-view", event, mistake);
     if (!this.startedViews.has(claimed)) blame({ kind: "normal-view-never-started", claimed });
     // A message for an earlier view may be a retry. After a restart, `normalIn` starts at 0.
     else if (claimed < ledIn && ledIn < view && ledIn <= normalIn)
@@ -324,7 +324,7 @@ export class VrWatch {
   ): void {
     const { recoveryReplies } = replica;
     recoveryReplies.push(...answers.map(({ view = 0 }) => ({ from, view, n })));
-    const upTo = (view: number): number =>
+    const upTo = (view: number) =>
       new Set(recoveryReplies.filter((each) => each.view <= view).map((each) => each.from)).size;
     const isEnough = recoveryReplies.some(
       (each) => each.view % this.run.servers === each.from && upTo(each.view) > this.backupsNeeded,

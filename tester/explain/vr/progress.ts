@@ -5,6 +5,7 @@ import { parseReply } from "../../protocols/vr/message";
 import type { Hint } from "../finding";
 import { activityOfLastBoot } from "../last-boot";
 import { COMMAND_DEMANDS } from "../ranking";
+import { isKind } from "../search-lists";
 import { RECENT_US, type TraceIndex } from "../trace-index";
 import type { VrSymptom } from "./mistakes";
 import type { VrRuleName } from "./rule";
@@ -69,7 +70,7 @@ export class ProgressHints {
   }
 
   private guessRecovery(replica: ReplicaSinceBoot): ProgressHint {
-    const requests = replica.events.filter((event) => event.kind === "send");
+    const requests = replica.events.filter(isKind("send"));
     const last = requests.at(-1);
     const restartHint = (symptom: VrSymptom): ProgressHint =>
       this.hintAt(replica.boot, replica, "recovery-ends", symptom);
@@ -97,9 +98,9 @@ export class ProgressHints {
   /** Explains why the primary hasn't executed an operation that it accepted. */
   private guessPrimary(primary: ReplicaSinceBoot, reachable: readonly ReplicaSinceBoot[]): ProgressHint | undefined {
     const { events, state, applied } = primary;
-    const accepted = events.filter((event) => event.kind === "started").findLast(({ isLeader }) => isLeader);
+    const accepted = events.filter(isKind("started")).findLast(({ isLeader }) => isLeader);
     if (accepted === undefined || accepted.term !== state!.term || accepted.index <= applied) return undefined;
-    const start = events.filter((event) => event.kind === "start").findLast(({ n }) => n < accepted.n)!;
+    const start = events.filter(isKind("start")).findLast(({ n }) => n < accepted.n)!;
     const sent = events.findLast((event) => event.kind === "send" && event.args.includes(start.command));
     if (sent === undefined) return undefined;
     if (!this.isLongAgo(sent))
@@ -142,13 +143,9 @@ export class ProgressHints {
    */
   private wasSent({ events }: ReplicaSinceBoot, command: string): boolean {
     const callsOf = (carriers: readonly { call: number }[]): Set<number> => new Set(carriers.map(({ call }) => call));
-    const inRequests = callsOf(
-      this.run.events.filter((event) => event.kind === "send").filter(({ args }) => args.includes(command)),
-    );
-    const inReplies = callsOf(
-      this.run.events.filter((event) => event.kind === "answer").filter(({ reply }) => reply.includes(command)),
-    );
-    const bringsCommand = (event: TraceEvent): boolean =>
+    const inRequests = callsOf(this.run.events.filter(isKind("send")).filter(({ args }) => args.includes(command)));
+    const inReplies = callsOf(this.run.events.filter(isKind("answer")).filter(({ reply }) => reply.includes(command)));
+    const bringsCommand = (event: TraceEvent) =>
       event.kind === "deliver" ? inRequests.has(event.call) : event.kind === "return" && inReplies.has(event.call);
     return inRequests.size + inReplies.size === 0 || events.some(bringsCommand);
   }
@@ -159,7 +156,7 @@ function lastAnswer(
   backup: ReplicaSinceBoot,
   primary: ReplicaSinceBoot,
 ): { event: TraceEvent; opNumber: number } | undefined {
-  const event = backup.events.filter((each) => each.kind === "answer").findLast(({ to }) => to === primary.id);
+  const event = backup.events.filter(isKind("answer")).findLast(({ to }) => to === primary.id);
   const opNumber = event && parseReply(event.reply)?.opNumber;
   return event === undefined || opNumber === undefined ? undefined : { event, opNumber };
 }
@@ -172,7 +169,7 @@ function activitySinceBoot(id: NodeId, run: TraceIndex): ReplicaSinceBoot | unde
     applied,
   } = activityOfLastBoot(id, run);
   if (boot?.kind !== "boot" || change?.kind === "crash") return undefined;
-  const states = events.filter((event) => event.kind === "state");
+  const states = events.filter(isKind("state"));
   const isRecovering = boot.incarnation > 1 && applied === 0 && !states.some(({ isLeader }) => isLeader);
   return { id, boot, events, state: states.at(-1), applied, isRecovering };
 }

@@ -4,15 +4,16 @@ import { line, shown, type Shown } from "../../base/text/shown";
 import { formatSeconds, type TraceEvent } from "../../engine/trace/event";
 import { formatTimeouts } from "../../engine/trace/failover-sample";
 import type { Violation } from "../../laws/violation";
+import { findStartOfWait } from "../../run/order/beginning";
 import type { RunOutcome } from "../../run/outcome";
 import { eventOfViolation } from "../absent-servers";
-import type { Explanation } from "../diagnosis";
-import type { RunReport } from "../run-report";
+import { type Explanation, NO_EXPLANATION } from "../diagnosis";
+import type { RunReport, Failure } from "../run-report";
 import { describeAbsentServers, describeAbsentAmong } from "./absences";
 import { runReportOf } from "./failure";
 
-/** Adds which servers were down, paused or cut off to the report's failure. The stored diagnosis stays as it is. */
-export function withAbsentServers(report: RunReport, events: readonly TraceEvent[], violation: Violation): RunReport {
+/** Adds to a failure which servers were down, paused or cut off, and the event near which its cause lies. */
+export function withTraceNotes(report: RunReport, events: readonly TraceEvent[], violation: Violation): RunReport {
   const failure = report.failure!;
   const { origin, facts } = failure;
   // Absent servers may explain a fact, or an "unmet" event, which is a missed deadline for progress.
@@ -21,19 +22,23 @@ export function withAbsentServers(report: RunReport, events: readonly TraceEvent
     isRelevant && describeAbsentServers(events, eventOfViolation(events, violation), violation.servers.at(0));
   // `origin` is the first broken rule. The remark says which of the servers involved were absent at that event.
   const remark = origin && describeAbsentAmong(report.diagnosis!.broken[0].servers, events, origin.n);
-  const changes = {
+  return withChanges(report, {
     origin: remark ? { ...origin, what: line`${origin.what} (${shown(remark)})` } : origin,
     absent: absent ? line`At the end, ${shown(absent)}` : undefined,
-  };
-  return { ...report, failure: { ...failure, ...changes } };
+    causeAt: findStartOfWait(events)?.n ?? violation.writeAt,
+  });
+}
+
+function withChanges(report: RunReport, changes: Partial<Failure>): RunReport {
+  return { ...report, failure: { ...report.failure!, ...changes } };
 }
 
 /** Says, after the first fact, that the facts are from the beginning of a long run. */
 export function withScope(report: RunReport, untilUs: number): RunReport {
-  const failure = report.failure!;
-  if (failure.facts.length === 0) return report;
+  const { facts } = report.failure!;
+  if (report.diagnosis === undefined || facts.length === 0) return report;
   const scope = line`This run is long, so these facts are from its first ${formatSeconds(untilUs)}.`;
-  return { ...report, failure: { ...failure, facts: failure.facts.toSpliced(1, 0, scope) } };
+  return withChanges(report, { facts: facts.toSpliced(1, 0, scope) });
 }
 
 /** A program that polls has a long trace of failovers, but its outcome has what they measured. */
@@ -53,10 +58,10 @@ export function reportWithoutTrace(run: RunOutcome): RunReport {
   const rule = line`No diagnosis: this run's trace is too large.`;
   const facts =
     run.stuckClerk === undefined ? [...report.failure!.facts, ...describeFailovers(run)] : [shown(run.stuckClerk)];
-  return { ...report, failure: { ...report.failure!, rule, facts } };
+  return withChanges(report, { rule, facts });
 }
 
 /** The explanation of a run whose diagnosis threw. */
 export function explainOwnError(error: unknown): Explanation {
-  return { broken: [], waiting: [], hidden: [`raftlab can't analyze this run: ${String(error)}`] };
+  return { ...NO_EXPLANATION, hidden: [`raftlab can't analyze this run: ${String(error)}`] };
 }

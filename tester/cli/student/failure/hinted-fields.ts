@@ -2,7 +2,8 @@
  * Maps each Raft rule to the fields of the paper's Figure 2 that it concerns, so that `raftlab hint` can tell a student
  * which fields to look at.
  */
-import type { Broken, Subcase } from "../../../explain/diagnosis";
+import type { Broken } from "../../../explain/diagnosis";
+import type { Subcase } from "../../../explain/finding";
 import { RULES, type RuleName } from "../../../explain/raft/rule";
 
 const FIELDS: Readonly<Partial<Record<RuleName, readonly string[]>>> = {

@@ -27,7 +27,7 @@ export function check(situation: string, isFit: boolean): Check {
  */
 export function isConfirmed(checks: readonly Check[]): boolean {
   return [...Map.groupBy(checks, ({ situation }) => situation).values()].every((inSituation) => {
-    const count = (expected: Check["result"]): number => inSituation.filter(({ result }) => result === expected).length;
+    const count = (expected: Check["result"]) => inSituation.filter(({ result }) => result === expected).length;
     return count("recovered") === 0 && (count("acted-on") > 0 || count("fits") > count("differs"));
   });
 }

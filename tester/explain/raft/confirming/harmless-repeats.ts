@@ -19,8 +19,7 @@ export function withoutHarmlessRepeats(
   const healthyUntil = lastHealthyEvents(events.slice(0, violation.n));
   const inHealthyPart = found.filter(({ servers, n }) => n < (healthyUntil.get(servers[0]) ?? 0));
   const byRule = Map.groupBy(inHealthyPart, ({ rule }) => rule);
-  const isHarmlessRepeat = ({ rule }: RaftFinding): boolean =>
-    new Set(byRule.get(rule)?.map(({ atUs }) => atUs)).size > 1;
+  const isHarmlessRepeat = ({ rule }: RaftFinding) => new Set(byRule.get(rule)?.map(({ atUs }) => atUs)).size > 1;
   const confirmed = new Set(found.filter((each) => isAtViolation(each, events, violation)).map(({ rule }) => rule));
   return found.filter((each) => !isHarmlessRepeat(each) || confirmed.has(each.rule));
 }

@@ -7,6 +7,7 @@
  * message counts only once.
  */
 import type { EventOf, NodeId } from "../../../engine/trace/event";
+import { isKind } from "../../search-lists";
 import { endOf, type AppendRequest, type LogEnd } from "../message";
 import type { ParsedRun } from "../parsing/parsed-run";
 import { lastIndex, type SavedState } from "../saved-state";
@@ -40,7 +41,7 @@ export function commitChecks({ events, messages, evidence }: ParsedRun): Check[]
   const applies = new Set(events.flatMap((each) => (each.kind === "apply" ? `${each.server} ${each.index}` : [])));
   const checks = new Map<string, Check>();
   let areLogsEmpty = evidence.hasCommands;
-  for (const send of events.filter((event) => event.kind === "send")) {
+  for (const send of events.filter(isKind("send"))) {
     const request = messages.requestOf(send.call);
     if (request?.kind !== "append" && request?.kind !== "heartbeat") continue;
     const { term, leaderCommit } = request;

@@ -107,7 +107,7 @@ class DiskHistory {
     numbers: readonly number[],
   ): Check["result"] {
     const { evidence } = this.parsed;
-    const isSnapshotTerm = (term: number): boolean =>
+    const isSnapshotTerm = (term: number) =>
       evidence.hasTerm(base, term) ?? term === (previous && termOfEntry(previous, base));
     if (!isSnapshotTerm(baseTerm) && numbers.some(isSnapshotTerm)) return "recovered";
     const isAtSnapshot = this.snapshotEnds.includes(base) || base === this.lastSnapshotIndex;

@@ -6,10 +6,24 @@
 import type { EventOf, TraceEvent } from "../../../engine/trace/event";
 import type { Turn } from "../../../engine/trace/turns";
 import type { RaftReply, RaftRequest } from "../message";
-import type { ObservedCall } from "../observed-node";
+import type { ObservedCall, ObservedNode, ServerSummary } from "../observed-node";
 import type { RaftFindings } from "../rule";
 import type { SavedState } from "../saved-state";
-import type { Observer, Scene, World } from "../world";
+import type { World } from "../world";
+
+/** One turn of one server, as a detector sees it. */
+export interface Scene {
+  world: World;
+  turn: Turn;
+  /** The server whose turn it is, in its state just before the effect being examined. */
+  node: ObservedNode;
+  /** The server's state when the turn began. */
+  before: ServerSummary;
+  /** The RPC that started the turn, if the trigger is a `deliver`, a `return` or a `noreply`. */
+  call: ObservedCall | undefined;
+  /** The request of that RPC, if the trigger is a `deliver`. */
+  received: RaftRequest | undefined;
+}
 
 /** A reply as its server sends it, with the request that it belongs to. */
 export interface Answered<Request = RaftRequest> extends RaftReply {
@@ -28,7 +42,7 @@ export function answerOf(answer: EventOf<"answer">, { world }: Scene): Answered 
  * first, then an `on…` hook for each effect, and then `end`. `close` runs once, after the last turn. An `on…` hook sees
  * the server's state from just before its effect. docs/internals/diagnosis.md shows how to add a detector.
  */
-export abstract class Detector implements Observer {
+export abstract class Detector {
   constructor(protected readonly findings: RaftFindings) {}
 
   begin?(scene: Scene): void;

@@ -25,7 +25,7 @@ export class Ending extends TraceIndex {
     super(world.events, world.items);
     const { calls, observedNodes, servers } = world;
     this.rpcs = [...calls.values()].filter(({ send }) => send.server < servers && send.to < servers);
-    const isPaused = (id: NodeId): boolean => this.last(id, "pause", "resume", "boot")?.kind === "pause";
+    const isPaused = (id: NodeId) => this.last(id, "pause", "resume", "boot")?.kind === "pause";
     this.up = [...observedNodes.values()]
       .filter(({ id, isUp, isKilled }) => id < servers && isUp && !isKilled && !isPaused(id))
       .sort((a, b) => a.id - b.id);
@@ -34,6 +34,11 @@ export class Ending extends TraceIndex {
   /** Whether an event happened in the last 2 s before the violation. */
   isRecent({ atUs }: { atUs: number }): boolean {
     return atUs > this.violation.atUs - RECENT_US;
+  }
+
+  /** Whether a server's term or role has changed in the last 2 s. */
+  hasJustChanged({ id }: ObservedNode): boolean {
+    return this.isRecent(this.last(id, "state")!);
   }
 
   /** Returns the event at which a call's reply reached its sender. */

@@ -53,13 +53,13 @@ export function trafficFacts(ending: Ending): (ExcessFact | RefusalFact)[] {
 
 /** Counts the calls of each kind of waste, the most telling kind first. */
 function countWaste(calls: readonly ObservedCall[]): Waste[] {
-  const returnedUs = (call: ObservedCall): number => (call.isReturned ? call.answer!.atUs : Infinity);
+  const returnedUs = (call: ObservedCall) => (call.isReturned ? call.answer!.atUs : Infinity);
   const confirmations = calls.filter((call) => confirmedBy(call) > 0);
-  const isRepeated = ({ request, send }: ObservedCall): boolean =>
+  const isRepeated = ({ request, send }: ObservedCall) =>
     request?.kind === "append" &&
     request.entries.length > 0 &&
     confirmations.some((each) => returnedUs(each) < send.atUs && confirmedBy(each) > request.prevLogIndex);
-  const count = (matches: (call: ObservedCall) => boolean): number => calls.filter(matches).length;
+  const count = (matches: (call: ObservedCall) => boolean) => calls.filter(matches).length;
   return [
     { kind: "failed", count: count(({ isSettled, isReturned }) => isSettled === true && isReturned === undefined) },
     {

@@ -97,16 +97,17 @@ export function findNeedlessElection(world: World, violation: Violation): RaftFa
 
 /** Returns facts about elections, but only if the run ends with no leader or with leadership still changing. */
 function findUnstableLeadership(ending: Ending): RaftFact[] {
-  if (ending.eventsOf("state").some((state) => state.isLeader && ending.isRecent(state)))
-    return lostLeaderFacts(ending);
-  const { events, violation, world } = ending;
-  const highestTerm = Math.max(...ending.up.map(({ id, term }) => (violation.servers.includes(id) ? term : 0)));
+  const hasNewLeader = ending.eventsOf("state").some((state) => state.isLeader && ending.isRecent(state));
+  if (hasNewLeader) return lostLeaderFacts(ending);
+  return hasLeader(ending) ? [] : electionFacts(ending);
+}
+
+/** Whether the servers that the violation names have a leader that they should follow. */
+function hasLeader({ up, events, violation: { servers }, world }: Ending): boolean {
+  const highestTerm = Math.max(...up.map(({ id, term }) => (servers.includes(id) ? term : 0)));
   // Where the voters may change, a leader rightly ignores candidates with higher terms.
-  const isReachable = (id: NodeId): boolean =>
-    world.voters.mayChange && !absencesAt(events, events.length, violation.servers[0]).has(id);
-  return ending.up.some(({ id, isLeader, term }) => isLeader && (term >= highestTerm || isReachable(id)))
-    ? []
-    : electionFacts(ending);
+  const isReachable = (id: NodeId) => world.voters.mayChange && !absencesAt(events, events.length, servers[0]).has(id);
+  return up.some(({ id, isLeader, term }) => isLeader && (term >= highestTerm || isReachable(id)));
 }
 
 /**
@@ -115,8 +116,6 @@ function findUnstableLeadership(ending: Ending): RaftFact[] {
  */
 function overrunFacts(ending: Ending): RaftFact[] {
   const overrun = ending.events[ending.violation.n];
-  return overrun?.kind === "overrun" &&
-    ending.rpcs.filter(({ send }) => ending.isRecent(send)).length > overrun.limit / 4
-    ? trafficFacts(ending)
-    : [];
+  const requests = ending.rpcs.filter(({ send }) => ending.isRecent(send)).length;
+  return overrun?.kind === "overrun" && requests > overrun.limit / 4 ? trafficFacts(ending) : [];
 }

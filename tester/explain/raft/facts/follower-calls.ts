@@ -22,7 +22,7 @@ export function findNewestLeader(ending: Ending): ObservedNode | undefined {
 
 /** Returns the leader's RPCs to each other running server. */
 export function findLinks(ending: Ending, leader: ObservedNode): FollowerCalls[] {
-  const isOfTerm = ({ request, isByLeader }: ObservedCall): boolean =>
+  const isOfTerm = ({ request, isByLeader }: ObservedCall) =>
     request === undefined ? isByLeader : request.kind !== "vote" && request.term === leader.term;
   const calls = ending.rpcs.filter((call) => call.send.server === leader.id && isOfTerm(call));
   return ending.up

@@ -55,7 +55,7 @@ export function lostLeaderFacts(ending: Ending): LostLeaderFact[] {
  * held back. If the leader stepped down by itself, any of its messages counts.
  */
 function isExplainedByFault({ world }: Ending, won: State, lost: State): boolean {
-  const isAffectedPeer = (id: NodeId): boolean => id === lost.server || lost.server === won.server;
+  const isAffectedPeer = (id: NodeId) => id === lost.server || lost.server === won.server;
   return world.events.slice(won.n, lost.n).some((event) => {
     if (event.kind === "lose" || event.kind === "held")
       return (

@@ -83,7 +83,7 @@ export function findVoterMismatch(ending: Ending): VoterMismatch[] {
  */
 function checkStuckLeader(ending: Ending, member: Member): Deviation | undefined {
   const { server, savedVoters, sent } = member;
-  if (ending.isRecent(ending.last(server.id, "state")!)) return undefined;
+  if (ending.hasJustChanged(server)) return undefined;
   // A leader may wait for a reply before it sends again.
   const receivers = receiversOf(sent.filter(({ send, isSettled }) => ending.isRecent(send) || !isSettled));
   const missingVoters = savedVoters.voters.filter((id) => id !== server.id && !receivers.includes(id));

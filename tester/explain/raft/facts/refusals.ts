@@ -4,8 +4,7 @@
  */
 import type { NodeId, EventOf } from "../../../engine/trace/event";
 import { parseFields } from "../../../engine/trace/json-text";
-import type { Subcase } from "../../diagnosis";
-import type { Cited } from "../../finding";
+import type { Subcase, Cited } from "../../finding";
 import { endOf, type AppendRequest, type LogEnd, type SentNumber, previousOf } from "../message";
 import type { ObservedNode, ObservedCall } from "../observed-node";
 import { lastIndex, termOfEntry } from "../saved-state";

@@ -4,6 +4,7 @@
  * late ones.
  */
 import { hasFollowerApplied } from "../../trace-index";
+import type { ObservedNode } from "../observed-node";
 import {
   findFollowerBehind,
   findUnofferedEntries,
@@ -30,31 +31,43 @@ export type ReplicationFact = SendingFact | RefusalFact | ApplyingFact;
  */
 export function replicationFacts(ending: Ending): ReplicationFact[] {
   const leader = findNewestLeader(ending);
-  if (leader === undefined || ending.isRecent(ending.last(leader.id, "state")!)) return [];
+  if (leader === undefined || ending.hasJustChanged(leader)) return [];
   const allLinks = findLinks(ending, leader);
   // A follower that hears nothing matters only if the test waits for it.
   const links = allLinks.filter(
     ({ follower, recent }) => recent.length > 0 || ending.violation.servers.includes(follower.id),
   );
-  const onFirstLink = <Found>(find: (ending: Ending, link: FollowerCalls) => Found[]): Found[] =>
-    links.flatMap((link) => find(ending, link)).slice(0, 1);
-
-  const facts: ReplicationFact[] = [...findRefusedStart(ending, leader), ...onFirstLink(findMissingMessages)];
+  const facts: ReplicationFact[] = [
+    ...findRefusedStart(ending, leader),
+    ...onFirstLink(ending, links, findMissingMessages),
+  ];
   // The later stages depend on what the followers confirmed.
   if (ending.world.canReadAppendReplies) {
     facts.push(
-      ...onFirstLink(findRefusals),
-      ...onFirstLink(findRepeatedSnapshot),
+      ...onFirstLink(ending, links, findRefusals),
+      ...onFirstLink(ending, links, findRepeatedSnapshot),
       ...findUnsentCommand(ending, leader, links),
       ...findUnappliedEntry(ending, leader, allLinks),
     );
   }
-  if (facts.length > 0) return facts;
+  return facts.length > 0 ? facts : findServerBehind(ending, leader, links);
+}
 
-  const behind = ending.world.canReadAppendReplies
-    ? [...onFirstLink(findUnofferedEntries), ...onFirstLink(findFollowerBehind)]
+/** Finds who is behind, although the leader and its followers exchange messages as they should. */
+function findServerBehind(ending: Ending, leader: ObservedNode, links: FollowerCalls[]): ApplyingFact[] {
+  const fromReplies = ending.world.canReadAppendReplies
+    ? [...onFirstLink(ending, links, findUnofferedEntries), ...onFirstLink(ending, links, findFollowerBehind)]
     : [];
-  const [first, ...others] = behind.length > 0 ? behind : findWaitingServer(ending, leader, links);
+  const [first, ...others] = fromReplies.length > 0 ? fromReplies : findWaitingServer(ending, leader, links);
   if (first === undefined) return [];
   return [{ ...first, noFollowerApplied: "follower" in first && !hasFollowerApplied(ending.events) }, ...others];
+}
+
+/** A link is the leader's RPCs to one follower. The same fact about a second follower would add nothing. */
+function onFirstLink<Fact>(
+  ending: Ending,
+  links: FollowerCalls[],
+  find: (ending: Ending, link: FollowerCalls) => Fact[],
+) {
+  return links.flatMap((link) => find(ending, link)).slice(0, 1);
 }

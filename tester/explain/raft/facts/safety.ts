@@ -38,7 +38,7 @@ export function findLostEntry(ending: Ending): SafetyFact[] {
   const { n } = ending.violation;
   const conflictingApply = world.events[n];
   if (conflictingApply?.kind !== "apply" || world.saves.unread > 0) return [];
-  const isReadable = (disk: SavedState): boolean => disk.entries.every(({ command }) => command !== undefined);
+  const isReadable = (disk: SavedState) => disk.entries.every(({ command }) => command !== undefined);
   const { index } = conflictingApply;
   const firstApply = ending
     .eventsOf("apply")

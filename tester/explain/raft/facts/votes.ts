@@ -93,7 +93,7 @@ function roundOf({ world }: Ending, { send, request }: ObservedCall): VoteRound 
  * Finds a candidate that received a majority of the votes while it was still in their term, but never led that term.
  */
 function findIgnoredVotes(ending: Ending, answered: readonly ObservedCall[]): VoteFact[] {
-  const isInTime = (call: ObservedCall): boolean => {
+  const isInTime = (call: ObservedCall) => {
     const { n } = ending.returnOf(call)!;
     const state = ending.eventsOf("state", call.send.server, 0, n).at(-1);
     return state?.term === call.request!.term && ending.world.server(call.send.server).incarnation === call.incarnation;
@@ -133,7 +133,7 @@ function findRefusedVote(ending: Ending, answered: readonly ObservedCall[]): Vot
  * to blame.
  */
 function haveCandidatesCollided(calls: readonly ObservedCall[]): boolean {
-  const isUnaware = ({ send }: ObservedCall): boolean =>
+  const isUnaware = ({ send }: ObservedCall) =>
     !calls.some((rival) => rival.send.to === send.server && (rival.delivery?.at.n ?? Infinity) < send.n);
   return new Set(calls.filter(isUnaware).map(({ send }) => send.server)).size >= 2;
 }

@@ -66,7 +66,7 @@ function inferTermField(
   proven: readonly ProvenItem[],
   evidence: Evidence,
 ): string | undefined {
-  const isTerm = (name: string): boolean => {
+  const isTerm = (name: string) => {
     const matches = proven.flatMap(({ item, command: value, index }) => {
       const term = index === undefined ? undefined : evidence.termOf(value, index);
       return term === undefined ? [] : [valueAt(item, name) === term];

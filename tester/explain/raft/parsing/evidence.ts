@@ -6,6 +6,7 @@
 import { canonical, canonicalOf } from "../../../engine/trace/canonical";
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../engine/trace/event";
 import type { Turn } from "../../../engine/trace/turns";
+import { isKind } from "../../search-lists";
 import type { ObservedEntry } from "../message";
 
 /**
@@ -60,7 +61,7 @@ export class Evidence {
 
   constructor(events: readonly TraceEvent[], turns: readonly Turn[]) {
     const commands = new Map<NodeId, string>();
-    const first = events.find(({ kind }) => kind === "start" || kind === "apply" || kind === "invoke");
+    const first = events.find(isKind("start", "apply", "invoke"));
     this.firstCommandAt = first?.n ?? Infinity;
     for (const event of events) {
       if (event.kind === "start") {
@@ -108,7 +109,7 @@ export class Evidence {
     const applied = new Map<NodeId, number>();
     for (const { server, trigger, waited, effects } of turns) {
       const before = states.get(server)?.term ?? 0;
-      const reported = effects.findLast((each): each is EventOf<"state"> => each.kind === "state");
+      const reported = effects.findLast(isKind("state"));
       const after = reported ?? states.get(server);
       if (reported !== undefined) states.set(server, reported);
       const appliedIndices = effects.flatMap((each) =>

@@ -30,7 +30,7 @@ function joinPath(path: string, name: string): string {
 
 /** Whether an array looks like a serialized Map: `[[1, entry], [2, entry]]`. */
 function isPairs(array: readonly unknown[]): array is readonly [number, object][] {
-  const isPair = (item: unknown): boolean =>
+  const isPair = (item: unknown) =>
     Array.isArray(item) && item.length === 2 && isInteger(item[0]) && typeof item[1] === "object";
   return array.length > 0 && array.every(isPair);
 }

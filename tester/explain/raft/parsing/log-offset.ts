@@ -116,14 +116,13 @@ export class IndexMapper {
    */
   place(initialShift: number): IndexOffset | undefined {
     const isKeyed = this.logs.every(({ list }) => list.isKeyed);
-    const hasSnapshot = ({ sample }: (typeof this.logs)[0]): boolean =>
-      this.evidence.hasSnapshot(sample.server, sample.n);
+    const hasSnapshot = ({ sample }: (typeof this.logs)[0]) => this.evidence.hasSnapshot(sample.server, sample.n);
     // A keyed log keeps its positions when it is compacted, and without snapshots nothing moves.
     if (isKeyed || !this.logs.some(hasSnapshot)) return { add: initialShift, uncompactedShift: initialShift };
     const proven = this.logs.filter(({ shift }) => shift !== undefined);
     const movedLogs = proven.filter(({ shift }) => shift !== initialShift);
     const paths = [...new Set(this.logs.flatMap(({ sample, list }) => pathsOfNumbers(sample.root, list)))];
-    const isTerm = (path: string): boolean => path === FIRST_ITEM_PREFIX + this.entry.term;
+    const isTerm = (path: string) => path === FIRST_ITEM_PREFIX + this.entry.term;
     const usual = paths.find((path) => SNAPSHOT_INDEX_NAME.test(nameAt(path)));
     const snapshotIndexPath = usual ?? paths.find((path) => this.tracksSnapshotIndex(path));
     if (snapshotIndexPath !== undefined && this.changesNumbering(snapshotIndexPath, initialShift))
@@ -217,7 +216,7 @@ export class IndexMapper {
       });
       return [{ log: `${server} ${base}`, fits }];
     });
-    const lengthAtFirst = (log: string): number => compacted.find((each) => each.log === log)!.fits.length;
+    const lengthAtFirst = (log: string) => compacted.find((each) => each.log === log)!.fits.length;
     const hasGrown = compacted.some(({ log, fits }) => fits.includes(true, lengthAtFirst(log)));
     return hasGrown && !compacted.some(({ fits }) => fits.includes(false));
   }

@@ -28,7 +28,7 @@ export class MessageForms {
     // A short snapshot can look like a word, but it doesn't name a kind of message.
     const snapshots = new Set<unknown>(events.flatMap((event) => ("snapshot" in event ? (event.snapshot ?? []) : [])));
     for (const [method, own] of Map.groupBy(sends, ({ send }) => send.method)) {
-      const holdsSnapshot = (path: string): boolean => own.some(({ root }) => snapshots.has(valueAt(root, path)));
+      const holdsSnapshot = (path: string) => own.some(({ root }) => snapshots.has(valueAt(root, path)));
       this.paths.set(method, findKindPaths(own, holdsSnapshot));
     }
   }

@@ -129,8 +129,7 @@ export class Messages {
 
   /** Whether a message contains a command, a snapshot, or a non-empty object or array. */
   private mayCarryData(root: unknown): boolean {
-    const isFilled = (value: unknown): boolean =>
-      typeof value === "object" && value !== null && Object.keys(value).length > 0;
+    const isFilled = (value: unknown) => typeof value === "object" && value !== null && Object.keys(value).length > 0;
     const { snapshotTexts } = this.evidence;
     return Object.values(root as object).some((value) => {
       return isFilled(value) || this.evidence.isCommand(value) || snapshotTexts.has(value as string);

@@ -5,6 +5,7 @@
 import { methodName, type EventOf, type TraceEvent } from "../../../engine/trace/event";
 import { parseJson } from "../../../engine/trace/json-text";
 import type { Turn } from "../../../engine/trace/turns";
+import { isKind } from "../../search-lists";
 import { MessageForms } from "./message-forms";
 import { isObject, scalarsIn, valueAt } from "./json";
 import { TraceIndex } from "../../trace-index";
@@ -76,7 +77,7 @@ function findOneWayReplies(
   const samples = sends.map((send) => ({ send, root: parseJson(send.args) }));
   const forms = new MessageForms(samples, events);
   const known = new Map(samples.map(({ send, root }) => [send.call, forms.formOf(send.method, root)]));
-  const formOf = (call: number): string => known.get(call) ?? "";
+  const formOf = (call: number) => known.get(call) ?? "";
   const answers = run.turns.filter(({ server }) => server < servers).flatMap(possibleRepliesOf);
   const answering = new Set(answers.map(({ send }) => send.call));
   /** The forms that were sent unprompted at least once, such as requests. */
@@ -139,7 +140,7 @@ function findRequestIdPaths(
 }
 
 function possibleRepliesOf({ trigger, waited, effects }: Turn): PossibleReply[] {
-  const handled = [trigger, ...waited].filter((each): each is EventOf<"deliver"> => each.kind === "deliver");
+  const handled = [trigger, ...waited].filter(isKind("deliver"));
   return effects.flatMap((send) => {
     if (send.kind !== "send") return [];
     const requests = handled.filter(({ from }) => from === send.to);

@@ -3,7 +3,8 @@
  * diagnosis infers those formats from the trace. This file runs the parsers of this folder in order.
  */
 import { isTurn, splitIntoTurns, type Turn } from "../../../engine/trace/turns";
-import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
+import type { NodeId, TraceEvent } from "../../../engine/trace/event";
+import { isKind } from "../../search-lists";
 import { withAcknowledgements } from "./acknowledgements";
 import { Evidence } from "./evidence";
 import { Messages } from "./messages";
@@ -55,7 +56,7 @@ function parse(trace: readonly TraceEvent[], servers: number): ParsedRun {
 function inferFormats(events: readonly TraceEvent[], servers: number): Omit<ParsedRun, "isOneWay"> {
   const items = mergeSimultaneousTurns(splitIntoTurns(events));
   const evidence = new Evidence(events, items.filter(isTurn));
-  const saves = events.filter((event): event is EventOf<"save"> => event.kind === "save");
+  const saves = events.filter(isKind("save"));
   const savedStates = new SavedStates(saves, evidence);
   const messages = new Messages(events, servers, evidence, (state) => savedStates.read(state));
   savedStates.learnVotes(collectCandidateSaves(items, messages), messages.ids);
@@ -67,7 +68,7 @@ function inferFormats(events: readonly TraceEvent[], servers: number): Omit<Pars
 function collectCandidateSaves(items: ParsedRun["items"], messages: Messages): { state: string; candidate: NodeId }[] {
   return items.flatMap((item) => {
     if (!isTurn(item)) return [];
-    const save = item.effects.findLast((each) => each.kind === "save");
+    const save = item.effects.findLast(isKind("save"));
     const startsElection = item.effects.some(
       (each) => each.kind === "send" && messages.requestOf(each.call)?.kind === "vote",
     );

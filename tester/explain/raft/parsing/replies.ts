@@ -207,7 +207,7 @@ function inferLastIndexField(replies: readonly ObservedReply[], shape: ReplyShap
     const differences = filled.map(({ scalars, end }) => (scalars.get(path) as number) - end!);
     const best = mostCommon(differences);
     if (best === undefined || !(best.value === 0 || best.value === 1) || best.share < MIN_SHARE) continue;
-    const isSame = ({ scalars, end }: ObservedReply): boolean => scalars.get(path) === end! + best.value;
+    const isSame = ({ scalars, end }: ObservedReply) => scalars.get(path) === end! + best.value;
     const isSeveral = varies(yesses.filter(isSame), ({ end }) => end);
     const noes = observed.filter(({ isYes }) => isYes === false);
     if (isSeveral && noes.filter(isSame).length <= noes.length / 2) return { path, offset: best.value };

@@ -225,7 +225,7 @@ export class RequestReader {
 
   /** Whether a number varies, and isn't just the sender's ID. */
   private isVaryingNumber(path: string): boolean {
-    const valueOf = ({ root }: RequestSample): number => valueAt(root, path) as number;
+    const valueOf = ({ root }: RequestSample) => valueAt(root, path) as number;
     return varies(this.samples, valueOf) && varies(this.samples, (each) => valueOf(each) - each.send.server);
   }
 
@@ -284,7 +284,7 @@ export class RequestReader {
       ...FIELD_NAMES.lastIndex,
     ]);
     const { snapshotTexts } = this.evidence;
-    const isText = (value: unknown): boolean => typeof value === "string" && snapshotTexts.has(value);
+    const isText = (value: unknown) => typeof value === "string" && snapshotTexts.has(value);
     const carriesSnapshot = this.shareOf(({ root }) => [...scalarsIn(root).values()].some(isText)) >= MIN_SHARE;
     if (!/includ/i.test(named ?? "") && !SNAPSHOT_METHOD.test(this.name) && !carriesSnapshot) return undefined;
     const others = this.integers.filter((path) => path !== term && !this.isSender(path));
@@ -300,7 +300,7 @@ export class RequestReader {
   /** Returns the path that holds the last index of the snapshot being sent or, failing that, of any snapshot. */
   private findSnapshotIndexPath(paths: readonly string[]): string | undefined {
     const { snapshots, snapshotEnds } = this.evidence;
-    const endsAt = ({ root }: RequestSample, index: unknown): boolean =>
+    const endsAt = ({ root }: RequestSample, index: unknown) =>
       [...scalarsIn(root).values()].some((text) => snapshotEnds.get(text as string) === index);
     const tests = [endsAt, (_: RequestSample, index: unknown) => snapshots.has(index as number)];
     for (const test of tests) {
@@ -351,7 +351,7 @@ export class RequestReader {
     const paths = [...new Set(lists.map(({ path }) => path))];
     const named = findPathByName(paths, FIELD_NAMES.entries) ?? (APPEND_METHOD.test(this.name) ? paths[0] : undefined);
     if (named !== undefined || !this.isByLeaders()) return named;
-    const holdsCommands = ({ items }: List): boolean =>
+    const holdsCommands = ({ items }: List) =>
       items.some(([, item]) => Object.values(item ?? {}).some((value) => this.evidence.isCommand(value)));
     return lists.find(holdsCommands)?.path;
   }
@@ -460,7 +460,7 @@ export class RequestReader {
     if (typeof path !== "string" || shift === 0) return 0;
     const values = this.samples.map(({ root, send: { n } }) => ({ value: valueAt(root, path) as number, n }));
     if (values.some(({ value }) => value < 0)) return shift;
-    const appliedWith = (added: number): number =>
+    const appliedWith = (added: number) =>
       values.filter(({ value, n }) => value + added > 0 && this.evidence.at(n).applied.includes(value + added)).length;
     return appliedWith(shift) > appliedWith(0) ? shift : 0;
   }

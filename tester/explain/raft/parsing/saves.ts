@@ -99,7 +99,7 @@ function sampleSaves(saves: readonly EventOf<"save">[], evidence: Evidence): Sav
 
 function inferTermPath(samples: readonly SaveSample[]): string | undefined {
   const paths = scalarPaths(samples);
-  const share = (path: string): number => {
+  const share = (path: string) => {
     const known = samples.filter(({ term }) => term !== undefined);
     return known.filter(({ root, term }) => valueAt(root, path) === term).length / Math.max(1, known.length);
   };
@@ -110,7 +110,7 @@ function inferTermPath(samples: readonly SaveSample[]): string | undefined {
   // often.
   const most = Math.max(MIN_SHARE, ...paths.map(share));
   const fitting = [...likely, ...paths].filter((path) => share(path) >= most);
-  const isVarying = (path: string): boolean => varies(samples, ({ root }) => valueAt(root, path));
+  const isVarying = (path: string) => varies(samples, ({ root }) => valueAt(root, path));
   return fitting.find(isVarying) ?? (new Set(fitting).size === 1 ? fitting[0] : undefined);
 }
 
@@ -119,7 +119,7 @@ function inferLogPath(samples: readonly SaveSample[], evidence: Evidence): strin
   const hits = new Map<string, number>();
   for (const { root } of samples) {
     for (const { path, items } of listsIn(root)) {
-      const isKnown = ([, item]: readonly [number, unknown]): boolean =>
+      const isKnown = ([, item]: readonly [number, unknown]) =>
         typeof item === "object" && item !== null && Object.values(item).some((value) => evidence.isCommand(value));
       hits.set(path, (hits.get(path) ?? 0) + items.filter(isKnown).length);
     }
@@ -219,19 +219,19 @@ export class SavedStates {
   learnVotes(candidacies: readonly { state: string; candidate: NodeId }[], ids: Ids): void {
     this.ids = ids;
     const roots = candidacies.map(({ state, candidate }) => ({ root: parseState(state), candidate }));
-    const votesForOther = ({ root, candidate }: (typeof roots)[number]): boolean =>
+    const votesForOther = ({ root, candidate }: (typeof roots)[number]) =>
       (this.voteIn(root) ?? candidate) !== candidate;
     // If candidates seem to vote for others, then saves and messages use different server IDs.
     if (this.shape !== undefined && 2 * roots.filter(votesForOther).length > roots.length)
       this.shape.vote = UNKNOWN_PATH;
     if (this.shape?.vote !== UNKNOWN_PATH) return;
     const paths = scalarPaths(roots);
-    const isVote = (path: string): boolean => {
+    const isVote = (path: string) => {
       const own = roots.filter(({ root, candidate }) => ids.nodeOf(valueAt(root, path)) === candidate);
       return own.length >= MIN_SHARE * roots.length && varies(own, ({ candidate }) => candidate);
     };
     // A server sometimes votes for others, so a field that always holds the saving server's ID isn't the vote.
-    const isOwnId = (path: string): boolean =>
+    const isOwnId = (path: string) =>
       this.samples.every(({ root, server }) => ids.nodeOf(valueAt(root, path)) === server);
     const { term } = this.shape;
     this.shape.vote = paths.find((path) => path !== term && isVote(path) && !isOwnId(path)) ?? UNKNOWN_PATH;
@@ -284,7 +284,7 @@ export class SavedStates {
     const value = valueAt(root, vote);
     // Another function may save the vote under another name.
     const known = [term, log?.place.path, log?.baseTerm];
-    const mayBeVote = (path: string): boolean => !known.includes(path) && !OTHER_TERM_NAME.test(path);
+    const mayBeVote = (path: string) => !known.includes(path) && !OTHER_TERM_NAME.test(path);
     return value === undefined && [...scalarsIn(root).keys()].some(mayBeVote) ? undefined : this.ids?.nodeOf(value);
   }
 }

@@ -17,7 +17,7 @@ export function withPlainNumbers(events: readonly TraceEvent[]): readonly TraceE
     event.kind === "send" ? event.args : event.kind === "save" ? event.state : [],
   );
   if (!texts.slice(0, SAMPLES).some((text) => text.search(WRAPPED_NUMBER) >= 0)) return events;
-  const unwrapNumbers = (json: string): string => json.replace(WRAPPED_NUMBER, '"$1":$2$3');
+  const unwrapNumbers = (json: string) => json.replace(WRAPPED_NUMBER, '"$1":$2$3');
   return events.map((event) => {
     if (event.kind === "send") return { ...event, args: unwrapNumbers(event.args) };
     if (event.kind === "answer") return { ...event, reply: unwrapNumbers(event.reply) };

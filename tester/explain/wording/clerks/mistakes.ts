@@ -2,7 +2,7 @@
 import { listed } from "../../../base/text/shown";
 import { brief } from "../../../engine/trace/brief";
 import type { EventOf } from "../../../engine/trace/event";
-import type { ServiceMistake } from "../../service/hints";
+import type { ServiceMistake } from "../../service/mistakes";
 import type { ServiceOperation } from "../../service/service-run";
 import type { MistakeWording, Names } from "../wording";
 import { describeOperation, describeRestore } from "./operations";

@@ -12,7 +12,7 @@ export function wordRaftWait(wait: RaftWait, names: Names): ServerWait {
 
 function describeWait(wait: RaftWait, { name }: Names): Pick<ServerWait, "text" | "background"> {
   /** `S1`, or `S1 (paused)` */
-  const peer = ({ id, absence }: Peer): string =>
+  const peer = ({ id, absence }: Peer) =>
     absence === undefined ? name(id) : `${name(id)} (${describeAbsence(absence, wait.server, { name })})`;
   switch (wait.kind) {
     case "down":

@@ -9,6 +9,7 @@ import { baseProtocolOf } from "../../../protocols/base-protocol";
 import { protocolIn } from "../../../protocols/protocols";
 import { splitIntoGroups } from "../../groups";
 import type { AppendRequest } from "../../raft/message";
+import { playTurns } from "../../raft/playback";
 import { World } from "../../raft/world";
 import { methodText, type MessagePhrases, type RequestPhrase } from "./phrases";
 import { paxosPhrases } from "./px-phrases";
@@ -39,7 +40,7 @@ function raftPhrases(events: readonly TraceEvent[]): MessagePhrases {
   const traces = hasGroups ? splitIntoGroups(events).map((group) => group.events) : [events];
   const worlds = traces.map((trace) => new World(trace));
   // Replay each trace without detectors, only to fill in the parsed calls.
-  for (const world of worlds) world.show([]);
+  for (const world of worlds) playTurns(world);
   const worldOf = (send: EventOf<"send">): World | undefined => worlds.find((world) => world.requestOf(send));
   return {
     events: hasGroups ? events : worlds[0].events,

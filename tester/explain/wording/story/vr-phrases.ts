@@ -7,6 +7,7 @@ import { canonicalOf } from "../../../engine/trace/canonical";
 import type { EventOf } from "../../../engine/trace/event";
 import { parseFields } from "../../../engine/trace/json-text";
 import { parseRequest, parseReply, type VrMessage } from "../../../protocols/vr/message";
+import { isKind } from "../../search-lists";
 import type { TraceIndex } from "../../trace-index";
 import { methodText, type ProtocolPhrases, type ReplyPhrase, type RequestPhrase } from "./phrases";
 
@@ -61,19 +62,18 @@ function logIn({ args }: EventOf<"send">): string | undefined {
 
 /** Compares the log in the primary's first StartView with those that it had received, unless it has grown since. */
 function describeChoice({ server, term, n }: EventOf<"state">, run: TraceIndex): string | undefined {
-  const isOfView = (send: EventOf<"send">, name: VrMessage["name"]): boolean =>
+  const isOfView = (send: EventOf<"send">, name: VrMessage["name"]) =>
     messageIn(send).name === name && messageIn(send).view === term;
   const start = run.eventsOf("send", server).find((send) => isOfView(send, "startView"));
   const end = start && messageIn(start).opNumber;
   if (start === undefined || end === undefined) return undefined;
-  if (run.between(server, n, start.n).some(({ kind }) => kind === "start" || kind === "deliver")) return undefined;
+  if (run.between(server, n, start.n).some(isKind("start", "deliver"))) return undefined;
   const received = run.eventsOf("deliver", server, 0, n).map(({ call }) => run.calls.get(call)!.send);
   const offers = received.filter((send) => send.server !== server && isOfView(send, "doViewChange"));
   const latest = [...new Map(offers.map((send) => [send.server, send])).values()];
   const others = latest.filter((send) => (messageIn(send).opNumber ?? end) !== end || logIn(send) !== logIn(start));
   const same = latest.find((send) => !others.includes(send) && end > 0 && logIn(send) !== undefined);
-  const describeOffer = (send: EventOf<"send">): string =>
-    `${run.name(send.server)}'s log${describeRank(messageIn(send))}`;
+  const describeOffer = (send: EventOf<"send">) => `${run.name(send.server)}'s log${describeRank(messageIn(send))}`;
   const rest = others.length === 0 ? "" : `, rather than ${listed(others.map(describeOffer))}`;
   return `takes ${same === undefined ? logText(end) : describeOffer(same)}${rest}`;
 }

@@ -5,8 +5,7 @@
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import { isOfTurn, type ObservedNode } from "../../observed-node";
 import type { RaftFindings } from "../../rule";
-import type { Scene } from "../../world";
-import { Detector } from "../detector";
+import { Detector, type Scene } from "../detector";
 import type { CommitMistake } from "../mistakes";
 import { CommitKnowledge } from "./commit-knowledge";
 import type { LeaderCommits } from "./leader-commits";

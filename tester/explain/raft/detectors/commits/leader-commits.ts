@@ -2,40 +2,21 @@
  * Checks that a leader commits only after a majority has acknowledged an entry from its own term (Raft §5.3, §5.4.2).
  * We observe a commit when the leader applies the entry.
  */
-import type { EventOf, NodeId } from "../../../../engine/trace/event";
-import { endOf } from "../../message";
+import type { EventOf } from "../../../../engine/trace/event";
 import type { ObservedNode } from "../../observed-node";
-import type { RaftFinding } from "../../rule";
 import { lastIndex, termOfEntry } from "../../saved-state";
-import type { World, Scene } from "../../world";
-import { Detector } from "../detector";
-import type { LeaderApply, Miscount } from "../mistakes";
-import { Acknowledgements, findClaims, isBelieved, type Claim } from "./acknowledgements";
-import { mayBeMajority, requiredProof } from "./stored-copies";
-
-/** An applied entry that too few servers have acknowledged. */
-interface EarlyCommit {
-  apply: EventOf<"apply">;
-  term: number;
-  /** The other servers that have acknowledged the index. */
-  holders: NodeId[];
-}
+import type { World } from "../../world";
+import { Detector, type Scene } from "../detector";
+import { Acknowledgements } from "./acknowledgements";
+import { EarlyCommits } from "./early-commits";
 
 /**
- * `node` is the leader's current state, and its `savedLog` is undefined if no readable save shows its log. Its
- * `reportedLog`, which holds what its own messages revealed, is used instead. `voters.ever` covers every membership
- * that the run has had so far, and `fewest` is the smallest majority of any of them, so a change of voters never causes
- * a false finding.
+ * The leader's log is its `savedLog` or, if no readable save shows it, what its messages revealed (`reportedLog`). A
+ * majority is the smallest one (`fewest`) of any voters so far, so a change of voters never causes a false finding.
  */
 export class LeaderCommits extends Detector {
   readonly acknowledgements = new Acknowledgements();
-  /** The event in which each server last became leader. */
-  private readonly electedAt = new Map<NodeId, number>();
-  private claims: readonly Claim[] | undefined;
-
-  protected override onState({ server, isLeader, n }: EventOf<"state">): void {
-    if (isLeader) this.electedAt.set(server, n);
-  }
+  private readonly earlyCommits = new EarlyCommits(this.findings, this.acknowledgements.confirmed);
 
   /**
    * Returns the highest index that a server may commit, given the acknowledgments that it has received. Returns 0 if
@@ -59,41 +40,24 @@ export class LeaderCommits extends Detector {
     const indices = confirmed.indices(node.id, term);
     const { fewest } = world.voters.ever;
     const majorityIndex = fewest === 1 ? Infinity : world.majorityIndexWith(indices);
-    if (majorityIndex >= apply.index) {
-      // If the followers alone are no majority, the leader counted its own copy.
-      if ((indices[fewest - 1] ?? 0) < apply.index) this.checkOwnCopy(apply, node, world);
-      // Also count what followers claim to have. The leader may believe them, and a claim may cover an entry from its
-      // term.
-      const counted = Math.max(majorityIndex, world.majorityIndexWith(claimed.indices(node.id, term)));
-      return this.checkTerm(apply, node, counted, term);
-    }
-    this.reportEarlyCommit({ apply, term, holders: confirmed.holders(node.id, term, apply.index) }, scene);
-  }
-
-  /** Too few followers confirmed the index. Either some claimed more than they were sent, or the leader miscounted. */
-  private reportEarlyCommit(early: EarlyCommit, scene: Scene): void {
-    const { node, world } = scene;
-    const { term, holders } = early;
-    const hasReplies = this.acknowledgements.confirmed.indices(node.id, term).length > 0;
-    const claims = hasReplies ? this.claimsOn(early, world) : [];
-    const isClaimed =
-      claims.length > 0 && mayBeMajority(world, [node.id, ...holders, ...claims.map(({ at }) => at.server)]);
-    if (isClaimed) this.reportClaim(early, claims, scene);
-    else this.reportTooFew(early, scene);
+    if (majorityIndex < apply.index) return this.earlyCommits.report(apply, term, scene);
+    // If the followers alone are no majority, the leader counted its own copy.
+    if ((indices[fewest - 1] ?? 0) < apply.index) this.checkOwnCopy(apply, node, world);
+    // The leader may also believe what followers claim to have, and a claim may cover an entry from its term.
+    const counted = Math.max(majorityIndex, world.majorityIndexWith(claimed.indices(node.id, term)));
+    this.checkTerm(apply, node, counted, term);
   }
 
   /** Checks that the leader has saved an entry when its own copy is needed for the majority. */
-  private checkOwnCopy(apply: EventOf<"apply">, { id, disk }: ObservedNode, { events }: World): void {
+  private checkOwnCopy(apply: EventOf<"apply">, { id, disk }: ObservedNode, world: World): void {
     const { index } = apply;
     if (disk === undefined || lastIndex(disk) >= index) return;
-    const started = events
-      .slice(0, apply.n)
-      .filter((each) => each.kind === "started" && each.server === id && each.index === index);
+    const started = world.eventsOf("started", id, 0, apply.n).findLast((each) => each.index === index);
     this.blame(
       "saved-before-answered",
       apply,
       { kind: "own-copy-unsaved", index, savedEnd: lastIndex(disk) },
-      { index, ranAt: [started.at(-1)?.n ?? apply.n] },
+      { index, ranAt: [started?.n ?? apply.n] },
     );
   }
 
@@ -106,53 +70,9 @@ export class LeaderCommits extends Detector {
     this.blame(
       "own-term-commits",
       apply,
-      { kind: "older-term-counted", ...leaderApply(apply, term, node), newestTerm: newest },
+      { kind: "older-term-counted", index: apply.index, term, isInTerm: node.term === term, newestTerm: newest },
       { index: apply.index, term },
     );
-  }
-
-  /**
-   * Returns each follower's last reply that claims to have the applied index, although the request didn't reach that
-   * index.
-   */
-  private claimsOn({ apply: { server, index, n }, term }: EarlyCommit, world: World): Claim[] {
-    this.claims ??= findClaims(world);
-    const received = this.claims.filter((claim) => claim.at.to === server && claim.term === term && claim.heard <= n);
-    const covering = received.filter(({ sent, upTo }) => sent < index && index <= upTo);
-    const followers = world.ids.filter((id) => id !== server);
-    return followers.flatMap((id) => covering.findLast(({ at }) => at.server === id) ?? []);
-  }
-
-  private reportClaim({ apply, term }: EarlyCommit, claims: readonly Claim[], { world, turn, node }: Scene): void {
-    // Report only if the leader acted on the claim. Otherwise the number in the reply may mean something else.
-    if (!claims.every((claim) => claim.heard === turn.trigger.n || isBelieved(world, claim))) return;
-    const { server, index } = apply;
-    const [{ at, upTo, sent }] = claims;
-    const claim = { from: at.server, claimed: upTo, sentEnd: sent };
-    const more = { index, term, peer: at.server, ...requiredProof(world, server, index), ranAt: [at.n, apply.n] };
-    this.blame(
-      "match-index-is-acknowledged",
-      apply,
-      { kind: "claim-believed", ...leaderApply(apply, term, node), ...claim },
-      more,
-    );
-  }
-
-  /** Reports which followers confirmed the index. The trace doesn't show what else the leader counted. */
-  private reportTooFew({ apply, term, holders }: EarlyCommit, scene: Scene): void {
-    const { world, node } = scene;
-    const { server, index, n } = apply;
-    const earlierTerms = [...node.led].filter((led) => led < term);
-    const earlierHolders = earlierTerms.flatMap((led) => this.acknowledgements.confirmed.holders(server, led, index));
-    const blame = (miscount: Miscount | undefined, more: Partial<RaftFinding>): void => {
-      const count = { holders, followers: world.servers - 1, miscount };
-      const mistake = { kind: "too-few-copies", ...leaderApply(apply, term, node), ...count } as const;
-      this.blame("majority-commits", apply, mistake, { index, term, ...more });
-    };
-    if (mayBeMajority(world, [server, ...holders, ...earlierHolders]))
-      return blame({ kind: "earlier-term" }, { ranAt: [n, this.electedAt.get(server) ?? n], subcase: "earlier-term" });
-    const reply = findUnfitReply(index, term, scene);
-    blame(reply, { ranAt: [n], subcase: reply && "unfit-reply", ...requiredProof(world, server, index) });
   }
 }
 
@@ -162,18 +82,4 @@ export class LeaderCommits extends Detector {
  */
 function isTooOld(entryTerm: number, leaderTerm: number): boolean {
   return entryTerm < leaderTerm - 1;
-}
-
-function leaderApply({ index }: EventOf<"apply">, term: number, node: ObservedNode): LeaderApply {
-  return { index, term, isInTerm: node.term === term };
-}
-
-/** Returns the reply that started the turn, if it doesn't confirm the index in this term. */
-function findUnfitReply(index: number, term: number, { turn: { trigger }, call }: Scene): Miscount | undefined {
-  const sentEnd = endOf(call?.request);
-  if (trigger.kind !== "return" || call?.request === undefined || sentEnd === undefined) return undefined;
-  const { from } = trigger;
-  if (call.request.term !== term) return { kind: "reply-of-other-term", from, term: call.request.term };
-  if (call.reply?.isSuccess === false) return { kind: "rejection", from };
-  return sentEnd < index ? { kind: "shorter-request", from, sentEnd } : undefined;
 }

@@ -2,8 +2,8 @@
 import { isBehind, type LogEnd } from "../../message";
 import { knownLogEnd, type ObservedNode } from "../../observed-node";
 import { lastIndex, logEnd, type SavedState } from "../../saved-state";
-import type { Scene, World } from "../../world";
-import { Detector } from "../detector";
+import type { World } from "../../world";
+import { Detector, type Scene } from "../detector";
 import type { ElectionMistake } from "../mistakes";
 import { candidacyIn, type VoteCall } from "./vote-calls";
 
@@ -31,7 +31,7 @@ export class CandidateLog extends Detector {
    */
   private check({ send, request: { term } }: VoteCall, reported: LogEnd, { node, before, world }: Scene): void {
     const known = knownLogEnd(node);
-    const blame = (mistake: ElectionMistake, ranAt?: number[]): void =>
+    const blame = (mistake: ElectionMistake, ranAt?: number[]) =>
       this.blame("request-vote-tells-the-own-log", send, mistake, { term, ranAt });
     if (reported.term >= term && reported.index > 0) return blame({ kind: "log-of-own-term", term, reported });
     if (known === undefined || isSame(reported, known)) return;
@@ -69,7 +69,7 @@ function isLostInRestart({ incarnation, booted, intactUpTo }: ObservedNode, end:
 /** Whether a server can't have an entry: it wasn't leader in that term, and no server has sent it the entry. */
 function isInvented({ id, led, hasUnread }: ObservedNode, { index, term }: LogEnd, world: World): boolean {
   if (index === 0 || hasUnread || led.has(term)) return false;
-  return ![...world.calls.values()].some(({ send, delivery, request }) => {
+  return !world.allCalls.some(({ send, delivery, request }) => {
     if (send.to !== id || delivery === undefined) return false;
     if (request?.kind === "install") return request.lastIncludedIndex === index && request.lastIncludedTerm === term;
     if (request?.kind !== "append") return false;

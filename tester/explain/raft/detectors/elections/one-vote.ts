@@ -4,8 +4,7 @@ import type { VoteRequest } from "../../message";
 import type { ObservedNode } from "../../observed-node";
 import type { RaftFinding, RuleName } from "../../rule";
 import type { SavedState } from "../../saved-state";
-import type { Scene } from "../../world";
-import { Detector, type Answered } from "../detector";
+import { Detector, type Answered, type Scene } from "../detector";
 import type { FirstVote } from "../mistakes";
 import { candidacyIn } from "./vote-calls";
 
@@ -91,7 +90,7 @@ export class OneVote extends Detector {
     const firstVote = this.fateOf(vote, term, node);
     const first = vote.candidate === node.id ? undefined : vote.candidate;
     if (firstVote === "unsaved" && first === undefined) return;
-    const blame = (rule: RuleName, more: Partial<RaftFinding>): void =>
+    const blame = (rule: RuleName, more: Partial<RaftFinding>) =>
       this.blame(
         rule,
         answer,

@@ -13,8 +13,8 @@ export class SilentHandlers extends Detector {
   override close(world: World): void {
     // The program sends its replies as separate messages, so its handlers needn't return anything.
     if (world.isOneWay) return;
-    const sent = new Set([...world.calls.values()].map(({ send }) => sendKey(send.server, send.to, send.atUs)));
-    const voteCalls = [...world.calls.values()].filter(({ request, delivery }) => request?.kind === "vote" && delivery);
+    const sent = new Set(world.allCalls.map(({ send }) => sendKey(send.server, send.to, send.atUs)));
+    const voteCalls = world.allCalls.filter(({ request, delivery }) => request?.kind === "vote" && delivery);
     const byHandler = Map.groupBy(voteCalls, ({ send }) => `${send.to} ${send.method}`);
     for (const calls of byHandler.values()) this.check(calls, sent, world.events.at(-1)!.atUs);
   }

@@ -1,8 +1,8 @@
 /** Checks that only a message from the current leader or a granted vote resets the election timer (Raft §5.2). */
 import type { Turn } from "../../../../engine/trace/turns";
+import { isKind } from "../../../search-lists";
 import type { ObservedNode } from "../../observed-node";
-import type { Scene } from "../../world";
-import { Detector, firstEffectOf } from "../detector";
+import { Detector, firstEffectOf, type Scene } from "../detector";
 
 /** We treat a timer of at least this length as an election timeout. */
 const ELECTION_TIMEOUT_US = 100_000;
@@ -63,7 +63,7 @@ export class TimerResets extends Detector {
 function resetsTimer({ effects }: Turn, call: number): boolean {
   return (
     effects.every((each) => each.kind !== "answer" || each.call === call) &&
-    effects.some((each) => each.kind === "disarm") &&
+    effects.some(isKind("disarm")) &&
     effects.some((each) => each.kind === "arm" && each.delayUs >= ELECTION_TIMEOUT_US)
   );
 }

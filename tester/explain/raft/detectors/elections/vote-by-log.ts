@@ -1,10 +1,10 @@
 /** Checks that a server votes only for a candidate whose log is at least as up to date as its own (Raft §5.4.1). */
+import { isKind } from "../../../search-lists";
 import { isBehind } from "../../message";
 import { isAnsweredAlone, knownLogEnd } from "../../observed-node";
 import type { RaftFindings } from "../../rule";
 import { logEnd } from "../../saved-state";
-import type { Scene } from "../../world";
-import { Detector, type Answered } from "../detector";
+import { Detector, type Answered, type Scene } from "../detector";
 import type { OneVote } from "./one-vote";
 
 export class VoteByLog extends Detector {
@@ -26,7 +26,7 @@ export class VoteByLog extends Detector {
     if (before.term > term || (first?.candidate === candidate && first.n < answer.n)) return;
     const voterEnd = knownLogEnd(node);
     // After a pause, one turn handles all queued requests, and the log in between is unknown.
-    const isAlone = turn.waited.filter(({ kind }) => kind === "deliver").length <= 1;
+    const isAlone = turn.waited.filter(isKind("deliver")).length <= 1;
     if (candidateEnd === undefined || voterEnd === undefined || !isAlone || !isBehind(candidateEnd, voterEnd)) return;
     // The candidate must also have been behind the log that was saved when its request arrived.
     if (voterEnd.isSaved && (before.disk === undefined || !isBehind(candidateEnd, logEnd(before.disk)))) return;

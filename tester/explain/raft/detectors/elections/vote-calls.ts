@@ -4,7 +4,7 @@
  */
 import type { VoteRequest } from "../../message";
 import type { ObservedCall } from "../../observed-node";
-import type { Scene } from "../../world";
+import type { Scene } from "../detector";
 
 export type VoteCall = ObservedCall & { request: VoteRequest };
 

@@ -3,8 +3,8 @@ import { getOrInsert } from "../../../../base/get-or-insert";
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { ObservedNode, ObservedCall } from "../../observed-node";
 import type { SavedState } from "../../saved-state";
-import type { Scene, World } from "../../world";
-import { Detector } from "../detector";
+import type { World } from "../../world";
+import { Detector, type Scene } from "../detector";
 import type { ElectionMistake } from "../mistakes";
 import { isVoteCall } from "./vote-calls";
 

@@ -5,8 +5,7 @@ import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import { previousOf, type ObservedEntry, type AppendRequest } from "../../message";
 import { isAnsweredAlone, isSettled } from "../../observed-node";
 import { savedEntry, lastIndex, termOfEntry, type SavedState } from "../../saved-state";
-import type { Scene } from "../../world";
-import { firstEffectOf, Detector, type Answered } from "../detector";
+import { firstEffectOf, Detector, type Answered, type Scene } from "../detector";
 import type { LogMistake } from "../mistakes";
 import { isInMemory } from "./entry-in-memory";
 

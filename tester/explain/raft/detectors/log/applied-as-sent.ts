@@ -4,8 +4,7 @@
  */
 import { canonical } from "../../../../engine/trace/canonical";
 import type { EventOf } from "../../../../engine/trace/event";
-import type { Scene } from "../../world";
-import { Detector } from "../detector";
+import { Detector, type Scene } from "../detector";
 
 export class AppliedAsSent extends Detector {
   protected override onApply(apply: EventOf<"apply">, { call, received: request, before }: Scene): void {

@@ -6,8 +6,7 @@ import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import { endOf, type AppendRequest } from "../../message";
 import type { ObservedCall } from "../../observed-node";
 import { savedEntry, lastIndex, type SavedState } from "../../saved-state";
-import type { Scene } from "../../world";
-import { Detector } from "../detector";
+import { Detector, type Scene } from "../detector";
 
 export class LateCuts extends Detector {
   /**
@@ -52,6 +51,6 @@ export class LateCuts extends Detector {
 
 /** Whether a message starts within the log, and neither its entries nor its previous entry conflict with the log. */
 function matchesLog({ prevLogIndex: prev, prevLogTerm, entries }: AppendRequest, log: SavedState): boolean {
-  const isSame = (term: number, index: number): boolean => (savedEntry(log, index)?.term ?? term) === term;
+  const isSame = (term: number, index: number) => (savedEntry(log, index)?.term ?? term) === term;
   return prev >= log.base && isSame(prevLogTerm, prev) && entries.every(({ term }, i) => isSame(term, prev + 1 + i));
 }

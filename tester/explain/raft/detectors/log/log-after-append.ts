@@ -6,8 +6,7 @@ import type { AppendRequest } from "../../message";
 import { isSettledAround } from "../../observed-node";
 import type { RaftFindings } from "../../rule";
 import { savedEntry, lastIndex, termOfEntry, type SavedState } from "../../saved-state";
-import type { Scene } from "../../world";
-import { firstEffectOf, Detector, answerOf, type Answered } from "../detector";
+import { firstEffectOf, Detector, answerOf, type Answered, type Scene } from "../detector";
 import type { LogMistake } from "../mistakes";
 import { findingDetails, type AppendSuccess } from "./append-success";
 

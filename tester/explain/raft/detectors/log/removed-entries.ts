@@ -1,8 +1,7 @@
 /** Checks that a follower removes from its memory only entries that conflict with its leader's (Raft §5.3). */
 import type { LogInMemory } from "../../memory";
 import { endOfAppend, type AppendRequest } from "../../message";
-import type { Scene } from "../../world";
-import { Detector } from "../detector";
+import { Detector, type Scene } from "../detector";
 import type { LogMistake } from "../mistakes";
 import { findingDetails } from "./append-success";
 import { answeredAppendIn } from "./log-after-append";

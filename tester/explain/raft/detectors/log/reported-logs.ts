@@ -4,8 +4,7 @@
  */
 import { previousOf, type AppendRequest } from "../../message";
 import { isOfTurn, type ObservedNode } from "../../observed-node";
-import type { Scene } from "../../world";
-import { Detector, type Answered } from "../detector";
+import { Detector, type Answered, type Scene } from "../detector";
 import type { LogMistake } from "../mistakes";
 import { findingDetails } from "./append-success";
 

@@ -6,8 +6,8 @@ import type { EventOf, JsonText } from "../../../../engine/trace/event";
 import { parseJson } from "../../../../engine/trace/json-text";
 import { isObject } from "../../parsing/json";
 import { savedEntry, type SavedState } from "../../saved-state";
-import type { Scene, World } from "../../world";
-import { Detector } from "../detector";
+import type { World } from "../../world";
+import { Detector, type Scene } from "../detector";
 
 export class SavedCommands extends Detector {
   protected override onSave(save: EventOf<"save">, log: SavedState, { node, before, world }: Scene): void {

@@ -3,8 +3,8 @@ import { canonical } from "../../../../engine/trace/canonical";
 import type { EventOf, JsonText, NodeId } from "../../../../engine/trace/event";
 import type { ObservedEntry } from "../../message";
 import { savedEntry } from "../../saved-state";
-import type { Scene, World } from "../../world";
-import { Detector } from "../detector";
+import type { World } from "../../world";
+import { Detector, type Scene } from "../detector";
 import type { LogMistake } from "../mistakes";
 
 /** The receiver of an entry, and the index at which it was sent. */

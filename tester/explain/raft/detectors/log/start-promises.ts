@@ -4,8 +4,7 @@
  */
 import type { EventOf, JsonText, NodeId } from "../../../../engine/trace/event";
 import { lastIndex, type SavedState } from "../../saved-state";
-import type { Scene } from "../../world";
-import { Detector, firstEffectOf } from "../detector";
+import { Detector, firstEffectOf, type Scene } from "../detector";
 import type { LogMistake } from "../mistakes";
 
 export class StartPromises extends Detector {

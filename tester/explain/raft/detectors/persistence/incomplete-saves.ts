@@ -5,8 +5,7 @@
 import type { EventOf } from "../../../../engine/trace/event";
 import type { FieldsInMemory } from "../../memory";
 import { lastIndex, logEnd, type SavedState } from "../../saved-state";
-import type { Scene } from "../../world";
-import { Detector } from "../detector";
+import { Detector, type Scene } from "../detector";
 import type { PersistenceMistake } from "../mistakes";
 
 export class IncompleteSaves extends Detector {
@@ -18,7 +17,7 @@ export class IncompleteSaves extends Detector {
     // The fields are known only between turns, and a server may undo a change between two saves of one turn.
     if (savedBefore === undefined || turn.effects.some(({ kind, n }) => kind === "save" && n > save.n)) return;
     const memoryBeforeAndAfter = [world.memory.before(turn.trigger), world.memory.after(turn)];
-    const holdsThroughout = (holds: (fields: FieldsInMemory) => boolean | undefined): boolean =>
+    const holdsThroughout = (holds: (fields: FieldsInMemory) => boolean | undefined) =>
       memoryBeforeAndAfter.every(holds);
     const { term, votedFor } = savedBefore;
     const index = lastIndex(savedBefore);

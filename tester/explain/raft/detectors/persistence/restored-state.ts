@@ -1,8 +1,7 @@
 /** Checks that a restarted server continues with the state that it saved (§5.5). */
 import type { EventOf } from "../../../../engine/trace/event";
 import { lastIndex, type SavedState } from "../../saved-state";
-import type { Scene } from "../../world";
-import { Detector } from "../detector";
+import { Detector, type Scene } from "../detector";
 
 export class RestoredState extends Detector {
   override end({ node, turn }: Scene): void {

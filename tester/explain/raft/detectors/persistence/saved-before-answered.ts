@@ -3,8 +3,7 @@ import type { EventOf } from "../../../../engine/trace/event";
 import type { InstallRequest } from "../../message";
 import type { ObservedNode, ObservedCall } from "../../observed-node";
 import { lastIndex } from "../../saved-state";
-import type { Scene } from "../../world";
-import { Detector, type Answered } from "../detector";
+import { Detector, type Answered, type Scene } from "../detector";
 
 export class SavedBeforeAnswered extends Detector {
   /** The event in which a server entered a term, keyed by `server term`. */

@@ -8,8 +8,7 @@ import type { InstallRequest } from "../../message";
 import type { ObservedNode } from "../../observed-node";
 import { listsIn } from "../../parsing/json";
 import { lastIndex, termOfEntry, type SavedState } from "../../saved-state";
-import type { Scene } from "../../world";
-import { Detector, firstEffectOf } from "../detector";
+import { Detector, firstEffectOf, type Scene } from "../detector";
 import { discardedEntries } from "./log-cuts";
 
 export class InstalledSnapshots extends Detector {

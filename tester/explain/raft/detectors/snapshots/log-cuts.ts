@@ -5,8 +5,7 @@ import type { EventOf } from "../../../../engine/trace/event";
 import { mayCarryMore, type ObservedEntry } from "../../message";
 import { isSettled } from "../../observed-node";
 import { lastIndex, termOfEntry, type SavedState } from "../../saved-state";
-import type { Scene } from "../../world";
-import { Detector } from "../detector";
+import { Detector, type Scene } from "../detector";
 import type { SnapshotMistake } from "../mistakes";
 
 export class LogCuts extends Detector {

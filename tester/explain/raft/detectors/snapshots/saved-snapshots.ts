@@ -2,8 +2,7 @@
 import type { EventOf } from "../../../../engine/trace/event";
 import type { ObservedNode } from "../../observed-node";
 import { lastIndex, type SavedState } from "../../saved-state";
-import type { Scene } from "../../world";
-import { Detector } from "../detector";
+import { Detector, type Scene } from "../detector";
 import { LogCuts } from "./log-cuts";
 
 export class SavedSnapshots extends Detector {

@@ -3,8 +3,8 @@ import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { InstallRequest } from "../../message";
 import type { ObservedNode } from "../../observed-node";
 import type { SavedState } from "../../saved-state";
-import type { Scene, World } from "../../world";
-import { Detector } from "../detector";
+import type { World } from "../../world";
+import { Detector, type Scene } from "../detector";
 
 export class SentSnapshots extends Detector {
   /** The snapshots that each server has saved, oldest first. */

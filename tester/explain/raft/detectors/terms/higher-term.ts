@@ -4,8 +4,8 @@ import type { Trigger } from "../../../../engine/trace/turns";
 import { isBehind, type AppendRequest, type RaftRequest } from "../../message";
 import { knownLogEnd, termOfTrigger, type ObservedNode, type ObservedCall } from "../../observed-node";
 import type { SavedState } from "../../saved-state";
-import type { Scene, World } from "../../world";
-import { Detector, firstEffectOf, type Answered } from "../detector";
+import type { World } from "../../world";
+import { Detector, firstEffectOf, type Answered, type Scene } from "../detector";
 import type { TermMistake } from "../mistakes";
 import { asksForVotes } from "./leadership";
 

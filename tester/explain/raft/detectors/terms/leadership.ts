@@ -1,8 +1,7 @@
 /** Checks that a leader stays leader until it learns of a higher term, and no longer (Raft §5.1, §5.2). */
 import type { NodeId } from "../../../../engine/trace/event";
 import { APPEND_ENTRIES } from "../../parsing/request-reader";
-import type { Scene } from "../../world";
-import { Detector } from "../detector";
+import { Detector, type Scene } from "../detector";
 
 export class Leadership extends Detector {
   /** The turn in which each server last changed its term or role. */

@@ -1,7 +1,6 @@
 /** Checks that a server rejects a request from a lower term, and doesn't change its role because of it (Raft §5.1). */
 import type { Trigger } from "../../../../engine/trace/turns";
-import type { Scene } from "../../world";
-import { Detector, type Answered } from "../detector";
+import { Detector, type Answered, type Scene } from "../detector";
 
 export class LowerTerm extends Detector {
   protected override onAnswer({ answer, call, request: { term, kind }, isSuccess }: Answered, { node }: Scene): void {
@@ -40,7 +39,7 @@ export class LowerTerm extends Detector {
       );
     }
     // After a pause, a server handles all queued requests in one turn.
-    const isOld = (each: Trigger): boolean => each.kind === "deliver" && (world.requestOf(each)?.term ?? term) < term;
+    const isOld = (each: Trigger) => each.kind === "deliver" && (world.requestOf(each)?.term ?? term) < term;
     if (waited.length > 0 && waited.every(isOld)) {
       this.blame(
         "lower-term-refused",

@@ -5,8 +5,7 @@
 import type { NodeId } from "../../../../engine/trace/event";
 import { termOfTrigger } from "../../observed-node";
 import { paperFieldsOf } from "../../paper-names";
-import type { Scene } from "../../world";
-import { Detector, firstEffectOf } from "../detector";
+import { Detector, firstEffectOf, type Scene } from "../detector";
 import { candidacyIn } from "../elections/vote-calls";
 import { asksForVotes } from "./leadership";
 

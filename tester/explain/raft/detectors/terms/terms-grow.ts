@@ -1,8 +1,8 @@
 /** Checks that a server's term never decreases (Raft §5.1). */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { SavedState } from "../../saved-state";
-import type { Scene, World } from "../../world";
-import { Detector } from "../detector";
+import type { World } from "../../world";
+import { Detector, type Scene } from "../detector";
 
 export class TermsGrow extends Detector {
   /** The event in which each server entered its highest term. */
@@ -46,7 +46,7 @@ export class TermsGrow extends Detector {
  * Whether any message that the server sent after this event arrived. If not, losing the term in a crash is harmless.
  */
 function hasReachedOthersSince({ server, n }: EventOf<"state">, world: World): boolean {
-  return [...world.calls.values()].some(({ send, answer, delivery, isReturned }) => {
+  return world.allCalls.some(({ send, answer, delivery, isReturned }) => {
     const isAsked = send.server === server && send.n > n && delivery !== undefined;
     const isAnswered = isReturned === true && answer !== undefined && answer.n > n;
     return isAsked || (isAnswered && send.to === server && send.server < world.servers);

@@ -1,0 +1,12 @@
+/** Two searches that the finders make everywhere: for events of a kind, and for the best item of a list. */
+
+/** Returns a test for the events, or the probes, of some kinds: `events.filter(isKind("save"))`. */
+export function isKind<const Kind extends string>(...kinds: Kind[]) {
+  return <Item extends { kind: string }>(item: Item): item is Item & { kind: Kind } =>
+    kinds.includes(item.kind as Kind);
+}
+
+/** Returns the item with the highest score. In a tie, the first one wins. */
+export function maxBy<Item>(items: Iterable<Item>, scoreOf: (item: Item) => number): Item | undefined {
+  return [...items].sort((a, b) => scoreOf(b) - scoreOf(a)).at(0);
+}
