@@ -16,8 +16,8 @@ export interface ExtraPlan extends Plan {
 /** Returns the plan with what this kind adds to it. It is unchanged if the run isn't of this kind. */
 export type Kind = (plan: ExtraPlan, options: RunOptions, program: Bootable["program"]) => ExtraPlan;
 
-/** A run in which the leaders have accepted this many commands counts as having had a burst of commands. */
-const BURST_MIN = 40;
+/** Once the leaders have accepted this many commands in all, a repair of a log may exceed a budget. */
+const MANY_COMMANDS = 40;
 
 /** Under a heavy load, a correct program applies an entry at least this often. */
 const PROGRESS_WITHIN_US = 2_000_000;
@@ -32,7 +32,8 @@ export function withExcuse(plan: ExtraPlan, excuse: Plan["excuses"][number]): Ex
 export function withBursts(plan: ExtraPlan): ExtraPlan {
   return withExcuse(
     plan,
-    (runaway, { cluster }) => runaway.kind === "overrun" && runaway.budget !== "terms" && cluster.accepted >= BURST_MIN,
+    (runaway, { cluster }) =>
+      runaway.kind === "overrun" && runaway.budget !== "terms" && cluster.accepted >= MANY_COMMANDS,
   );
 }
 

@@ -1,5 +1,8 @@
 /** How much an idle cluster may send and save. Tests and walks share these limits and their failure messages. */
+import { utf8Bytes } from "../../base/platform/utf8";
+import type { JsonText } from "../trace/event";
 import { ENTRY_OVERHEAD_BYTES, QUIET_MESSAGES_A_SECOND, STATE_OVERHEAD_BYTES } from "./bounds";
+import type { Differences } from "./protocol-differences";
 
 /** A limit, and the reason that a failure gives for it. */
 export interface IdleLimit {
@@ -56,4 +59,18 @@ export function logStateLimit(snapshotEvery: number, commandBytes = 0, moreEntri
     most: STATE_OVERHEAD_BYTES + entries * (ENTRY_OVERHEAD_BYTES + Math.max(COMMAND_BYTES, commandBytes)),
     why: `there is a snapshot every ${snapshotEvery} entries, so the log needs at most ${entries} entries`,
   };
+}
+
+/** Returns {@link logStateLimit} for servers that have applied up to `applied`, with room for the commands near it. */
+export function logLimitAt(
+  applied: number,
+  accepted: readonly { index: number; command: JsonText }[],
+  snapshotEvery: number,
+  { ownTerms }: Differences,
+): IdleLimit {
+  const recent = accepted.filter(({ index }) => index > applied - 2 * snapshotEvery);
+  // In Paxos, an old leader keeps each undecided entry until its slot gets another command.
+  const undecided = ownTerms === undefined ? [] : recent.filter(({ index }) => index > applied);
+  const largest = Math.max(0, ...recent.map(({ command }) => utf8Bytes(command)));
+  return logStateLimit(snapshotEvery, largest, undecided.length);
 }

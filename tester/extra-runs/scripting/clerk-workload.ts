@@ -27,6 +27,9 @@ const KEYS_READ = 4;
 /** While this many clerks are busy, an operation that isn't required is skipped, since booting a clerk is slow. */
 const CLERKS_MAX = 6;
 
+/** The end of the range of clerks that are active at once. */
+export const ACTIVE_CLERKS_MAX = 20;
+
 /** How long a clerk may take to give up on unreachable servers and try the only reachable one. */
 const FIND_SERVER_WITHIN_MS = 600;
 

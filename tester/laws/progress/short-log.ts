@@ -1,7 +1,7 @@
-import { utf8Bytes } from "../../base/platform/utf8";
 import { SETTLE_MS } from "../../engine/cluster/bounds";
-import { logStateLimit, SERVICE_IDLE_MS, serviceStateLimit, type IdleLimit } from "../../engine/cluster/idle-limits";
+import { logLimitAt, SERVICE_IDLE_MS, serviceStateLimit, type IdleLimit } from "../../engine/cluster/idle-limits";
 import type { NodeId } from "../../engine/trace/event";
+import { isWrite } from "../../engine/trace/operations";
 import { NEVER, type Breach, type MonitoredRun, type Requirement } from "./requirement";
 
 /** A log may keep this many entries that its snapshot covers, however large they are. */
@@ -29,7 +29,11 @@ export class ShortLog implements Requirement {
     this.lookedAtUs = nowUs;
     if (applied < Math.max(standing.highestApplied, premise.commandOf(premise.reign!, "last")?.index ?? 0))
       return undefined;
-    const { most, why } = setting.snapshotEvery === undefined ? this.serviceLimit() : this.logLimit(applied);
+    const { snapshotEvery, differences } = setting;
+    const { most, why } =
+      snapshotEvery === undefined
+        ? this.serviceLimit()
+        : logLimitAt(applied, standing.accepted, snapshotEvery, differences);
     const sizeOf = (id: NodeId): number => setting.sizeOf(id, standing.servers[id].savedState);
     const servers = premise.inStep.filter((id) => this.hadItsSnapshot(id) && sizeOf(id) > most);
     if (servers.length === 0) return undefined;
@@ -52,19 +56,10 @@ export class ShortLog implements Requirement {
     return snapshotEvery === undefined || snapshotIndex >= applied - (applied % snapshotEvery);
   }
 
-  private logLimit(applied: number): IdleLimit {
-    const { setting, standing } = this.run;
-    const every = setting.snapshotEvery!;
-    const recent = standing.accepted.filter(({ index }) => index > applied - 2 * every);
-    // In Paxos, an old leader keeps each undecided entry until its slot gets another command.
-    const undecided = setting.differences.ownTerms === undefined ? [] : recent.filter(({ index }) => index > applied);
-    return logStateLimit(every, Math.max(0, ...recent.map(({ command }) => utf8Bytes(command))), undecided.length);
-  }
-
   private serviceLimit(): IdleLimit {
     const { setting, standing } = this.run;
     const limit = serviceStateLimit(setting.maxRaftState!);
-    const writes = standing.invoked.filter(({ value, isWrite }) => isWrite ?? value !== undefined);
+    const writes = standing.invoked.filter(isWrite);
     const largest = Math.max(0, ...writes.slice(-2 * TAIL_ENTRIES).map(({ value, args }) => (value ?? args!).length));
     if (largest <= setting.maxRaftState! / 2) return limit;
     return {

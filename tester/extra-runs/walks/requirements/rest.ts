@@ -12,15 +12,13 @@ import { COUNTED_SECONDS } from "../../../engine/cluster/idle-limits";
 import { CALL_DEADLINE_MS } from "../../../engine/net/calls";
 import type { NetworkProfile } from "../../../engine/net/profile";
 import { ALL_PPM } from "../../../engine/sim/random";
+import { ACTIVE_CLERKS_MAX } from "../../scripting/clerk-workload";
 import { HEARTBEAT_MS, type NodeId, type ScriptContext } from "../../scripting/kit";
 import { demandShortLog } from "./short-log";
 import { countTraffic, demandIdleTraffic, describeTraffic, type Traffic } from "./traffic";
 
 /** The lengths of the short looks. The first may still see the retries that the faults have caused. */
 const GLANCES_SECONDS = [HEARTBEAT_MS / 1_000, (2 * HEARTBEAT_MS) / 1_000];
-
-/** The end of the range of clerks that are active at once. */
-const CLERKS = 20;
 
 /** Whether some link is suspicious in each of the short looks. */
 async function staysSuspicious(
@@ -80,7 +78,7 @@ export async function demandPausedRetries(context: ScriptContext): Promise<boole
 /** Lets many clerks write at once, more than a log may hold, and requires short logs although no request follows. */
 export async function demandShortLogAfterBurst(context: ScriptContext): Promise<boolean> {
   const { workload, traits } = context;
-  await workload.writeAtOnce!(CLERKS, traits.maxRaftState / 2);
+  await workload.writeAtOnce!(ACTIVE_CLERKS_MAX, traits.maxRaftState / 2);
   await workload.demandAnswers!();
   return demandShortLog(context);
 }

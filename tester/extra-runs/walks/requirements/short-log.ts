@@ -2,7 +2,7 @@
 import { utf8Bytes } from "../../../base/platform/utf8";
 import { SETTLE_MS } from "../../../engine/cluster/bounds";
 import { Demands } from "../../../engine/cluster/demands";
-import { logStateLimit, SERVICE_IDLE_MS, serviceStateLimit, type IdleLimit } from "../../../engine/cluster/idle-limits";
+import { logLimitAt, SERVICE_IDLE_MS, serviceStateLimit, type IdleLimit } from "../../../engine/cluster/idle-limits";
 import type { Server } from "../../../engine/cluster/server";
 import type { NodeId, ScriptContext } from "../../scripting/kit";
 
@@ -17,12 +17,8 @@ const WRITES_MAX = 200;
 function limitOf({ traits: { snapshotEvery, maxRaftState }, cluster }: ScriptContext): IdleLimit {
   if (snapshotEvery === undefined) return serviceStateLimit(maxRaftState);
   const applied = Math.min(...cluster.healthy()!.map((id) => cluster.server(id).applied));
-  const recent = cluster.taken.filter(({ index }) => index > applied - 2 * snapshotEvery);
-  // In Paxos (a protocol with `ownTerms`), an old leader keeps each undecided entry until its slot gets another
-  // command.
-  const undecided = cluster.differences.ownTerms === undefined ? [] : recent.filter(({ index }) => index > applied);
-  const largest = Math.max(0, ...recent.map(({ command }) => utf8Bytes(JSON.stringify(command))));
-  return logStateLimit(snapshotEvery, largest, undecided.length);
+  const accepted = cluster.taken.map(({ index, command }) => ({ index, command: JSON.stringify(command) }));
+  return logLimitAt(applied, accepted, snapshotEvery, cluster.differences);
 }
 
 /** A server that was paused may have missed the snapshot that was due. */
