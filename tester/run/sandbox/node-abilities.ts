@@ -40,6 +40,12 @@ const OPTIMIZING_LATE = ["--invocation-count-for-turbofan=15000", "--invocation-
 const OPTIMIZING_THE_HOST = ["--max-inlined-bytecode-size-cumulative=200", "--invocation-count-for-maglev=1000"];
 
 /**
+ * Allocates all objects in the young heap. A test's trace lives long, so V8 would otherwise put the events of every
+ * short extra run into the old heap too, where they keep their messages alive.
+ */
+const YOUNG_AT_FIRST = "--no-allocation-site-pretenuring";
+
+/**
  * Compiles all functions before a run and keeps them compiled. Servers share compiled code, so with lazy compilation a
  * server near its stack limit could detect which functions another has called.
  */
@@ -57,6 +63,7 @@ const PROBED_OPTIONS = [
   ...FOR_WEBASSEMBLY,
   ...OPTIMIZING_LATE,
   ...OPTIMIZING_THE_HOST,
+  YOUNG_AT_FIRST,
   ...COMPILED_AHEAD,
   EXPOSE_STACK_WRITER,
   `${INITIAL_HEAP}=16`,
@@ -142,7 +149,7 @@ export function engineOptions(
 ): string[] {
   const initialHeap = `${INITIAL_HEAP}=${Math.floor(heapMb * UNCOLLECTED_SHARE)}`;
   const stackWriter = choosesStackWriters ? [EXPOSE_STACK_WRITER] : [];
-  const forSpeed = [...ONE_THREAD, ...OPTIMIZING_THE_HOST, ...FOR_WEBASSEMBLY];
+  const forSpeed = [...ONE_THREAD, ...OPTIMIZING_THE_HOST, YOUNG_AT_FIRST, ...FOR_WEBASSEMBLY];
   const forRuns = isForRuns ? [...forSpeed, ...COMPILED_AHEAD, ...stackWriter] : [];
   return [
     `${HEAP_LIMIT}=${heapMb}`,
