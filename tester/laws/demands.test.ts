@@ -1,5 +1,5 @@
 import { DEMAND_NAMES, type Thrown } from "../engine/trace/event";
-import { DEMANDS } from "./demands";
+import { DEMANDS, violationOfUnmet, withEarlierBreach } from "./demands";
 import { violationIn, END, wordsOf, type TimedEventData } from "./made-trace.fixture";
 
 test.each(DEMAND_NAMES)("an unmet demand is reported with its own message: %s", (demand) => {
@@ -95,4 +95,17 @@ test.each([
 ] as const)("a missed limit %j says %s", (traffic, words) => {
   const unmet = { kind: "unmet", demand: "traffic", expected: "at least 3 bytes", got: "2 bytes", traffic } as const;
   expect(violationIn([{ ...unmet, servers: [] }])).toMatchObject({ what: `The servers send ${words}.`, traffic });
+});
+
+test("a missed deadline is beyond luck only with the breach that shows it", () => {
+  const unmet = { kind: "unmet" as const, demand: "agreement" as const, servers: [1], got: "nothing" };
+  const violation = violationOfUnmet({ ...unmet, n: 9, atUs: 12_000_000, expected: "index 2 within 10000 ms" });
+  const lucky = { ...unmet, n: 5, atUs: 7_000_000, expected: "index 2 within 5000 ms", meanwhile: "It was owed." };
+  expect(withEarlierBreach(violation, lucky)).toBe(violation);
+  expect(withEarlierBreach(violation, { ...lucky, demand: "traffic", isBeyondLuck: true })).toBe(violation);
+  expect(withEarlierBreach(violation, { ...lucky, isBeyondLuck: true })).toEqual({
+    ...violation,
+    isBeyondLuck: true,
+    meanwhile: "At 7.000 s, a limit was already missed: expected index 2 within 5000 ms. It was owed.",
+  });
 });

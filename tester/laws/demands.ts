@@ -3,7 +3,7 @@
  * (engine/cluster/demands.ts). It also has the law that turns an unmet demand into a violation.
  */
 import { describeExpected } from "../engine/trace/event-describer";
-import type { DemandName, EventOf, TrafficLimit } from "../engine/trace/event";
+import { formatSeconds, type DemandName, type EventOf, type TrafficLimit } from "../engine/trace/event";
 import type { CheckKind, Law } from "./law";
 import type { Violation } from "./violation";
 
@@ -183,6 +183,16 @@ export function violationOfUnmet(event: EventOf<"unmet">): Violation {
     ...(meanwhile !== undefined && { meanwhile }),
     ...(isBeyondLuck && { isBeyondLuck }),
   };
+}
+
+/**
+ * A script waits longer than the monitor of progress, and missing its deadline too mustn't cost less. So if no luck
+ * explains the monitor's breach of the same demand, the violation costs points at once, and cites that breach.
+ */
+export function withEarlierBreach<V extends Violation>(violation: V, breach: EventOf<"unmet"> | undefined): V {
+  if (violation.isBeyondLuck || !breach?.isBeyondLuck || breach.demand !== violation.law) return violation;
+  const missed = `At ${formatSeconds(breach.atUs)}, a limit was already missed: expected ${breach.expected}.`;
+  return { ...violation, isBeyondLuck: true, meanwhile: `${missed} ${breach.meanwhile}` };
 }
 
 /** Turns an `unmet` event of the trace into a violation. */
