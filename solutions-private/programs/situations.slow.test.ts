@@ -3,6 +3,7 @@ import { findScenario, inScope, labPart } from "../../tester/course/registry";
 import { LoadedProgram } from "../../tester/engine/runtime/realm";
 import { printEdits } from "../../tester/engine/trace/edit";
 import { handleRequest } from "../../tester/extra-runs/handle-request";
+import { simulate } from "../../tester/extra-runs/kinds";
 import { SearchBudget } from "../../tester/extra-runs/search/budget";
 import { shrinkRun } from "../../tester/extra-runs/search/shrink/counterexample";
 import { situationsOf } from "../../tester/extra-runs/walks/walker";
@@ -56,6 +57,20 @@ test.each(["2a/random-faults", "2d/random-faults", "3b/crashes-around-saves"])(
     expect(hashes).toMatchSnapshot();
   },
 );
+
+test.each(["2d/random-faults", "3b/crashes-around-saves"])("a situation of %s plays alike in outline", async (name) => {
+  const [lab, scenario] = name.split("/");
+  const program = await load(lab);
+  const test = findScenario(lab, scenario)!;
+  for (const edit of situationsOf(test, 1, "grade").slice(0, 3)) {
+    const playWith = (isOutlined: boolean) => simulate(program, test, 1, printEdits([edit]), { isOutlined });
+    const whole = await playWith(false);
+    const { events } = (await playWith(true)).trace;
+    expect(events.at(-1)).toMatchObject({ kind: "end" });
+    expect(events.length).toBeLessThan(whole.trace.events.length / 2);
+    expect(events).toEqual(events.map(({ n }) => whole.trace.events[n]));
+  }
+});
 
 test.each([
   ["state-size", KEEPS_LOG_FOR_ABSENT, "g3.1v14.lasting0000100"],

@@ -2,7 +2,7 @@ import { canonical } from "../engine/trace/canonical";
 import { brief } from "../engine/trace/brief";
 import { nameIn, type EventOf, type NodeId } from "../engine/trace/event";
 import type { HappenedBefore } from "./happened-before";
-import type { Law } from "./law";
+import { INAPPLICABLE, type Law } from "./law";
 
 /** A call to `start`: the server that got the command, and its logical time (its epoch; see happened-before.ts). */
 interface Start {
@@ -24,7 +24,7 @@ export const committedByAMajority: Law = {
   kind: "other",
   watches: ["start", "return", "apply"],
   fold: (run, causality, voters) => {
-    if (run.role !== "raft") return () => undefined;
+    if (run.role !== "raft") return INAPPLICABLE;
     const starts = new Map<string, Start[]>();
     /** For each server, the event at which each peer last replied to it. */
     const replies = Array.from({ length: run.servers }, () => new Map<NodeId, number>());

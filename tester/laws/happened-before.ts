@@ -117,8 +117,6 @@ export class HappenedBefore {
   /** Updates the nodes' knowledge with the next event of the trace. */
   see(event: TraceEvent): void {
     switch (event.kind) {
-      case "arm":
-        return;
       case "send":
         this.requests[event.call] = this.knowledgeOf(event.server).stamp();
         this.sentThisTurn[event.server].push(event.call);

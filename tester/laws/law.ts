@@ -66,6 +66,9 @@ export interface Law {
   ): (event: TraceEvent) => ViolationDetails | undefined;
 }
 
+/** The checker of a law that can't be broken in this run. It gets no events. */
+export const INAPPLICABLE = (): undefined => undefined;
+
 /**
  * Returns a function that checks each event of one run against all laws, and returns the first violation.
  *
@@ -85,7 +88,8 @@ export function judge(
   const voters = votersOf(run, voting);
   let checkers = laws
     .filter(({ name }) => !without.includes(name))
-    .map((law) => ({ law, fold: law.fold(run, causality, voters) }));
+    .map((law) => ({ law, fold: law.fold(run, causality, voters) }))
+    .filter(({ fold }) => fold !== INAPPLICABLE);
   const hasGroups = run.facts.groups !== undefined;
   const checkersByKind = new Map<TraceEvent["kind"], typeof checkers>();
   const selectCheckers = (kind: TraceEvent["kind"]): typeof checkers => {
@@ -96,7 +100,7 @@ export function judge(
   return (event) => {
     const { kind } = event;
     // Tracking happened-before costs more with more nodes, so a run with groups tracks it separately for each group.
-    if (!hasGroups) causality.see(event);
+    if (!hasGroups && kind !== "arm" && kind !== "disarm") causality.see(event);
     voters.see(event);
     if (kind === "stall" || kind === "kill") {
       checkers = checkers.filter(({ law }) => !(kind === "stall" ? law.endsAtStall : law.endsAtKill));

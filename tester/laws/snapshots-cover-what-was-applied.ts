@@ -1,6 +1,6 @@
 import { brief } from "../engine/trace/brief";
 import { nameIn } from "../engine/trace/event";
-import type { Law } from "./law";
+import { INAPPLICABLE, type Law } from "./law";
 
 /**
  * Checks that Raft saves and delivers only snapshots that the service made, each with its original index (Raft §7).
@@ -14,7 +14,7 @@ export const snapshotsCoverWhatWasApplied: Law = {
   watches: ["snapshot", "applySnapshot", "save"],
   fold: (run) => {
     const indices = new Map<string, number>();
-    if (run.role !== "raft") return () => undefined;
+    if (run.role !== "raft") return INAPPLICABLE;
     return (event) => {
       if (event.kind === "snapshot") indices.set(event.snapshot, event.index);
       const hasSnapshot = event.kind === "applySnapshot" || (event.kind === "save" && event.snapshot !== undefined);

@@ -195,6 +195,7 @@ export async function confirmFailure(
  * a stack overflow depends on the process. An audit with a power cut starts from another run's events.
  */
 function canStandForReplay({ plan: { edited }, trace, failure }: Played, edits: string, options?: RunOptions): boolean {
-  if (options?.isShared || trace.events.length <= LONG_EVENTS || failure?.law === submissionErrors.name) return false;
+  if (options?.isShared || trace.isOutline || trace.events.length <= LONG_EVENTS) return false;
+  if (failure?.law === submissionErrors.name) return false;
   return edited.last("powerCut") === undefined && printEdits(edited.all) === edits;
 }

@@ -29,6 +29,8 @@ export interface RunOptions {
   isShared?: boolean | undefined;
   /** Whether a passing run's outcome may have an empty `traceHash`. */
   skipsHash?: boolean | undefined;
+  /** Whether the trace is only an outline (`Trace`). A run that fails must then be played again. */
+  isOutlined?: boolean | undefined;
   /** A law or demand to disable, in order to measure what it catches. Such a run is never used for a verdict. */
   without?: string | undefined;
   /**

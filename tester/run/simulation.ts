@@ -8,7 +8,7 @@ import { ClusterEngine } from "../engine/cluster/cluster";
 import type { Bootable, Mailbox, RunWarning } from "../engine/runtime/mailbox";
 import { isEndless, type EventOf, type EventData, type TraceEvent } from "../engine/trace/event";
 import { Trace } from "../engine/trace/trace";
-import { violationOfUnmet } from "../laws/demands";
+import { violationOfUnmet, withEarlierBreach } from "../laws/demands";
 import type { Judgment } from "../laws/law";
 import { ProgressMonitor } from "../laws/progress/monitor";
 import type { LawResult } from "../laws/violation";
@@ -47,9 +47,13 @@ function uncheckedLawsOf(
   return unchecked?.[role !== "raft" ? "service" : snapshotEvery === undefined ? "log" : "snapshots"] ?? [];
 }
 
+function mayBeRunaway(kind: EventData["kind"]): boolean {
+  return kind === "overrun" || kind === "throw";
+}
+
 /** Each instance plays once. */
 export class Simulation<P extends Plan = Plan> implements Stage {
-  readonly trace = new Trace();
+  readonly trace: Trace;
   readonly cluster: ClusterEngine;
   /** The violation that ended the run. */
   violation: LawResult | undefined;
@@ -65,6 +69,8 @@ export class Simulation<P extends Plan = Plan> implements Stage {
   isCutShort = false;
   /** Set when the run has ended. A waiting scenario may continue briefly, but its events must not be recorded. */
   isOver = false;
+  /** The plan's. Plans have many shapes, so it is slow to look up at each event. */
+  private readonly end: Plan["end"];
   private readonly judgeEvent: (event: TraceEvent) => Judgment | undefined;
   /** The first warning of each kind that Node would have printed, by its text. */
   private readonly nodeWarnings = new Map<string, RunWarning>();
@@ -88,6 +94,8 @@ export class Simulation<P extends Plan = Plan> implements Stage {
     const { scenario, skippedChecks = [], past = [] } = plan;
     const { program } = loaded;
     const { servers, laws = [], role = "raft" } = scenario;
+    this.trace = new Trace(options.isOutlined);
+    this.end = plan.end;
     const first = this.trace.record(0, buildFirstEvent(scenario, { seed, edits, servers }, program)) as EventOf<"run">;
     const protocol = protocolOf(program.protocol);
     const unchecked = uncheckedLawsOf(scenario, program);
@@ -162,9 +170,9 @@ export class Simulation<P extends Plan = Plan> implements Stage {
   readonly record = (data: EventData): void => {
     if (this.isOver) return;
     const { kind } = data;
-    const end = this.plan.end?.(data, this) ?? (this.isExcused(data) ? "cut short" : undefined);
+    const end = this.end?.(data, this) ?? (mayBeRunaway(kind) && this.isExcused(data) ? "cut short" : undefined);
     if (end !== undefined) return this.endEarly(end === "cut short");
-    const event = this.trace.record(this.cluster.sim.nowUs, data);
+    const event = this.trace.record(this.cluster.sim.nowUs, data, kind);
     this.violation = this.checkWithProgress(event);
     this.isOver = this.violation !== undefined || kind === "end";
     this.hasFailed ||= this.violation !== undefined || kind === "unmet";
@@ -191,9 +199,8 @@ export class Simulation<P extends Plan = Plan> implements Stage {
     this.monitor?.see(event);
     const violation = this.check(event);
     if (violation === undefined) return event.kind === "end" ? this.endAtBreach() : undefined;
-    // A script waits longer than the monitor. Missing its deadline too mustn't cost less.
-    const breach = this.monitor?.breach;
-    return breach?.isBeyondLuck && breach.demand === violation.law ? { ...violation, isBeyondLuck: true } : violation;
+    // Only an extra run gets the benefit of luck.
+    return this.plan.edited.all.length === 0 ? violation : withEarlierBreach(violation, this.monitor?.breach);
   }
 
   /** Takes a run that passed its own checks back to the first breach of a requirement of progress, if there was one. */

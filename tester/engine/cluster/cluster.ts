@@ -174,7 +174,7 @@ export class ClusterEngine implements Cluster {
     const { watch, inspected, real, durable } = options;
     this.groups = buildGroups(options);
     this.allVoters = new Voters(new Majority(servers, options.voting), options.changesVoters);
-    const record = withVoterTracking(this.allVoters, options.record);
+    const record = options.changesVoters ? withVoterTracking(this.allVoters, options.record) : options.record;
     this.sim = real?.clock ?? new Simulator();
     this.randomness = randomnessOf(seed);
     this.rng = this.randomness.stream("scenario");

@@ -3,6 +3,7 @@ import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 import type { Randomness } from "../sim/random";
 import type { EventOf, JsonText, NodeId } from "../trace/event";
 import type { Server } from "./server";
+import { getOrInsert } from "../../base/get-or-insert";
 import { sumBy } from "../../base/sum";
 
 /** The maximum random delay between applying an entry and giving Raft the snapshot that ends with it. */
@@ -31,8 +32,8 @@ export class Snapshotter {
   private readonly log: JsonText[] = [];
   /** Maps each snapshot to the last index that it covers. */
   private readonly indices = new Map<string, number>();
-  /** The latest snapshot, which the other servers usually need next. */
-  private latest: { index: number; text: string } | undefined;
+  /** The snapshots that have been made, by their last index. */
+  private readonly texts = new Map<number, string>();
   /** A digest of each prefix of the log. */
   private readonly digests: string[] = [""];
   /** For each server with a slow service, the time at which its latest delayed snapshot is due. */
@@ -114,13 +115,15 @@ export class Snapshotter {
   }
 
   snapshotText(index: number): string {
-    if (this.latest?.index === index) return this.latest.text;
+    return getOrInsert(this.texts, index, () => this.makeSnapshot(index));
+  }
+
+  private makeSnapshot(index: number): string {
     for (let i = this.digests.length; i <= index; i++) {
       this.digests.push(digestOf(`${this.digests[i - 1]} ${this.log[i - 1]}`));
     }
     const text = padWithCopies(`entries 1 to ${index}: ${this.digests[index]}`, this.bytes + this.growthUpTo(index));
     this.indices.set(text, index);
-    this.latest = { index, text };
     return text;
   }
 
@@ -129,12 +132,15 @@ export class Snapshotter {
   }
 }
 
+/** What stands before each copy in a padded snapshot. It grows on demand. */
+const numbering = [""];
+
 /** Pads `text` to `bytes` with numbered copies of itself, so that no two chunks of the result are equal. */
 function padWithCopies(text: string, bytes: number): string {
-  const parts = [text];
-  for (let length = text.length; length < bytes; length += parts.at(-1)!.length)
-    parts.push(`, ${parts.length}. ${text}`);
-  return parts.join("");
+  let copies = 1;
+  for (let length = text.length; length < bytes; copies++)
+    length += (numbering[copies] ??= `, ${copies}. `).length + text.length;
+  return numbering.slice(0, copies).concat("").join(text);
 }
 
 /** Returns an 8-digit hex digest, which is enough to distinguish the prefixes of one run's log. */

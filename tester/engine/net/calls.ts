@@ -1,5 +1,4 @@
 import { utf8Bytes } from "../../base/platform/utf8";
-import { sumBy } from "../../base/sum";
 import type { Randomness } from "../sim/random";
 import type { Clock, Scheduled } from "../sim/simulator";
 import type { JsonText, LossReason, NodeId } from "../trace/event";
@@ -51,9 +50,8 @@ export class Calls implements Receiver {
   readonly network: Network;
   /** The number of requests sent so far. */
   rpcs = 0;
-  /** The requests and replies that {@link bytes} hasn't counted yet. Most runs never ask. */
-  private readonly uncounted: JsonText[] = [];
-  private countedBytes = 0;
+  /** The total size of all requests and replies so far. */
+  bytes = 0;
   /** The open calls, by number. */
   private readonly calls: (PendingCall | undefined)[] = [];
   /**
@@ -76,12 +74,6 @@ export class Calls implements Receiver {
     this.network = new Network(sim, record, this, randomness, profile, unreachableMaxUs, edits);
   }
 
-  /** The total size of all requests and replies so far. */
-  get bytes(): number {
-    this.countedBytes += sumBy(this.uncounted.splice(0), utf8Bytes);
-    return this.countedBytes;
-  }
-
   /** Sends a request. Returns the call number that {@link Nodes.settle} will receive. */
   send(from: NodeId, incarnation: number, to: NodeId, method: string, args: JsonText): number {
     const number = ++this.lastCall;
@@ -99,7 +91,7 @@ export class Calls implements Receiver {
     call.deadline = this.sim.at(deadlineUs, () => this.expire(call));
     this.calls[number] = call;
     this.rpcs++;
-    this.uncounted.push(args);
+    this.bytes += utf8Bytes(args);
     this.record({ kind: "send", server: from, to, call: number, method, args });
     this.network.send("request", from, to, number, method, args);
     return number;
@@ -141,7 +133,7 @@ export class Calls implements Receiver {
     const handling = this.handling.get(request)!;
     this.handling.delete(request);
     const { from, to, number, method } = handling.call;
-    this.uncounted.push(reply);
+    this.bytes += utf8Bytes(reply);
     this.record({ kind: "answer", server: to, to: from, call: number, reply });
     this.network.send("reply", to, from, number, method, reply);
   }

@@ -93,3 +93,10 @@ test("the list of effects is cut off when their total size exceeds the limit", (
   const effects = new EffectChecker("Raft").check([save, save, save], 3);
   expect(effects.slice(2)).toEqual([misuse("its requests to the tester are too large")]);
 });
+
+test("a frozen context's JSON may have many brackets, but no deeper nesting than any other", () => {
+  const check = (json: string) => new EffectChecker("Raft", undefined, true).check([["apply", 1, json]], 1);
+  const nested = (pairs: number): string => `${'[{"a":'.repeat(pairs)}1${"}]".repeat(pairs)}`;
+  for (const json of [nested(50), `[${"{},".repeat(200)}1]`]) expect(check(json)).toEqual([["apply", 1, json]]);
+  expect(check(`[${nested(50)}]`)).toEqual([misuse(`its requests to the tester ${NO_JSON}`)]);
+});

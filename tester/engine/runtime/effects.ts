@@ -62,9 +62,19 @@ function json(field: unknown): string {
   return raw;
 }
 
-/** Reads the output of `JSON.stringify`, which is valid. Only a long one can be nested too deeply. */
+/** Reads the output of `JSON.stringify`, which is valid. Only one with many brackets can be nested too deeply. */
 function readStringified(field: unknown): string {
-  return text(field).length > 2 * JSON_DEPTH_MAX ? json(field) : text(field);
+  const raw = text(field);
+  return raw.length > 2 * JSON_DEPTH_MAX && countUpToDepth(raw, "{") + countUpToDepth(raw, "[") > JSON_DEPTH_MAX
+    ? json(raw)
+    : raw;
+}
+
+/** Counts a bracket, but stops beyond the limit on depth. That is many times as fast as scanning the text. */
+function countUpToDepth(raw: string, bracket: string): number {
+  let count = 0;
+  for (let at = raw.indexOf(bracket); at >= 0 && count <= JSON_DEPTH_MAX; at = raw.indexOf(bracket, at + 1)) count++;
+  return count;
 }
 
 function readOneOf<T extends string>(field: unknown, allowed: readonly T[], what: string): T {

@@ -4,17 +4,22 @@
  */
 import { serverOf, type TraceEvent } from "./event";
 
-/** For each trace, how many of its events have been read, and which of those aren't timer events. */
-const filtered = new WeakMap<readonly TraceEvent[], { read: number; kept: TraceEvent[] }>();
+/**
+ * A hidden property of a trace's events: how many have been read, and which of those aren't timer events. In a WeakMap,
+ * the events of every finished run would survive a collection of V8's young heap.
+ */
+const FILTERED = Symbol("filtered");
+
+type Events = readonly TraceEvent[] & { [FILTERED]?: { read: number; kept: TraceEvent[] } };
 
 export function isTimerEvent({ kind }: Pick<TraceEvent, "kind">): boolean {
   return kind === "fire" || kind === "arm" || kind === "disarm";
 }
 
 /** Returns a trace's other events. The trace may grow between calls, and each event is read only once. */
-export function withoutTimers(events: readonly TraceEvent[]): readonly TraceEvent[] {
-  const known = filtered.get(events) ?? { read: 0, kept: [] };
-  filtered.set(events, known);
+export function withoutTimers(events: Events): readonly TraceEvent[] {
+  const known = events[FILTERED] ?? { read: 0, kept: [] };
+  Object.defineProperty(events, FILTERED, { value: known, configurable: true });
   for (; known.read < events.length; known.read++)
     if (!isTimerEvent(events[known.read])) known.kept.push(events[known.read]);
   return known.kept;
@@ -23,7 +28,7 @@ export function withoutTimers(events: readonly TraceEvent[]): readonly TraceEven
 /** Empties a trace, to free its memory. */
 export function discardTrace(events: TraceEvent[]): void {
   events.length = 0;
-  filtered.delete(events);
+  delete (events as Events)[FILTERED];
 }
 
 /** Like {@link withoutTimers}, but keeps each timer whose turn may have done more than set or clear timers. */

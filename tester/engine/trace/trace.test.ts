@@ -77,3 +77,12 @@ test("a trace returns its text only if it fits the requested size", () => {
   const { length } = trace.jsonl();
   expect([trace.jsonlWithin(length), trace.jsonlWithin(length - 1)]).toEqual([trace.jsonl(), undefined]);
 });
+
+test("an outline numbers all events, but keeps no timers", () => {
+  const outline = new Trace(true);
+  const numbers = [BOOT, { kind: "fire", server: 0, timer: 1 } as const, APPLY].map(
+    (data) => outline.record(0, data).n,
+  );
+  expect(numbers).toEqual([0, 1, 2]);
+  expect(outline.events.map(({ n }) => n)).toEqual([0, 2]);
+});

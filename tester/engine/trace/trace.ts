@@ -21,6 +21,27 @@ const FORMAT_1_FIELDS: ReadonlyMap<string, object> = new Map([
   ["3b", { role: "kv", facts: { maxRaftState: 1_000 } }],
 ]);
 
+/** The events that an outline leaves out. They are most of a trace, and hold nearly all its bytes. */
+function isDetail(kind: TraceEvent["kind"]): boolean {
+  switch (kind) {
+    case "fire":
+    case "arm":
+    case "disarm":
+    case "send":
+    case "deliver":
+    case "answer":
+    case "return":
+    case "lose":
+    case "noreply":
+    case "save":
+    case "applySnapshot":
+    case "log":
+      return true;
+    default:
+      return false;
+  }
+}
+
 /** Converts an event to the current format. Only the `run` event differs between formats 1 and 2. */
 function upgradeEvent(event: TraceEvent): TraceEvent {
   if (event.kind !== "run" || (event.format as number) !== 1) return event;
@@ -41,10 +62,19 @@ export class Trace {
    */
   isMigrated = false;
 
-  record(atUs: number, data: EventData): TraceEvent {
-    const n = this.events.length;
+  private leftOut = 0;
+
+  /**
+   * @param isOutline whether to keep no timers, messages, saves or prints, which spares the garbage collector most of
+   *   its work. An event's number is then not its position, so only a script may read such a trace.
+   */
+  constructor(readonly isOutline = false) {}
+
+  record(atUs: number, data: EventData, kind = data.kind): TraceEvent {
+    const n = this.events.length + this.leftOut;
     const event = createFrequentEvent(n, atUs, data) ?? Object.assign({ n, atUs }, data);
-    this.events.push(event);
+    if (this.isOutline && isDetail(kind)) this.leftOut++;
+    else this.events.push(event);
     return event;
   }
 

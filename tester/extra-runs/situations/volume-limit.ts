@@ -13,6 +13,6 @@ export function withVolumeLimit(plan: ExtraPlan, { continuesFromUs }: RunOptions
   const ending = continuesFromUs === undefined ? "finished" : "cut short";
   return {
     ...plan,
-    end: (data, stage) => (data.kind !== "end" && stage.cluster.volume > VOLUME_MAX ? ending : plan.end?.(data, stage)),
+    end: (data, stage) => (stage.cluster.volume > VOLUME_MAX && data.kind !== "end" ? ending : plan.end?.(data, stage)),
   };
 }

@@ -175,7 +175,8 @@ export async function searchByWalks(
     // Bypass `runOnce`, since a passing walk needs no outcome or trace hash.
     const edits = printEdits([edit]);
     if (costs.has(edits)) return costs.get(edits)!;
-    const walk = await simulate(loaded, test, seed, edits, options);
+    // A situation is neither audited nor charged to the budget, so nothing reads its trace.
+    const walk = await simulate(loaded, test, seed, edits, { ...options, isOutlined: edit.situation !== undefined });
     const cost = costOf(walk) * weight;
     const auditsBefore = auditor.count;
     auditor.recordIfCutShort(walk, edits);

@@ -3,7 +3,7 @@ import { answerLimitMs, countOutstanding } from "../../engine/cluster/time-limit
 import type { EventOf } from "../../engine/trace/event";
 import { withTransferMs } from "./agreement";
 import type { Period } from "./premise";
-import { type Breach, type MonitoredRun, type Requirement } from "./requirement";
+import { NEVER, type Breach, type MonitoredRun, type Requirement } from "./requirement";
 
 interface Debt {
   period: Period;
@@ -26,9 +26,13 @@ export class Answers implements Requirement {
     for (const operation of standing.openOperations.values())
       if (period !== undefined && !this.debts.has(operation) && this.isOwed(operation, period))
         this.debts.set(operation, this.open(period));
-    const debts = [...this.debts.values()];
-    this.owedSinceUs = debts.at(0)?.sinceUs;
-    return Math.min(...debts.map((debt) => this.dueUs(debt)));
+    this.owedSinceUs = undefined;
+    let dueUs = NEVER;
+    for (const debt of this.debts.values()) {
+      this.owedSinceUs ??= debt.sinceUs;
+      dueUs = Math.min(dueUs, this.dueUs(debt));
+    }
+    return dueUs;
   }
 
   judge(): Breach {

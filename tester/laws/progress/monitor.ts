@@ -81,8 +81,11 @@ export class ProgressMonitor implements MonitoredRun, ProgressView {
 
   /** Judges what became due before this event, and then takes note of it. */
   see(event: TraceEvent): void {
-    while (this.nextDueUs < event.atUs && !this.isOver) this.judgeNext(event.n);
-    if (this.isOver || !this.changesRun(event)) return;
+    const { atUs } = event;
+    while (this.nextDueUs < atUs && !this.isOver) this.judgeNext(event.n);
+    if (this.isOver) return;
+    this.nowUs = atUs;
+    if (!this.changesRun(event)) return;
     this.review();
     // Some breaches need no wait, and the next event may already end their premise.
     if (this.next?.isDueAtOnce) this.judgeNext(event.n + 1);
@@ -90,13 +93,13 @@ export class ProgressMonitor implements MonitoredRun, ProgressView {
 
   /** Takes note of an event from before a power cut, which no clerk outlasts. An earlier simulation has judged it. */
   recall(event: TraceEvent): void {
+    this.nowUs = event.atUs;
     this.changesRun(event);
     this.standing.openOperations.clear();
   }
 
   /** Takes note of an event, and returns whether it may matter to a requirement. Most events don't. */
   private changesRun(event: TraceEvent): boolean {
-    this.nowUs = event.atUs;
     switch (event.kind) {
       case "arm":
       case "disarm":
