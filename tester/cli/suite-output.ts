@@ -3,15 +3,14 @@
  * report. The base class does the printing. Its `firstToFix` is the failure that the student is shown in full, once
  * there is one. A saved run is one that failed in an earlier command, and is replayed before the tests.
  */
-import { line, paragraph, shownLine, type Shown } from "../base/text/shown";
-import { withRunReport, type ExplainedResult } from "../explain/explain";
-import { clipToRows } from "../report/terminal/rows";
+import { line, paragraph, type Shown } from "../base/text/shown";
+import { explainAtOnce, withRunReport, type ExplainedResult } from "../explain/explain";
 import { TerminalReport, type TerminalOptions } from "../report/terminal/terminal";
 import { waitLine } from "../report/terminal/wait-line";
 import { WIDTH } from "../report/terminal/width";
 import type { Wait } from "../run/child/long-wait";
-import type { RunOutcome } from "../run/outcome";
 import type { ScenarioResult, SuiteResult } from "../run/result";
+import type { Inspect } from "../run/suite/options";
 import { timelinePath, writeTimeline, type FailureFiles } from "./failure-files";
 import { saveCoverage } from "./saved-coverage";
 import { savePerformance } from "./saved-performance";
@@ -23,13 +22,14 @@ export interface SuiteOutputOptions extends TerminalOptions {
   reminders?: (suite: SuiteResult) => Shown[];
 }
 
+const FINDING_CODE = line`Finding the lines of code …`;
 const SAVED_RUN_NOTE = line`This run was kept from an earlier failure, and it fails with your code now.`;
 const ONLY_SAVED_RUN_NOTE = line`This kept failure costs no points here, but the grader may find the same bug.`;
 
 export class SuiteOutput extends TerminalReport {
   private hasFailed = false;
-  /** What stands in place of the progress bar. */
-  private note: "broken law" | "wait" | undefined;
+  /** Whether a note about a wait stands in place of the progress bar. */
+  private isWaiting = false;
   /** A run from an earlier command that still fails. */
   savedRunFailure: ScenarioResult | undefined;
 
@@ -44,31 +44,31 @@ export class SuiteOutput extends TerminalReport {
     });
   }
 
-  /**
-   * Called when a failure's report must wait for a second build of the program. Names the broken law at once, in a row
-   * that the report later replaces.
-   */
-  rebuilding({ lab, scenario, violation }: RunOutcome): void {
-    if (this.firstToFix !== undefined || violation === undefined) return;
-    const text = line`Broken law: ${shownLine(violation.title)}, in ${shownLine(lab)}/${shownLine(scenario)} …`;
-    this.settings.progress?.note(clipToRows([text], 1, this.settings.width ?? WIDTH)[0]);
-    this.note = "broken law";
+  /** If a failure's verdict is on the screen, waits for its replay, and prints the rest unless it is canceled. */
+  async addCode(inspect: Inspect, signal: AbortSignal | undefined): Promise<void> {
+    const { unfinished } = this;
+    if (unfinished === undefined) return;
+    this.settings.progress?.note(FINDING_CODE);
+    const inspected = await inspect(unfinished);
+    if (!signal?.aborted && this.unfinished !== undefined) this.finishFirst(withRunReport(inspected));
   }
 
   /** Shows what a long wait is for in place of the progress bar, or removes that note if `wait` is undefined. */
   waiting(wait: Wait | undefined): void {
     const { progress, guide, width = WIDTH } = this.settings;
+    if (this.unfinished !== undefined) {
+      if (wait?.stage === "recording") progress?.note(waitLine(wait, width));
+      return;
+    }
     // In `make watch`, the failure and the keys are already on the screen, and the suite goes on silently.
     if (guide !== undefined && this.firstToFix !== undefined) return;
-    // The row names a broken law whose report is still to come. Only the wait for that run's recording may replace it.
-    if (this.note === "broken law" && this.firstToFix === undefined && wait?.stage !== "recording") return;
     if (wait !== undefined) progress?.note(waitLine(wait, width));
-    else if (this.note === "wait") progress?.clear();
-    this.note = wait && "wait";
+    else if (this.isWaiting) progress?.clear();
+    this.isWaiting = wait !== undefined;
   }
 
   override early(failure: ScenarioResult): void {
-    super.early(withRunReport(failure));
+    super.early(explainAtOnce(failure));
   }
 
   /**
@@ -92,13 +92,7 @@ export class SuiteOutput extends TerminalReport {
 
   scenario(result: ScenarioResult): void {
     this.hasFailed ||= result.verdict !== "pass";
-    // Remove any note about a broken law or a wait. This failure's report may be held back, and the progress bar must
-    // then return.
-    if (result.verdict === "fail" && this.firstToFix === undefined) {
-      this.settings.progress?.clear();
-      this.note = undefined;
-    }
-    this.result(this.isOnlyCounting ? { ...result, runReport: undefined } : withRunReport(result));
+    this.result(this.isOnlyCounting ? { ...result, runReport: undefined } : explainAtOnce(result));
   }
 
   /** Reports all problems and results of a suite that has already finished. */
@@ -107,8 +101,14 @@ export class SuiteOutput extends TerminalReport {
     for (const result of scenarios) this.scenario(result);
   }
 
-  override end(suite: SuiteResult): void {
+  /** Prints what was held back, once the suite is over. A failure that is chosen only now gets no code. */
+  flush(): void {
     this.endPart();
+    if (this.unfinished !== undefined) this.finishFirst(withRunReport(this.unfinished));
+  }
+
+  override end(suite: SuiteResult): void {
+    this.flush();
     const coverageNote = saveCoverage(suite, this.settings.width ?? WIDTH);
     const page = savePerformance(suite);
     const notes = this.hasFailed ? [] : [coverageNote ?? [], this.settings.reminders?.(suite) ?? [], page ?? []].flat();

@@ -5,10 +5,12 @@
 import type { TraceEvent } from "../engine/trace/event";
 import { Trace } from "../engine/trace/trace";
 import type { Violation } from "../laws/violation";
+import { LONG_EVENTS } from "../run/limits";
 import type { RunOutcome } from "../run/outcome";
 import type { ScenarioResult, SuiteResult } from "../run/result";
 import { type Explanation, NO_EXPLANATION } from "./diagnosis";
 import { traceOf } from "./parsed-trace";
+import { RULES_ABOUT_MEMORY } from "./raft/memory";
 import { adviceFor } from "./read-again";
 import type { RunReport } from "./run-report";
 import { explainRun } from "./service/explain-service";
@@ -49,6 +51,18 @@ export function withRunReport<Result extends Traces & Pick<ScenarioResult, "show
   result: Result,
 ): Result & Pick<ExplainedResult, "runReport"> {
   return { ...result, runReport: result.shown && explain({ ...result, shown: result.shown }) };
+}
+
+/** Like `withRunReport`. But a long run takes seconds to diagnose, so it gets no diagnosis before its replay. */
+export function explainAtOnce(result: ScenarioResult): ExplainedResult {
+  const run = result.shown;
+  if (!result.canInspect || run === undefined || run.stats.events <= LONG_EVENTS) return withRunReport(result);
+  return { ...result, runReport: runReportOf(run) };
+}
+
+/** Whether a report's first mistake is only a guess, or rests on something that a replay can contradict. */
+export function mayBeOverruled({ failure, diagnosis }: RunReport): boolean {
+  return failure?.origin?.isCertain !== true || RULES_ABOUT_MEMORY.has(diagnosis!.broken[0].rule);
 }
 
 export function withRunReports(suite: SuiteResult): ExplainedSuite {

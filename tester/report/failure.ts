@@ -35,6 +35,8 @@ export interface FailureOptions {
   /** A smaller run that also fails. */
   smaller?: SmallerRun | undefined;
   codeContext?: CodeContext | undefined;
+  /** Set while the replay is still under way, whose frame will quote the line of an error. */
+  isFramePending?: boolean | undefined;
   /** The most important one comes first. Each is shown whole or not at all. */
   warnings?: readonly Shown[] | undefined;
   /** Whether the course has a playground that can show the run. */
@@ -98,10 +100,11 @@ function isFramed({ frames }: Failure["violation"], { codeContext }: Pick<Failur
 /** Formats what happened. If the violation points to the student's code, a source line that has no frame is quoted. */
 export function violationLines(
   violation: Failure["violation"],
-  { impl, sources = impl, width = WIDTH, codeContext }: FailureOptions,
+  { impl, sources = impl, width = WIDTH, codeContext, isFramePending }: FailureOptions,
 ): { what: Shown; frames: Shown[]; compared: Shown[] } {
   const { what, frames } = violation;
-  const quoted = isFramed(violation, { codeContext }) ? [] : quoteStackFrame(frames.at(0), sources, width);
+  const quoted =
+    isFramePending || isFramed(violation, { codeContext }) ? [] : quoteStackFrame(frames.at(0), sources, width);
   const places = frames.map((frame) => line`      ${frameIn(impl, frame)}`);
   return {
     what: line`  ${what}`,

@@ -62,6 +62,8 @@ interface ScenarioFacts extends ScenarioCard, TestScore {
   beginning?: string | undefined;
   /** Each server's Raft fields during `shown`, if requested and available. */
   states?: Inspected[] | undefined;
+  /** Set if the suite records `states` only when its listener asks for them. */
+  canInspect?: true | undefined;
   /** The code whose branches `states` refers to. */
   code?: Code | undefined;
   /** The abstract states that each of `runs` reached, if requested. */

@@ -8,7 +8,7 @@ import { hashCompiledProgram } from "../../run/gate/compiled-hash";
 import { runSuite, type WarmProcesses } from "../../run/suite-in-children";
 import type { Chooser } from "../../run/order/first-failure";
 import type { ScenarioResult } from "../../run/result";
-import type { SuiteListener, SuiteOptions } from "../../run/suite/options";
+import type { Inspect, SuiteListener, SuiteOptions } from "../../run/suite/options";
 import { createShownFailureShrinker } from "./shrink-shown";
 import { saveFailure } from "../saved-failure";
 import type { StudentResult } from "../latest-results";
@@ -25,7 +25,7 @@ export type StudentOutput = Pick<
   SuiteOutput,
   "problems" | "warnings" | "progress" | "early" | "scenario" | "endPart" | "reportSmaller"
 > &
-  Partial<Pick<SuiteOutput, "firstToFix" | "savedRuns" | "rebuilding" | "waiting">>;
+  Partial<Pick<SuiteOutput, "firstToFix" | "savedRuns" | "addCode" | "waiting">>;
 
 export interface StudentSuite extends SuiteOptions {
   /** Look for a smaller run after a failure. */
@@ -54,7 +54,7 @@ export async function runForStudent(
     chooseFirst,
     shrink,
     needsOnlyScore,
-    inspects: "failed",
+    inspects: isOneScreen ? "on request" : "failed",
     notesBranches: true,
   } as const;
   const suite = await runSuite(suiteOptions, createListener(options, output, compiled), warm);
@@ -82,31 +82,43 @@ function createListener(
   const endsPart = (result: ScenarioResult): boolean =>
     scenarios.filter(({ lab }) => lab === result.lab).at(-1)!.name === result.scenario || endsAfter?.(result) === true;
   // Saving a program of several megabytes takes a while, so the report comes first.
-  const reportThenSave = (report: (result: ScenarioResult) => void) => (result: ScenarioResult, program: Program) => {
-    report(result);
+  const save = (result: ScenarioResult, program: Program): void => {
     if (!compiled.has(result.lab)) compiled.set(result.lab, hashCompiledProgram(program));
     saveFailure(impl, result, program);
     if (result.smaller !== undefined) saveRun(impl, result.smaller.token);
+  };
+  // A replay runs in a child process, so the saving goes on meanwhile.
+  const addCodeAndSave = async (result: ScenarioResult, program: Program, inspect: Inspect): Promise<void> => {
+    const adding = output.addCode?.(inspect, signal);
+    save(result, program);
+    await adding;
   };
   return {
     problems: (problems) => output.problems(problems),
     warnings: (warnings) => output.warnings(warnings),
     progress: (done, total) => output.progress(done, total),
-    rebuilding: (run) => output.rebuilding?.(run),
     waiting: (wait) => output.waiting?.(wait),
     // The runs saved from earlier failures have been replayed. Forget the obsolete ones, and report one that still
     // fails.
-    savedRuns: ({ failure, obsolete }, program) => {
+    savedRuns: async ({ failure, obsolete }, program, inspect) => {
       forgetRuns(impl, obsolete);
       if (failure === undefined) return;
-      saveFailure(impl, failure, program);
       output.savedRuns?.(failure);
+      saveFailure(impl, failure, program);
+      await output.addCode?.(inspect, signal);
     },
-    early: reportThenSave((result) => output.early(result)),
-    scenario: reportThenSave((result) => {
+    early: (failure, program, inspect) => {
+      output.early(failure);
+      return addCodeAndSave(failure, program, inspect);
+    },
+    scenario: (result, program, inspect) => {
       output.scenario(result);
       if (endsPart(result) && !signal?.aborted) output.endPart();
-    }),
-    shrunk: reportThenSave((result) => output.reportSmaller(result)),
+      return addCodeAndSave(result, program, inspect);
+    },
+    shrunk: (result, program) => {
+      output.reportSmaller(result);
+      save(result, program);
+    },
   };
 }

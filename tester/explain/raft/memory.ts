@@ -14,8 +14,23 @@ import { isTurn, type Turn } from "../../engine/trace/turns";
 import type { Known, Log } from "../server-state";
 import type { ConfirmedParse } from "./confirming/confirmed-parse";
 import { endOfAppend, type LogEnd } from "./message";
+import type { RuleName } from "./rule";
 import { lastIndex, termOfEntry, type SavedState } from "./saved-state";
 import { raftServers } from "./server-tracker";
+
+/** The rules whose findings a server's fields may overrule. */
+export const RULES_ABOUT_MEMORY: ReadonlySet<string> = new Set<RuleName>([
+  "vote-kept-in-its-term",
+  "vote-survives-a-crash",
+  "previous-entry-checked",
+  "refusal-changes-nothing",
+  "conflicts-removed",
+  "matching-entries-kept",
+  "entries-stored-as-sent",
+  "saved-before-answered",
+  "restored-as-saved",
+  "snapshot-replaces-its-prefix",
+]);
 
 /** A log in a server's memory, with the indices of Figure 2. */
 export class LogInMemory {

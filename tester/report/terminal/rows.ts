@@ -76,24 +76,24 @@ export function sentencesPart(texts: readonly Shown[], width: number, divisible 
 }
 
 /**
- * Returns the lines of all parts, in at most `rows` rows.
+ * Returns the lines of each part, in at most `rows` rows.
  *
  * @param claims the parts in order of priority, each with a row limit. A part may appear again later with a higher
  *   limit.
  */
-export function shareRows(
-  parts: readonly ReportPart[],
-  claims: readonly (readonly [ReportPart, number])[],
+export function shareRows<Name extends string>(
+  parts: Readonly<Record<Name, ReportPart>>,
+  claims: readonly (readonly [Name, number])[],
   rows: number,
   width: number,
-): Shown[] {
-  const allotted = new Map<ReportPart, readonly Shown[]>();
-  for (const [part, maxRows] of claims) {
-    const others = [...allotted].flatMap(([other, lines]) => (other === part ? [] : lines));
+): Map<Name, readonly Shown[]> {
+  const allotted = new Map<Name, readonly Shown[]>(Object.keys(parts).map((name) => [name as Name, []]));
+  for (const [name, maxRows] of claims) {
+    const others = [...allotted].flatMap(([other, lines]) => (other === name ? [] : lines));
     const room = Math.min(maxRows, rows - countRows(others, width));
-    if (room <= countRows(allotted.get(part) ?? [], width)) continue;
-    const lines = part(room);
-    if (countRows(lines, width) <= room) allotted.set(part, lines);
+    if (room <= countRows(allotted.get(name)!, width)) continue;
+    const lines = parts[name](room);
+    if (countRows(lines, width) <= room) allotted.set(name, lines);
   }
-  return parts.flatMap((part) => allotted.get(part) ?? []);
+  return allotted;
 }

@@ -10,7 +10,6 @@ import type { TypecheckOptions } from "../gate/typecheck";
 import type { EarlyRun } from "../order/early-runs";
 import type { Chooser } from "../order/first-failure";
 import type { PlannedScenario } from "../order/tally";
-import type { RunOutcome } from "../outcome";
 import type { Problem, ScenarioResult } from "../result";
 import type { Runner } from "../runner";
 import type { Confinement } from "../sandbox/sandbox";
@@ -107,8 +106,11 @@ interface SuiteDisplay {
   chooseFirst?: Chooser | undefined;
   /** Called once for each lab part with failures, after its last scenario. */
   shrink?: FailureShrinker | undefined;
-  /** Which results get the servers' fields and the executed lines. Recording them may take a second run. */
-  inspects?: "failed" | "all" | undefined;
+  /**
+   * Which results get the servers' fields and the executed lines. Recording them takes a second run, so a listener that
+   * shows only one failure asks for it.
+   */
+  inspects?: "failed" | "all" | "on request" | undefined;
 }
 
 export interface SuiteOptions extends SuiteSubject, SuiteGrading, SuiteExecution, SuiteRecording, SuiteDisplay {}
@@ -121,22 +123,23 @@ export interface SuiteJob extends SuiteOptions, Pick<TypecheckOptions, "checker"
   newRunner: (program: Program, confinement: Confinement) => Runner;
 }
 
-/** Receives a suite's progress. Results arrive in scenario order, regardless of which finishes first. */
+/** Adds the servers' fields and the executed lines to a result, by repeating its shown run. */
+export type Inspect = (result: ScenarioResult) => Promise<ScenarioResult>;
+
+/**
+ * Receives a suite's progress. Results arrive in scenario order, regardless of which finishes first. The suite waits
+ * for a call that returns a promise.
+ */
 export interface SuiteListener {
   /** Called once, before any result, if the code has errors. In that case, no scenario results count. */
   problems?(problems: Problem[]): void;
   /** Called before any result, if the build or the type check finds likely mistakes. */
   warnings?(warnings: Problem[]): void;
   /** Called before any result of their lab parts, whenever saved runs were replayed. */
-  savedRuns?(results: SavedRunResults, program: Program): void;
-  /**
-   * Called with a failed run whose report must wait for a second build of the program, which records the lines that
-   * ran.
-   */
-  rebuilding?(run: RunOutcome): void;
+  savedRuns?(results: SavedRunResults, program: Program, inspect: Inspect): unknown;
   /** Called with the failure that `chooseFirst` picks, before the result of any failed test. */
-  early?(failure: ScenarioResult, program: Program): void;
-  scenario?(result: ScenarioResult, program: Program): void;
+  early?(failure: ScenarioResult, program: Program, inspect: Inspect): unknown;
+  scenario?(result: ScenarioResult, program: Program, inspect: Inspect): unknown;
   /** Called again for a failed scenario, with its counterexample. */
   shrunk?(result: ScenarioResult, program: Program): void;
   /** `total` shrinks when a scenario stops early, and grows when one misses a goal. */

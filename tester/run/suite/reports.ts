@@ -15,7 +15,7 @@ import { workOf, type RunOutcome } from "../outcome";
 import type { ScenarioResult } from "../result";
 import type { Runner } from "../runner";
 import type { SavedRunResults } from "./saved-runs";
-import { needsOnlyCounts, type RoleJob, type SuiteListener } from "./options";
+import { needsOnlyCounts, type Inspect, type RoleJob, type SuiteListener } from "./options";
 
 /** The work of failed runs after which a student's command stops, in events. */
 const FAILED_WORK_MAX = 100_000;
@@ -68,7 +68,7 @@ export class Reports {
       await waitUntilReportable(tally);
       const result = await this.addInspection(tally.result());
       this.reported.push(result);
-      this.listener.scenario?.(result, program);
+      await this.listener.scenario?.(result, program, this.inspect);
       const isLast = this.shouldStopAt(result, i + 1 < tallies.length);
       if (isLast) runner.close();
       if (isLast || tallies[i + 1]?.scenario.lab !== lab) await this.shrink(lab);
@@ -79,10 +79,16 @@ export class Reports {
   /** Reports the failure to read first. It is inspected at once, but shown only if the type check passes. */
   async reportEarly(chosen: ScenarioResult, typechecked: Promise<void>): Promise<void> {
     const failure = await this.addInspection(chosen);
+    this.inspectAhead(failure);
     await typechecked;
     if (this.options.signal?.aborted) return;
     this.earlyFailure = failure;
-    this.listener.early?.(failure, this.runnable.program);
+    await this.listener.early?.(failure, this.runnable.program, this.inspect);
+  }
+
+  async reportSaved(saved: SavedRunResults | undefined): Promise<void> {
+    if (saved === undefined || this.options.signal?.aborted) return;
+    await this.listener.savedRuns?.(saved, this.runnable.program, this.inspect);
   }
 
   /** Replays saved runs, and inspects one that fails. Returns undefined if there is nothing to report. */
@@ -123,11 +129,19 @@ export class Reports {
     // The early failure keeps its trace. If only the score is still needed, any other trace is dropped, so that a run
     // that nobody will see isn't inspected or diagnosed.
     const trace = isEarly ? this.earlyFailure!.trace : needsOnlyScore?.() ? undefined : result.trace;
-    const shouldInspect = inspects === "all" || (inspects === "failed" && verdict === "fail");
+    const shouldInspect = inspects === "all" || (inspects !== undefined && verdict === "fail");
     if (!shouldInspect || !trace || shown === undefined) return { ...result, trace };
-    // A program that isn't in TypeScript must be built again for the inspection, which takes a while.
-    if (verdict === "fail" && languageOf(this.runnable.program) !== undefined) this.listener.rebuilding?.(shown);
-    return { ...result, trace, ...(await this.inspector.of(shown)) };
+    return inspects === "on request" ? { ...result, trace, canInspect: true } : this.inspect({ ...result, trace });
+  }
+
+  private readonly inspect: Inspect = async ({ canInspect: _, ...result }) => ({
+    ...result,
+    ...(await this.inspector.of(result.shown!)),
+  });
+
+  /** Starts the inspection that the listener is about to ask for. */
+  private inspectAhead(result: ScenarioResult): void {
+    if (result.canInspect) void Promise.allSettled([this.inspect(result)]);
   }
 
   /** Shrinks one of a lab part's failures. */

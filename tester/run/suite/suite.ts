@@ -236,7 +236,8 @@ class RoleSuite {
     void Promise.allSettled([work]);
     const problems = (await typecheck?.problems) ?? [];
     if (problems.length > 0) return problems;
-    await this.reportBeforeTests(typecheck, saved, program);
+    await this.reportWarnings(typecheck);
+    await started.reports.reportSaved(saved);
     this.typechecked.resolve();
     // If the workers fail, no test ends, so each wait also ends with them.
     await started.reports.reportAll(this.tallies, async (tally) => {
@@ -246,18 +247,9 @@ class RoleSuite {
     return [];
   }
 
-  private async reportBeforeTests(
-    typecheck: Typecheck | undefined,
-    saved: SavedRunResults | undefined,
-    program: Program,
-  ): Promise<void> {
+  private async reportWarnings(typecheck: Typecheck | undefined): Promise<void> {
     const warnings = [...this.buildWarnings, ...((await typecheck?.warnings()) ?? [])];
     if (warnings.length > 0) this.listener.warnings?.(warnings);
-    this.reportSaved(saved, program);
-  }
-
-  private reportSaved(saved: SavedRunResults | undefined, program: Program): void {
-    if (saved !== undefined && !this.options.signal?.aborted) this.listener.savedRuns?.(saved, program);
   }
 
   private selectSavedRuns(program: Program): SavedRuns {
@@ -291,7 +283,7 @@ class RoleSuite {
 
   /** Replays a lab part's saved extra runs, unless there is a failure to show already. */
   private async playSavedRest(
-    { savedRuns, reports, runnable }: StartedSuite,
+    { savedRuns, reports }: StartedSuite,
     firstFailure: FirstFailure,
     lab: string,
   ): Promise<void> {
@@ -299,7 +291,7 @@ class RoleSuite {
     const results = await reports.playSavedRuns((runner) => savedRuns.playRest(runner, lab));
     if (results === undefined) return;
     await this.typechecked.promise;
-    this.reportSaved(results, runnable.program);
+    await reports.reportSaved(results);
   }
 
   private start(runnable: Runnable): StartedSuite {
@@ -312,8 +304,9 @@ class RoleSuite {
     return this.started;
   }
 
+  /** Builds ahead only if that leaves two cores to the runs that choose the failure, whose verdict comes first. */
   private async prepareInspection({ inspector }: StartedSuite): Promise<void> {
-    if (this.options.inspects !== undefined) await inspector.prepare();
+    if (this.options.inspects !== undefined && this.options.jobs > 2) await inspector.prepare();
   }
 
   private createFirstFailure(started: StartedSuite): FirstFailure {

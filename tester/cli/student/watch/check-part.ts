@@ -95,7 +95,7 @@ function runCheck(
         suiteOptions.edits === undefined ? suite : { ...suite, scenarios: suite.scenarios.map(markAuditsMissing) };
       saveLatestResults(suiteToSave);
       const page = savePerformance(suite);
-      report.endPart();
+      report.flush();
       report.tidyUp(suiteToSave);
       if (suiteOptions.edits === undefined) saveCoverage(suite, widthOfOutput());
       if (report.firstToFix !== undefined)
