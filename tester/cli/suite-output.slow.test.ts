@@ -237,3 +237,33 @@ test("a failing lab part's points aren't shown until it has run its spare seeds"
     'Lab 2A: 76 of 100 points (1 failed: -15, deductions: -9)\n  A run broke a safety law in "re-election"',
   );
 });
+
+describe("a failure whose replay is still to come", () => {
+  function showVerdict() {
+    const screen = { text: "", offered: 0 };
+    const write = (part: string) => (screen.text += part);
+    const options = { write, paint: createPaint(false), impl: "starter", verbose: false, rowsTaken: () => 1 };
+    const report = new SuiteOutput({ ...options, failures, onFirstFailure: () => screen.offered++ });
+    report.early({ ...FAILED_RESULT, canInspect: true });
+    return { screen, report };
+  }
+
+  test("shows its law before the replay ends, and the rest once", async () => {
+    const { screen, report } = showVerdict();
+    const replay = Promise.withResolvers<ScenarioResult>();
+    const adding = [1, 2].map(() => report.addCode(() => replay.promise, undefined));
+    expect(screen.text).toMatch(/FAILED.*\n {2}Broken law.*\n {2}S2 became leader.*\n$/);
+    replay.resolve(FAILED_RESULT);
+    await Promise.all(adding);
+    report.end(suiteWith([FAILED_RESULT]));
+    expect(screen).toEqual({ text: printSuite(suiteWith([FAILED_RESULT])), offered: 1 });
+  });
+
+  test("gets its rest after a Ctrl-C only if the report is ended", async () => {
+    const { screen, report } = showVerdict();
+    await report.addCode(() => Promise.resolve(FAILED_RESULT), AbortSignal.abort());
+    expect(screen.text).not.toContain("Often");
+    report.end(suiteWith([FAILED_RESULT]));
+    expect(screen.text).toMatch(/Often[^]*Replay:/);
+  });
+});

@@ -1,9 +1,10 @@
 import { shown } from "../base/text/shown";
 import { RULES } from "../explain/raft/rule";
+import type { RunReport } from "../explain/run-report";
 import { runReportOf } from "../explain/wording/failure";
 import type { Violation } from "../laws/violation";
 import { FAILED, VIOLATION } from "../run/result.fixture";
-import { renderBriefFailure, type BriefOptions } from "./brief-failure";
+import { renderAfterVerdict, renderBriefFailure, renderVerdict, type BriefOptions } from "./brief-failure";
 import { evidenceSection, pageLine } from "./failure";
 import { createPaint } from "./terminal/paint";
 
@@ -104,4 +105,41 @@ test("an excerpt without events keeps its first line and its last ones", () => {
   const violation = { ...VIOLATION, evidence: [..."abcdefgh"] };
   const { failure } = runReportOf({ ...FAILED, violation });
   expect(evidenceSection(failure!, PLAIN, 5).slice(2).join("").replaceAll(" ", "")).toBe("agh");
+});
+
+describe("a report in two pieces", () => {
+  function reportOf(rule: keyof typeof RULES, n: number, what: string) {
+    const broken = [{ rule, ...RULES[rule], servers: [1], n, atUs: 0, what }];
+    return runReportOf(FAILED, { broken, waiting: [], hidden: [], readAgain: "" });
+  }
+
+  function piecesOf(early: RunReport, late = early, rows = 20): string[] {
+    const verdict = renderVerdict(early, PLAIN, rows);
+    return [verdict.lines, renderAfterVerdict(late, PLAIN, rows, verdict)].map((lines) => lines.join("\n"));
+  }
+
+  const twoVotes = reportOf("one-vote-a-term", 4, "S1 votes twice");
+
+  test("starts with the law, its sentence and the mistake, and repeats none of them", () => {
+    const [verdict, rest] = piecesOf(twoVotes);
+    expect(verdict).toMatch(/Broken law[^]*became leader[^]*Broken first[^]*S1 votes twice/);
+    expect(rest).not.toMatch(/Broken|became leader|S1 votes|expected/);
+  });
+
+  test("holds back a mistake that the servers' fields may overrule", () => {
+    const [verdict, rest] = piecesOf(reportOf("vote-survives-a-crash", 4, "S1 forgets its vote"));
+    expect(verdict).toMatch(/Broken law[^]*became leader/);
+    expect(verdict).not.toContain("Broken first");
+    expect(rest).toMatch(/Broken first[^]*S1 forgets its vote/);
+  });
+
+  test("adds an earlier mistake that only the fields show", () => {
+    const [, rest] = piecesOf(twoVotes, reportOf("matching-entries-kept", 2, "S1 cuts its log"));
+    expect(rest).toMatch(/an earlier mistake:\n.*S1 cuts its log/);
+    expect(rest).not.toContain("Broken first");
+  });
+
+  test.each([4, 8, 14, 20])("fits into %i rows", (rows) => {
+    expect(piecesOf(twoVotes, twoVotes, rows).filter(Boolean).join("\n").split("\n").length).toBeLessThanOrEqual(rows);
+  });
 });

@@ -88,8 +88,8 @@ function lastStepsPart({ violation }: Failure, { codeContext, width = WIDTH }: B
 /**
  * Returns the parts that say what failed.
  *
- * `test`: what the test or its audit did. `law`: the heading. `what`: the violation's message. `printed`: the code's
- * last output. `stack`: the stack trace. `compared`: the expected and actual values. `harm`: whether a failure in an
+ * `law`: the heading. `what`: the violation's message. `printed`: the code's last output. `stack`: the stack trace.
+ * `compared`: the expected and actual values. `test`: what the test or its audit did. `harm`: whether a failure in an
  * extra run costs points. `evidence`: the clients' operations.
  */
 function lawParts(run: RunReport["run"], failure: Failure, options: FailureOptions) {
@@ -102,12 +102,12 @@ function lawParts(run: RunReport["run"], failure: Failure, options: FailureOptio
   const shortHeading = line`  Broken law: ${name}, ${shownLine(place.split(",")[0])}`;
   const heading = wholePart([longHeadings.find((each) => each.length <= width) ?? shortHeading], width);
   return {
-    test: wholePart(isStepListRun(run) ? [] : indentLines([describeAudit(run) ?? describeTest(run)]), width),
     law: (rows: number) => heading(rows).map(paint.strong),
     what: sentencesPart([what], width),
     printed: (rows: number) => clipToRows(lastOutputLines(run), rows, width),
     stack: leadingPart(frames, width),
     compared: wholePart(compared, width),
+    test: wholePart(isStepListRun(run) ? [] : indentLines([describeAudit(run) ?? describeTest(run)]), width),
     harm: wholePart(indentLines([describeHarm(run)]), width),
     // The section starts with a blank line, which this report drops.
     evidence: (rows: number) => evidenceSection(failure, options, rows + 1).slice(1),

@@ -1,5 +1,5 @@
 /** Holds the diagnosis against the servers' own fields, for the whole bank. */
-import type { ExplainedResult } from "../../../tester/explain/explain";
+import { explainAtOnce, mayBeOverruled, type ExplainedResult } from "../../../tester/explain/explain";
 import { findCode } from "../../../tester/explain/locate/find-code";
 import { traceOf } from "../../../tester/explain/parsed-trace";
 import { brokenRules } from "../../../tester/explain/raft/diagnose";
@@ -11,6 +11,13 @@ import { TrueFields } from "./true-fields";
 
 function fieldsOf({ shown, trace, states = [] }: ExplainedResult): TrueFields {
   return new TrueFields(traceOf(shown!, trace!).events, states);
+}
+
+/** Returns the mistake that a screen names before the replay has ended, if the replay then denies it. */
+function overruledIn(failure: ExplainedResult): string | undefined {
+  const early = explainAtOnce({ ...failure, states: undefined, canInspect: true }).runReport!;
+  const named = mayBeOverruled(early) ? undefined : early.diagnosis!.broken[0].what;
+  return failure.runReport!.diagnosis!.broken.some(({ what }) => what === named) ? undefined : named;
 }
 
 async function failureOf(name: string, catchers?: string[]): Promise<ExplainedResult> {
@@ -31,6 +38,7 @@ describe("the sentences about buggy Rafts", () => {
     const claims = failure === undefined ? [] : claimsIn(failure.runReport!.diagnosis!, fieldsOf(failure));
     confirmed += claims.filter(({ holds }) => holds === true).length;
     expect(claims.filter(({ holds }) => holds === false)).toEqual([]);
+    expect(failure && overruledIn(failure)).toBeUndefined();
   });
 
   test("are recognized, and their fields can be read", () => {

@@ -1,5 +1,5 @@
 /** Prints a failure as a student sees it, and reads the lines of its code frames back from the screen. */
-import type { ExplainedResult } from "../../../tester/explain/explain";
+import { explainAtOnce, type ExplainedResult } from "../../../tester/explain/explain";
 import { createPaint } from "../../../tester/report/terminal/paint";
 import { TerminalReport } from "../../../tester/report/terminal/terminal";
 import type { Place } from "./mistakes";
@@ -9,7 +9,12 @@ export function screenOf(result: ExplainedResult): string {
   const write = (text: string): void => void (screen += text);
   const options = { write, verbose: false, impl: "starter", paint: createPaint(false), draw: () => "timeline.html" };
   // Reserve one row of the screen for the error line that `make` prints.
-  new TerminalReport({ ...options, rowsTaken: () => 1 }).early(result);
+  const report = new TerminalReport({ ...options, rowsTaken: () => 1 });
+  if (result.states === undefined) report.early(result);
+  else {
+    report.early(explainAtOnce({ ...result, states: undefined, code: undefined, canInspect: true }));
+    report.finishFirst(result);
+  }
   return screen;
 }
 

@@ -80,6 +80,12 @@ test("the lines of an early failure are requested only once", async () => {
   expect(made.filter((run) => run.endsWith("+lines"))).toEqual(["1+lines"]);
 });
 
+test("on request, only the failure that is chosen gets a replay", async () => {
+  const chooseFirst: Chooser = async ({ failure }) => failure;
+  await suiteOf(["law", "law"], { chooseFirst, inspects: "on request" }, "a trace");
+  expect(made.filter((run) => run.endsWith("+lines"))).toEqual(["0+lines"]);
+});
+
 test("a suite that stops at its first failure looks no further", async () => {
   const { shown } = await suiteOf(["law", "error"], { endsAfter: ({ verdict }) => verdict === "fail" });
   expect(shown).toEqual({ token: "0/1", after: "0" });
