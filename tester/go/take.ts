@@ -45,8 +45,10 @@ function belongsToCourse(folder: string): boolean {
 function usesAny(sources: readonly string[], names: readonly string[], pkg: string): boolean {
   if (names.length === 0) return false;
   const words = new Set(sources.flatMap(wordsIn));
+  const used = names.filter((name) => name !== "_" && words.has(name) && !isCourseName(pkg, name));
+  if (used.length === 0) return false;
   const own = new Set([...sources.flatMap(declaredIn), ...sources.flatMap(localsIn)]);
-  return names.some((name) => name !== "_" && words.has(name) && !own.has(name) && !isCourseName(pkg, name));
+  return used.some((name) => !own.has(name));
 }
 
 /**

@@ -12,6 +12,10 @@ import { promisify } from "node:util";
 import { BUILT } from "../../base/outputs";
 import { kitRoot, projectRoot } from "../../base/kit-root";
 import { MachineError } from "../../base/fault";
+import { ignoreMachineErrors } from "../../base/machine-error";
+import { sha256 } from "../../base/platform/sha256";
+import { writeWholeFile } from "../../base/whole-file";
+import { kitHashes } from "../../run/kit-identity";
 import { rename } from "../../base/platform/rename.cjs";
 import { checksumOf } from "../../submission/compiler/checksum";
 import { MINOR_MIN } from "../constraints";
@@ -142,12 +146,6 @@ export function isOnLinux({ root }: Toolchain, name: string): boolean {
 const FAILED = "# failed";
 
 /**
- * Caches the import configurations, keyed by toolchain and standard packages. `go list` is slow even if it compiles
- * nothing.
- */
-const listings = new Map<string, string>();
-
-/**
  * Whether a cached import configuration is still valid. A full disk may have prevented a package from compiling, and Go
  * may trim its cache at any time.
  */
@@ -161,11 +159,13 @@ function isUsable(listing: string): boolean {
  * @returns the import configuration that tells the compiler and the linker where each package is
  */
 export async function compilePackages(goToolchain: Toolchain, standard: readonly string[]): Promise<string> {
-  const key = JSON.stringify([goToolchain, standard]);
-  const known = listings.get(key);
+  // `go list` is slow even if it compiles nothing, so its answer is saved next to the packages that it names.
+  const key = sha256([JSON.stringify([goToolchain, standard, kitHashes().kit])]);
+  const file = join(goToolchain.cache, "raftlab", `packages-${key.slice(0, 16)}.txt`);
+  const known = existsSync(file) ? readFileSync(file, "utf8") : undefined;
   if (known !== undefined && isUsable(known)) return known;
   const listing = await listPackages(goToolchain, standard);
-  listings.set(key, listing);
+  ignoreMachineErrors(() => writeWholeFile(file, listing));
   return listing;
 }
 
