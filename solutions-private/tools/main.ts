@@ -264,6 +264,7 @@ function addTrials(tools: Command): void {
     .option("--impl <dir>", "a correct solution to grade in addition to the reference")
     .option("--go <dir>", "a correct solution in Go; without one, its row is skipped")
     .option("--class <dir>", "a folder of submissions; without one, the class's row is skipped")
+    .option("--failing <dir>", "a folder of wrong programs, named like 2b_ada, to use instead of the bank's")
     .option("--baseline <file>", "a bare simulator, to compare turns per CPU second with")
     .option("--seeds <n>", "seeds of each test in a grade (default: the grade tier)")
     .option("--rounds <n>", "the number of measurements per median", whole, 3)

@@ -57,6 +57,8 @@ export interface TimedCommand {
   cpuS: number;
   /** The seconds until the output matched the pattern, if it did. */
   matchedS: number | undefined;
+  /** Returns the seconds until the output matched another pattern, if it did. */
+  secondsUntil(pattern: RegExp): number | undefined;
   /** Standard output and standard error, interleaved. */
   text: string;
   exitCode: number | null;
@@ -79,9 +81,11 @@ export async function timeCommand(
   const child = spawn(program, args, { cwd, env, stdio: ["ignore", "pipe", "pipe"], detached: true });
   let text = "";
   let matchedS: number | undefined;
+  const arrivals: { length: number; s: number }[] = [];
   for (const output of [child.stdout, child.stderr])
     output.setEncoding("utf8").on("data", (part: string) => {
       text += part;
+      arrivals.push({ length: text.length, s: elapsedMs() / 1_000 });
       if (matchedS !== undefined || !pattern?.test(text)) return;
       matchedS = elapsedMs() / 1_000;
       void use?.(text)
@@ -91,7 +95,9 @@ export async function timeCommand(
   const kill = (): void => killGroup(child.pid!);
   process.once("exit", kill);
   await once(child, "close").finally(() => process.off("exit", kill));
-  return { s: elapsedMs() / 1_000, cpuS: busyS() - busyAtFirstS, matchedS, text, exitCode: child.exitCode };
+  const secondsUntil = (other: RegExp) => arrivals.find(({ length }) => other.test(text.slice(0, length)))?.s;
+  const times = { s: elapsedMs() / 1_000, cpuS: busyS() - busyAtFirstS, matchedS, secondsUntil };
+  return { ...times, text, exitCode: child.exitCode };
 }
 
 function killGroup(pid: number, signal = "SIGKILL"): void {

@@ -15,6 +15,8 @@ export interface Bench {
   go?: string;
   /** A folder with a subfolder for each submission of a class. */
   class?: string;
+  /** A folder of wrong programs, with names such as `2b_ada`, to use instead of the bank's. */
+  failing?: string;
   /** A script that simulates a Raft with no isolation, no trace and few laws (turns.ts). */
   baseline?: string;
   /** The number of seeds per test when grading. Defaults to the number in the `grade` tier. */

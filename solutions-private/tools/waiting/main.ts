@@ -61,7 +61,7 @@ function rowNamed(name: string): RowName {
 /** Prints each row when it is done. */
 export async function measureWaiting(asked: readonly string[], options: WaitingOptions): Promise<number> {
   const names = new Set((asked.length === 0 ? Object.keys(ROWS) : asked).map(rowNamed));
-  const missing = [options.old, options.impl, options.go, options.class, options.baseline].find(
+  const missing = [options.old, options.impl, options.go, options.class, options.failing, options.baseline].find(
     (folder) => folder !== undefined && !existsSync(folder),
   );
   if (missing !== undefined) throw new UsageError(`There is no file or folder ${missing}.`);

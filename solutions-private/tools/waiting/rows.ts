@@ -1,6 +1,6 @@
 /** Measures how long a student waits for results, alternating between an older kit and the current one. */
 import { readdirSync } from "node:fs";
-import { basename } from "node:path";
+import { basename, join } from "node:path";
 import { sampleOf } from "../../../tester/grade/execute/grader";
 import { REFERENCE } from "../../programs/bank";
 import type { Mutant } from "../../programs/change";
@@ -9,8 +9,10 @@ import { inBoth, mediansOf, type Bench, type Figure, type Pair, type Skipped } f
 import { edit, written, WRONG } from "./programs";
 
 const SUMMARY = /(\d+) runs? of \d+ tests?/;
-/** Matches a failure's message. The law is printed in one piece with the diagnosis and the code. */
+/** Matches the first piece of a failure's screen. */
 export const FAILURE = /^FAILED {2}[^]*?Broken law/m;
+/** Matches the line that follows the code. */
+const PAGE = /^(Timeline|Replay): /m;
 const POINTS = /^Lab \w+: (?:at least )?(\d+) of \d+ points/m;
 /** Matches a lab part's points, or its count of tests. */
 const RESULT = /^Lab \w+: /m;
@@ -65,25 +67,47 @@ export async function* kitTests({ kits }: Bench): AsyncGenerator<Figure | Skippe
   yield { what, unit: "s", values: [before.s, now.s] };
 }
 
-/** Tests a mutant twice, with an edit in between that doesn't fix it, and times the second command. */
-async function testedAgain(bench: Bench, kit: string, program: Mutant): Promise<TimedCommand> {
-  const impl = written(bench.scratch, program);
-  const words = ["make", `test-${program.lab}`, `IMPL=${impl}`];
-  await finished([...words, "FIRST=1", "SHRINK=0"], kit);
-  edit(impl);
-  return timeCommand(words, kit, FAILURE);
+/** A wrong program, and the lab part that it fails. */
+interface Failing {
+  lab: string;
+  program: Mutant | string;
 }
 
-/** Measures the time until the failure is shown again, and until the command ends. */
+/** Returns the bank's sample, or the subfolders of `--failing`, whose names start with their lab part. */
+function failingPrograms({ failing, wrong }: Bench): Failing[] {
+  if (failing === undefined) return sampleOf(WRONG, wrong).map((program) => ({ lab: program.lab, program }));
+  return readdirSync(failing).map((name) => ({ lab: name.split("_")[0], program: join(failing, name) }));
+}
+
+/** Returns the file of a submission's Raft, in either language. */
+function raftFileOf(impl: string): string | undefined {
+  const paths = readdirSync(impl, { recursive: true, encoding: "utf8" });
+  return paths.find((path) => ["raft.ts", "raft.go"].includes(basename(path)));
+}
+
+/** Tests a program twice, with an edit in between that doesn't fix it, and times the second command. */
+async function testedAgain(bench: Bench, kit: string, { lab, program }: Failing): Promise<TimedCommand> {
+  const impl = written(bench.scratch, program);
+  // The other tests of a real learner's program can take minutes, so they get a Ctrl-C.
+  const interrupt = bench.failing === undefined ? undefined : () => Promise.resolve();
+  const words = ["make", `test-${lab}`, `IMPL=${impl}`];
+  await timeCommand(words, kit, PAGE, () => Promise.resolve());
+  edit(impl, raftFileOf(impl));
+  return timeCommand(words, kit, PAGE, interrupt);
+}
+
+/** Measures the time until the broken law is shown again, until its code is, and until the command ends. */
 export async function* firstFailure(bench: Bench): AsyncGenerator<Figure> {
   const all: Pair<TimedCommand>[] = [];
-  for (const program of sampleOf(WRONG, bench.wrong))
-    all.push(await inBoth(bench.kits, (kit) => testedAgain(bench, kit, program)));
-  const caught = [0, 1].map((side) => all.filter((each) => each[side].matchedS !== undefined).length);
-  const note = `caught: ${caught.join(" and ")} of ${all.length}`;
-  const shown = mediansOf(all, ({ matchedS, s }) => matchedS ?? s);
-  yield { what: "until the failure, after an edit", unit: "s", values: shown };
-  yield { what: "until that command ends", unit: "s", values: mediansOf(all, ({ s }) => s), note };
+  for (const each of failingPrograms(bench)) all.push(await inBoth(bench.kits, (kit) => testedAgain(bench, kit, each)));
+  const untilLaw = (timed: TimedCommand): number => timed.secondsUntil(FAILURE) ?? timed.s;
+  const caught = [0, 1].map((side) => all.filter((each) => FAILURE.test(each[side].text)).length);
+  const ratio = spreadOf(all, ([before, now]) => untilLaw(now) / untilLaw(before)).median;
+  const note = `caught: ${caught.join(" and ")} of ${all.length}; median of the ratios: ${ratio.toFixed(2)}`;
+  yield { what: "until the broken law, after an edit", unit: "s", values: mediansOf(all, untilLaw), note };
+  yield { what: "until its code", unit: "s", values: mediansOf(all, ({ matchedS, s }) => matchedS ?? s) };
+  if (bench.failing === undefined)
+    yield { what: "until that command ends", unit: "s", values: mediansOf(all, ({ s }) => s) };
 }
 
 /** Times Lab 2 in Go, including the build. A warm-up command first compiles Go's standard library for each kit. */
@@ -91,7 +115,7 @@ export async function* labInGo({ kits, scratch, go }: Bench): AsyncGenerator<Fig
   const what = "make test-2, in Go";
   if (go === undefined) return yield { what, because: "set GO_IMPL=DIR, preferably to a solution that polls" };
   const impl = written(scratch, go);
-  const file = readdirSync(impl, { recursive: true, encoding: "utf8" }).find((path) => basename(path) === "raft.go");
+  const file = raftFileOf(impl);
   if (file === undefined) return yield { what, because: `${go} has no raft.go` };
   const [before, now] = await inBoth(kits, async (kit) => {
     await finished(["make", "test-2a", `IMPL=${impl}`, "TEST=initial-election", "SEED=1"], kit, RESULT);
