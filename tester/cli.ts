@@ -14,6 +14,7 @@ import { startCommand } from "./build/installed/delegate";
 import { chooseSpelling, DEFAULT_IMPL } from "./report/run-commands";
 import { TOPIC_NAMES } from "./report/topics";
 import { kitVersion } from "./run/kit-identity";
+import type { WarmChecker } from "./run/gate/warm-checker";
 import { SHRINK_BUDGET_S, SHRINK_WITHIN_S } from "./run/limits";
 import { BUDGET } from "./laws/linearizability/budget";
 import type { SubmissionOptions } from "./cli/submission";
@@ -201,7 +202,7 @@ interface TestModes {
   partByPart?: boolean;
 }
 
-function addTestCommand(raftlab: Command): void {
+function addTestCommand(raftlab: Command, checker: WarmChecker | undefined): void {
   raftlab
     .command("test")
     .description("run tests on many seeds")
@@ -237,7 +238,8 @@ function addTestCommand(raftlab: Command): void {
     .option(VARIABLES, "also read options from the environment, as make does: SEED=7, TEST=election")
     .option("--in-process", "run one seed in this process, for a debugger; disables the time and memory limits")
     .addHelpText("after", EXIT_CODES)
-    .action(async (what: string[], { watch, partByPart, ...options }: TestOptions & TestModes) => {
+    .action(async (what: string[], { watch, partByPart, ...typed }: TestOptions & TestModes) => {
+      const options = { ...typed, checker };
       if (watch) await (partByPart ? load.watch().watchPartByPart : load.watch().watch)(what, options);
       const test = partByPart ? load.partByPart().testPartByPart : load.test().test;
       process.exitCode = await test(what, options);
@@ -590,9 +592,9 @@ function addDoctorCommand(raftlab: Command): void {
 }
 
 /** Adds the students' commands, grouped and ordered as in the help. */
-function addStudents(raftlab: Command): void {
+function addStudents(raftlab: Command, checker: WarmChecker | undefined): void {
   raftlab.commandsGroup("Test your code:");
-  addTestCommand(raftlab);
+  addTestCommand(raftlab, checker);
   addRehearseCommand(raftlab);
   addProgressCommand(raftlab);
   addListCommand(raftlab);
@@ -625,7 +627,7 @@ function checkPaths(command: Command): void {
   }
 }
 
-export function program(): Command {
+export function program(checker?: WarmChecker): Command {
   const raftlab = new Command("raftlab")
     .description("Tests the Raft labs in virtual time. Every run can be replayed.")
     .version(kitVersion())
@@ -640,7 +642,7 @@ export function program(): Command {
     const typedOptions = command.opts<Partial<SubmissionOptions>>();
     if (typedOptions.impl !== undefined && !typedOptions.grades) load.scope().chooseScope({ impl: typedOptions.impl });
   });
-  addStudents(raftlab);
+  addStudents(raftlab, checker);
   addInstructors(raftlab);
   // Show only command names, because their arguments would leave no room for the descriptions in 80 columns.
   raftlab.configureHelp({ subcommandTerm: (command) => command.name() });
@@ -671,7 +673,8 @@ function withVariables(argv: readonly string[]): string[] {
   return words.flatMap((word) => (word === VARIABLES ? optionsFromEnvironment(process.env) : [word]));
 }
 
-export function main(): void {
+/** @param checker a type checker that the launcher has started for `test` */
+export function main(checker?: WarmChecker): void {
   // Other commands run students' code, and pass the environment on to some of their children.
   if (!["download", "upload"].includes(process.argv[2])) delete process.env[ACCESS_TOKEN];
   chooseSpelling(process.env);
@@ -683,7 +686,7 @@ export function main(): void {
   // Report uncaught errors like any other. Node would print their text unescaped.
   process.on("uncaughtException", (error) => process.exit(reportError(error)));
 
-  program()
+  program(checker)
     .parseAsync(expandTildes(withVariables(process.argv)))
     .catch((error: unknown) => (process.exitCode = reportError(error)))
     .finally(exitWhenFlushed);

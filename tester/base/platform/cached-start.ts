@@ -3,13 +3,13 @@
  * a child gets it as an option: `node --require=cached-start.js PROGRAM`.
  *
  * A startup snapshot would save up to 60 % of a type check. But it takes 3 s to build, which each of Gradescope's
- * containers would pay, and Node doesn't support all the modules that the checker uses.
+ * containers would pay, and Node can't put `perf_hooks` into one, which TypeScript uses.
  */
 import { basename, dirname, join } from "node:path";
 import { isMainThread } from "node:worker_threads";
 import { projectRoot } from "../kit-root";
 import { BUILT } from "../outputs";
-import { CodeCache, routeRequireThroughCache } from "./code-cache";
+import { CodeCache, routeRequireThroughCache, WARMED_UP } from "./code-cache";
 import { optimizeLate } from "./optimize-late";
 
 const [, path = "", command = ""] = process.argv;
@@ -36,7 +36,7 @@ const shouldCache = (file: string): boolean => basename(dirname(file)) === BUILT
 if (/^(live-)?child$/.test(program)) routeRequireThroughCache(cache, shouldCache, () => cache.save());
 else if (isMainThread) {
   routeRequireThroughCache(cache, shouldCache);
-  process.once("exit", () => cache.save());
+  for (const event of ["exit", WARMED_UP]) process.once(event, () => cache.save());
 }
 
 // Drop this preload from the options: forked processes would inherit it, and they may not be raftlab programs.

@@ -20,6 +20,9 @@ interface CachedModule {
   code: Buffer;
 }
 
+/** The event of `process` by which a program that will be killed says that its usual code has run, and can be saved. */
+export const WARMED_UP = "raftlab:warmed-up";
+
 const DIGEST_BYTES = 20;
 
 /**

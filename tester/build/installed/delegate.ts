@@ -8,6 +8,7 @@ import { join, resolve } from "node:path";
 import { builtPath, type OutputName } from "../../base/outputs";
 import { MachineError } from "../../base/fault";
 import { kitRoot } from "../../base/kit-root";
+import type { WarmChecker } from "../../run/gate/warm-checker";
 import { isForAnotherSystem } from "../packages.cjs";
 import { findCourse } from "./find-course";
 
@@ -32,8 +33,8 @@ export function loadFromCourseKit(name: OutputName): unknown {
 }
 
 /** The exports of cli.js. */
-interface Cli {
-  main(): void;
+export interface Cli {
+  main(checker?: WarmChecker): void;
   reportError(error: unknown): number;
 }
 
@@ -41,13 +42,15 @@ interface Cli {
  * Runs the command. In a course folder, it uses the kit that was built for that course. Help and `init` need no course.
  *
  * @param loadOwn loads this kit's commands, which a course doesn't need
+ * @param startChecker starts a type checker for them
  */
-export function startCommand(loadOwn: () => Cli): void {
+export function startCommand(loadOwn: () => Cli, startChecker?: () => WarmChecker | undefined): void {
   const [first = "help", ...rest] = process.argv.slice(2);
   const needsNoCourse = ["help", "init"].includes(first) || isHelpOrVersion([first, ...rest]);
   try {
     const cli = needsNoCourse ? undefined : (loadFromCourseKit("cli.js") as Cli | undefined);
-    (cli ?? loadOwn()).main();
+    const checker = needsNoCourse || cli !== undefined ? undefined : startChecker?.();
+    (cli ?? loadOwn()).main(checker);
   } catch (error) {
     process.exitCode = loadOwn().reportError(error);
   }

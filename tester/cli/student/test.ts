@@ -2,6 +2,7 @@
  * `raftlab test`: selects the tests, runs them on a submission, prints the report, and saves the results for later
  * commands.
  */
+import type { WarmChecker } from "../../run/gate/warm-checker";
 import { chooseJobs } from "../../run/jobs";
 import { chooseStopCondition } from "../../run/order/early-stop";
 import { EXIT, worstExitCode } from "../../run/outcome";
@@ -62,6 +63,8 @@ export interface TestOptions extends SubmissionOptions {
   shrink?: boolean;
   /** Aborts the tests. A command that runs several suites shares one signal among them. */
   signal?: AbortSignal;
+  /** A type checker that is loading already. It has no sandbox. */
+  checker?: WarmChecker | undefined;
 }
 
 interface WatchContext {
@@ -171,7 +174,8 @@ export async function test(
     protocol,
   };
   const report = createTerminalReport(impl, { verbose: options.verbose === true, printsAll: options.all }, screen);
-  const { warm = new WarmProcesses(confinement), signal = options.signal ?? interruptSignal() } = watched ?? {};
+  const warm = watched?.warm ?? new WarmProcesses(confinement, options.checker);
+  const signal = watched?.signal ?? options.signal ?? interruptSignal();
   // `--in-process` makes a single run in this process, for a debugger.
   const suite = options.inProcess
     ? await inProcess(impl, scenarios, options, protocol)

@@ -82,6 +82,12 @@ export class WarmChecker {
   /** Without a sandbox, use this only for the user's own code. */
   constructor(private readonly sandbox: Sandbox = { kind: "none" }) {}
 
+  /** Starts the process ahead of the first check. */
+  start(): this {
+    this.process ??= new CheckerProcess(this.sandbox);
+    return this;
+  }
+
   /** Resolves to undefined if the process exceeds a limit, crashes or hangs, which says nothing about the code. */
   check(request: TypecheckRequest): Promise<TypeErrors | undefined> {
     return this.queue(() => {

@@ -39,6 +39,9 @@ const OPTIMIZING_LATE = ["--invocation-count-for-turbofan=15000", "--invocation-
  */
 const OPTIMIZING_THE_HOST = ["--max-inlined-bytecode-size-cumulative=200", "--invocation-count-for-maglev=1000"];
 
+/** The compilers run most of their functions only briefly. */
+const OPTIMIZING_A_TOOL = ["--invocation-count-for-maglev=10000"];
+
 /**
  * Allocates all objects in the young heap. A test's trace lives long, so V8 would otherwise put the events of every
  * short extra run into the old heap too, where they keep their messages alive.
@@ -150,10 +153,10 @@ export function engineOptions(
   const initialHeap = `${INITIAL_HEAP}=${Math.floor(heapMb * UNCOLLECTED_SHARE)}`;
   const stackWriter = choosesStackWriters ? [EXPOSE_STACK_WRITER] : [];
   const forSpeed = [...ONE_THREAD, ...OPTIMIZING_THE_HOST, YOUNG_AT_FIRST, ...FOR_WEBASSEMBLY];
-  const forRuns = isForRuns ? [...forSpeed, ...COMPILED_AHEAD, ...stackWriter] : [];
+  const forTask = isForRuns ? [...forSpeed, ...COMPILED_AHEAD, ...stackWriter] : OPTIMIZING_A_TOOL;
   return [
     `${HEAP_LIMIT}=${heapMb}`,
-    ...[initialHeap, ...OPTIMIZING_LATE, ...forRuns].filter((option) => options.has(nameOf(option))),
+    ...[initialHeap, ...OPTIMIZING_LATE, ...forTask].filter((option) => options.has(nameOf(option))),
     ...(isForRuns ? [NO_CODE_FROM_TEXT] : []),
     ...(stackKb === undefined ? [] : [`--stack-size=${stackKb}`]),
   ];

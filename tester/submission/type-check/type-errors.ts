@@ -6,6 +6,7 @@ import { join } from "node:path";
 import * as ts from "typescript";
 import { isAmbient } from "../ambient";
 import { withJavaScriptFirst } from "../plain-javascript";
+import { MemoryTree } from "../memory-tree";
 import { Sources } from "../sources";
 import { entriesOf, withoutMissingClasses, type ReplicaClass, type RoleInterface } from "../../engine/runtime/entries";
 import { findCallWarnings } from "./call-warnings";
@@ -268,6 +269,13 @@ export function findTypeErrors(
   // If the errors come from untyped JavaScript, replace them with one message that says so.
   const javaScript = withJavaScriptFirst(found.diagnostics, sources.files);
   return javaScript === undefined ? found : { diagnostics: javaScript, contract: [], warnings: [] };
+}
+
+/** Parses and binds the standard library, which all checks of this process share. */
+export function loadLibrary(kit: string): void {
+  const options = optionsFor(kit);
+  const host = createRestrictedHost(options, new Sources(new MemoryTree({})), kit, "");
+  ts.createProgram([INTERFACES_FILE], options, host).getTypeChecker();
 }
 
 /** Returns the name that a required file has in the submission, which may differ in case. */

@@ -7,13 +7,14 @@
  */
 import "../../load-languages";
 import { createInterface } from "node:readline";
+import { kitRoot } from "../../base/kit-root";
 import { entriesOf, type ProtocolInterface, type RoleInterface } from "../../engine/runtime/entries";
 import { endIfOrphaned } from "../../engine/runtime/orphan";
 import { checksumFromArg, withVerifiedFiles } from "../compiler/checksum";
 import { MemoryTree } from "../memory-tree";
 import { Sources } from "../sources";
 import type { TypecheckReply, TypecheckRequest } from "./messages";
-import { checkUncached, typecheck, type TypeErrors } from "./typecheck";
+import { checkUncached, loadCompiler, typecheck, type TypeErrors } from "./typecheck";
 
 /** Whether an error is the kit's fault, such as a missing or unreadable compiler. */
 function isKitError(error: Error): boolean {
@@ -57,7 +58,11 @@ function checkOnce([cacheMode, role, protocol, checksum, folder]: readonly strin
   void withVerifiedFiles(folder, checksumFromArg(checksum), work).then(print);
 }
 
-endIfOrphaned();
-if (process.argv[2] === "serve")
+function serve(): void {
+  loadCompiler().loadLibrary(kitRoot());
   createInterface(process.stdin).on("line", (text) => print(check("kept", JSON.parse(text) as TypecheckRequest)));
+}
+
+endIfOrphaned();
+if (process.argv[2] === "serve") serve();
 else checkOnce(process.argv.slice(2));

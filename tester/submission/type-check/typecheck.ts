@@ -9,13 +9,15 @@
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { BUILT, builtPath } from "../../base/outputs";
+import { builtPath } from "../../base/outputs";
+import { WARMED_UP } from "../../base/platform/code-cache";
 import { sha256 } from "../../base/platform/sha256";
 import { writeWholeFile } from "../../base/whole-file";
 import { Sources } from "../sources";
 import { entriesOf, type ReplicaClass, type RoleInterface } from "../../engine/runtime/entries";
-import { kitRoot, projectRoot } from "../../base/kit-root";
+import { kitRoot } from "../../base/kit-root";
 import type { TypeErrors } from "./type-errors";
+import { checksFolder } from "./checks-folder";
 import { DECLARATIONS } from "./declarations";
 
 export type { TypeErrors } from "./type-errors";
@@ -50,7 +52,7 @@ function writeCache(path: string, found: TypeErrors): void {
 export function typecheck(dir: string, role: RoleInterface, replica: ReplicaClass): TypeErrors {
   const sources = new Sources(dir, replica.file, entriesOf(role, replica));
   const kit = kitRoot();
-  const path = join(projectRoot(), BUILT, "typecheck", `${keyOf(sources, role, replica, kit)}.json`);
+  const path = join(checksFolder(), `${keyOf(sources, role, replica, kit)}.json`);
   const cached = readCache(path);
   if (cached !== undefined) return cached;
   const found = checkUncached(sources, role, replica);
@@ -58,10 +60,14 @@ export function typecheck(dir: string, role: RoleInterface, replica: ReplicaClas
   return found;
 }
 
+/** Loads the compiler on demand, because that takes longer than checking a submission. */
+export function loadCompiler(): typeof import("./type-errors") {
+  // oxlint-disable-next-line typescript/no-require-imports
+  return require("./type-errors") as typeof import("./type-errors");
+}
+
 /** Like {@link typecheck}, but neither reads nor writes the cache. */
 export function checkUncached(submission: string | Sources, role: RoleInterface, replica: ReplicaClass): TypeErrors {
-  // Loaded lazily, because loading the compiler takes longer than checking a submission.
-  // oxlint-disable-next-line typescript/no-require-imports
-  const { findTypeErrors } = require("./type-errors") as typeof import("./type-errors");
-  return findTypeErrors(submission, role, replica, kitRoot());
+  setImmediate(() => process.emit(WARMED_UP));
+  return loadCompiler().findTypeErrors(submission, role, replica, kitRoot());
 }

@@ -24,8 +24,8 @@ export class Session {
   private readonly reloader = new Reloader(() => this.start(this.latest));
   private readonly onInterrupt = (): void => this.end();
 
-  constructor({ sandbox, memory }: TestOptions) {
-    this.warm = new WarmProcesses(chooseConfinement(sandbox, memory).confinement, new WarmChecker());
+  constructor({ sandbox, memory, checker }: TestOptions) {
+    this.warm = new WarmProcesses(chooseConfinement(sandbox, memory).confinement, checker ?? new WarmChecker());
     process.on("SIGINT", this.onInterrupt);
     process.on("SIGTERM", this.onInterrupt);
   }
