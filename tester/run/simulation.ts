@@ -47,10 +47,6 @@ function uncheckedLawsOf(
   return unchecked?.[role !== "raft" ? "service" : snapshotEvery === undefined ? "log" : "snapshots"] ?? [];
 }
 
-function mayBeRunaway(kind: EventData["kind"]): boolean {
-  return kind === "overrun" || kind === "throw";
-}
-
 /** Each instance plays once. */
 export class Simulation<P extends Plan = Plan> implements Stage {
   readonly trace: Trace;
@@ -170,7 +166,7 @@ export class Simulation<P extends Plan = Plan> implements Stage {
   readonly record = (data: EventData): void => {
     if (this.isOver) return;
     const { kind } = data;
-    const end = this.end?.(data, this) ?? (mayBeRunaway(kind) && this.isExcused(data) ? "cut short" : undefined);
+    const end = this.end?.(data, this) ?? (this.isExcused(kind, data) ? "cut short" : undefined);
     if (end !== undefined) return this.endEarly(end === "cut short");
     const event = this.trace.record(this.cluster.sim.nowUs, data, kind);
     this.violation = this.checkWithProgress(event);
@@ -213,7 +209,9 @@ export class Simulation<P extends Plan = Plan> implements Stage {
     return violationOfUnmet(breach);
   }
 
-  private isExcused(data: EventData): boolean {
+  /** @param kind the event's. Events have many shapes, so it is slow to read again. */
+  private isExcused(kind: EventData["kind"], data: EventData): boolean {
+    if (kind !== "overrun" && kind !== "throw") return false;
     const isRunaway = data.kind === "overrun" || (data.kind === "throw" && isEndless(data.error));
     return isRunaway && this.plan.excuses.some((excuses) => excuses(data, this));
   }
