@@ -75,11 +75,15 @@ function collectMembers(writes: readonly FieldWrite[]): FieldWrites["members"] {
   return [...members.values()];
 }
 
-/** Returns the last event of each turn whose first event is elsewhere on the page, as after a pause. */
+/**
+ * Returns the last event of each turn that ran later than its first event suggests: after a pause, or after the turn of
+ * another message that arrived at the same time.
+ */
 function findLateEnds({ events }: Recording, turns: readonly LoggedTurn[]): FieldWrites["lateEnds"] {
   const spanOf = new Int32Array(events.length);
   splitIntoSpans(events).forEach(({ first, last }, i) => spanOf.fill(i, first, last + 1));
-  return Object.fromEntries(turns.flatMap(({ n, end }) => (spanOf[n] === spanOf[end] ? [] : [[n, end]])));
+  const late = turns.filter(({ n, end, previous }) => spanOf[n] !== spanOf[end] || (previous?.end ?? 0) > n);
+  return Object.fromEntries(late.map(({ n, end }) => [n, end]));
 }
 
 /**

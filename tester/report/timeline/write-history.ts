@@ -76,11 +76,12 @@ export class WriteHistory {
       .flatMap((row) => (row.kind === "write" ? row.ns.map((n) => ({ row, place: this.handledAt(n) })) : []))
       .sort((a, b) => a.place - b.place);
     const lastWrites = new Map(writes.map(({ row, place }) => [this.spans[place], row]));
-    const places = new Set([...texts.places, ...[...lastWrites.keys()].map(({ last }) => last)]);
-    return [...places].flatMap((place): HistoryRow[] => {
-      const { n, atUs } = this.data.events[place];
-      const shown = texts.at(place);
-      const write = lastWrites.get(this.spans[place]);
+    // The page shows the fields only as they are at the end of a span, which may hold several simultaneous turns.
+    const spans = new Set([...texts.places.map((place) => this.spans[place]), ...lastWrites.keys()]);
+    return [...spans].flatMap((span): HistoryRow[] => {
+      const { n, atUs } = this.data.events[span.last];
+      const shown = texts.at(span.last);
+      const write = lastWrites.get(span);
       if (shown === "" || (write !== undefined && agrees(write, shown, atUs))) return [];
       return [{ kind: "change", ns: [n], value: asDuration(shown, atUs), isWhole: true }];
     });

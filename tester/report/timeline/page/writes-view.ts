@@ -20,7 +20,7 @@ function timeOf(run: PageRun, n: number): string {
 }
 
 /** Says what a node was handling: a message, or another event such as a timer. */
-function describeTrigger(run: PageRun, n: number): string {
+export function describeTrigger(run: PageRun, n: number): string {
   const place = run.animation.turnStart(run.placeOf(n));
   const event = run.events[place];
   // All that waited for the pause to end runs now, and with threads, a due timer runs in a message's turn.
