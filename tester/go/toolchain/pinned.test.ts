@@ -16,7 +16,7 @@ function callsWith(setting: string): Promise<string[]> {
       [ "$2" = GOTOOLCHAIN ] && echo $GOTOOLCHAIN && exit
       [ $GOTOOLCHAIN = go1.99.0 ] && echo "go: toolchain not available" >&2 && exit 1
       echo "$GOTOOLCHAIN in $(pwd -P)" >>"${folder}/calls"
-      printf 'go1.26.0\\n/\\n/\\n/\\n'`;
+      printf 'go1.26.0\\n/\\n/\\n${folder}\\n'`;
     writeFileSync(join(folder, "go"), script, { mode: 0o755 });
     jest.replaceProperty(process, "env", { PATH: folder, GOTOOLCHAIN: setting });
     jest.resetModules();
