@@ -6,7 +6,7 @@ import type { ExplainedResult } from "../explain/explain";
 import { renderBriefFailure } from "../report/brief-failure";
 import { describeBrokenRule } from "../report/rule-text";
 import { DEFAULT_IMPL, withoutFetching } from "../report/run-commands";
-import { logSection, replayLine } from "../report/failure";
+import { logSection, replayLine } from "../report/failure-sections";
 import { failureName } from "../report/terminal/failure-name";
 import { notStartedText } from "../report/terminal/not-started";
 import { createPaint } from "../report/terminal/paint";

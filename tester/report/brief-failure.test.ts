@@ -5,7 +5,7 @@ import { runReportOf } from "../explain/wording/failure";
 import type { Violation } from "../laws/violation";
 import { FAILED, VIOLATION } from "../run/result.fixture";
 import { renderAfterVerdict, renderBriefFailure, renderVerdict, type BriefOptions } from "./brief-failure";
-import { evidenceSection, pageLine } from "./failure";
+import { evidenceSection, pageLine } from "./failure-sections";
 import { createPaint } from "./terminal/paint";
 
 const PLAIN = { paint: createPaint(false), impl: "starter" };

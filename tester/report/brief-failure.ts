@@ -13,7 +13,7 @@ import { DEMANDS } from "../laws/demands";
 import { missesRate, type RunOutcome } from "../run/outcome";
 import { chooseBestSentences, type BestSentences } from "./best-sentence";
 import { buildParts, LEAD_PART_BY_SOURCE, type BriefOptions, type PartName } from "./brief-parts";
-import { indentLines, originLines } from "./failure";
+import { indentLines, originLines } from "./failure-sections";
 import { countRows, sentencesPart, shareRows, wholePart, type ReportPart } from "./terminal/rows";
 import { WIDTH } from "./terminal/width";
 

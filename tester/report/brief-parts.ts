@@ -18,7 +18,7 @@ import {
   stormLines,
   violationLines,
   type FailureOptions,
-} from "./failure";
+} from "./failure-sections";
 import { describeHarm } from "./harm-note";
 import { isStepListRun } from "./narrative/listed-run";
 import { renderStepLines, renderNarrativeLines } from "./narrative/narrative-text";

@@ -1,283 +1,119 @@
 /**
- * Formats the full report of a failed run for the terminal: the violated law, the first broken rule of the protocol,
- * the events that led to it, an excerpt of the student's code, and the command that replays the run. brief-failure.ts
- * reuses its sections for the short form.
+ * Puts together the full report of a failed run for the terminal: the violated law, its cause, what led to it, the
+ * student's code, and the commands that replay the run. failure-sections.ts formats most of the sections.
  *
- * The texts come ready-made in a `Failure`, whose `origin` is that first broken rule. A `CodeContext` adds what a
- * replay with instrumentation found. `Shown` is text that has been escaped for a terminal.
+ * `Shown` is text that has been escaped for a terminal, and the `line` template makes one line of it.
  */
-import type { ScenarioResult, SmallerRun } from "../run/result";
-import { fitToWidth } from "./terminal/wrap";
-import { cutShown, line, paragraph, shown, shownLine, type Shown } from "../base/text/shown";
+import { line, paragraph, shownLine, type Shown } from "../base/text/shown";
 import type { Failure, RunReport } from "../explain/run-report";
-import { linkCommand, replayCommand } from "./run-commands";
-import type { CodeContext } from "./code-context";
-import { renderCodeFrame } from "./code-frame";
+import type { RunOutcome } from "../run/outcome";
 import { describeAudit } from "./audit-note";
 import { chooseBestSentences } from "./best-sentence";
+import {
+  adviceSection,
+  codeSection,
+  collectFacts,
+  evidenceSection,
+  indentLines,
+  listSection,
+  logSection,
+  originLines,
+  replayLine,
+  ruleLine,
+  smallerLine,
+  stormLines,
+  textSection,
+  violationLines,
+  type FailureOptions,
+} from "./failure-sections";
 import { describeHarm } from "./harm-note";
-import { renderStepLines, renderNarrativeLines } from "./narrative/narrative-text";
-import type { Paint } from "./terminal/paint";
-import { clipToRows, countRows } from "./terminal/rows";
-import { frameIn, quoteStackFrame } from "./source-lines";
+import { renderNarrativeLines, renderStepLines } from "./narrative/narrative-text";
+import { linkCommand } from "./run-commands";
 import { WIDTH } from "./terminal/width";
-import { hasFrameAt } from "../engine/trace/stack-frame";
+import { fitToWidth } from "./terminal/wrap";
 
-export interface FailureOptions {
-  paint: Paint;
-  /** The submission's folder, as the user typed it. */
-  impl: string;
-  /** The folder to quote source lines from, if the code that ran isn't in `impl`. */
-  sources?: string | undefined;
-  width?: number | undefined;
-  /** The path of the run's HTML page, if one was written. */
-  timeline?: string | undefined;
-  /** A smaller run that also fails. */
-  smaller?: SmallerRun | undefined;
-  codeContext?: CodeContext | undefined;
-  /** Set while the replay is still under way, whose frame will quote the line of an error. */
-  isFramePending?: boolean | undefined;
-  /** The most important one comes first. Each is shown whole or not at all. */
-  warnings?: readonly Shown[] | undefined;
-  /** Whether the course has a playground that can show the run. */
-  isOnline?: boolean | undefined;
-}
-
-/** The number of lines to show from the end of the servers' output. The timeline has all of them. */
-const LOGS_MAX = 8;
-const LINE_MAX = 160;
-/** The most rows for the "In short" sentence that is repeated below the code excerpt. */
+/** The most rows for the sentence that is repeated below the code. */
 const REMINDER_ROWS = 3;
 
-const EMPTY = line``;
+const BLANK = line``;
 
-function itemLine(text: Shown, width: number): Shown {
-  return fitToWidth(line`    ${cutShown(text, LINE_MAX)}`, width);
+/** Returns the full report. It starts with a blank line, and has no trailing newline. */
+export function renderFailure({ run, failure }: RunReport, options: FailureOptions): Shown {
+  const sections = failure === undefined ? [] : failureLines(run, failure, options);
+  return paragraph([...sections, BLANK, ...commandLines(run.token, options)]);
 }
 
-/** Returns a blank line followed by at most `rows` rows of text, or nothing if there is no text. */
-export function textSection(lines: readonly Shown[], width: number, rows = Infinity): Shown[] {
-  return lines.length === 0 ? [] : [EMPTY, ...clipToRows(lines, rows, width)];
+/** Returns the report of a run that has no token to replay. */
+export function renderFailureWithoutCommands({ run, failure }: RunReport, options: FailureOptions): Shown {
+  return paragraph(failure === undefined ? [] : failureLines(run, failure, options));
 }
 
-export function indentLines(lines: readonly (Shown | undefined)[]): Shown[] {
-  return lines.flatMap((each) => (each ? [line`  ${each}`] : []));
-}
-
-function listSection(heading: Shown, items: readonly Shown[], paint: Paint, width: number): Shown[] {
-  const lines = items.map((item) => paint.nodeName(itemLine(item, width)));
-  return lines.length === 0 ? [] : [EMPTY, line`  ${heading}:`, ...lines];
-}
-
-/**
- * Lists the clients' operations that prove the violation (its `evidence`). If they don't fit in `rows`, it keeps those
- * whose event numbers (`evidenceAt`) are nearest to the cause. If they have no event numbers, it keeps lines from both
- * ends of the list.
- */
-export function evidenceSection(
-  { violation: { evidence = [], evidenceAt, n }, causeAt = n }: Failure,
-  { paint, width = WIDTH }: FailureOptions,
-  rows = Infinity,
-): Shown[] {
-  const distanceOf = (i: number): number =>
-    evidenceAt === undefined ? Math.min(2 * i + 1, evidence.length - 1 - i) : Math.abs(evidenceAt[i] - causeAt);
-  const nearestFirst = [...evidence.keys()].sort((a, b) => distanceOf(a) - distanceOf(b) || b - a);
-  for (let count = evidence.length; count > 0; count--) {
-    const nearestLines = evidence.filter((_, i) => nearestFirst.indexOf(i) < count);
-    const extent = count === evidence.length ? line`an excerpt` : line`${count} of ${evidence.length} lines`;
-    const section = listSection(line`What the clients did (${extent})`, nearestLines, paint, width);
-    if (countRows(section, width) <= rows) return section;
-  }
-  return [];
-}
-
-/** Whether the code frame marks the line at the top of a violation's stack. */
-function isFramed({ frames }: Failure["violation"], { codeContext }: Pick<FailureOptions, "codeContext">): boolean {
-  const site = codeContext?.site;
-  return site !== undefined && hasFrameAt(frames.slice(0, 1), site);
-}
-
-/** Formats what happened. If the violation points to the student's code, a source line that has no frame is quoted. */
-export function violationLines(
-  violation: Failure["violation"],
-  { impl, sources = impl, width = WIDTH, codeContext, isFramePending }: FailureOptions,
-): { what: Shown; frames: Shown[]; compared: Shown[] } {
-  const { what, frames } = violation;
-  const quoted =
-    isFramePending || isFramed(violation, { codeContext }) ? [] : quoteStackFrame(frames.at(0), sources, width);
-  const places = frames.map((frame) => line`      ${frameIn(impl, frame)}`);
-  return {
-    what: line`  ${what}`,
-    frames: places.toSpliced(1, 0, ...quoted),
-    compared: comparedLines(violation),
-  };
-}
-
-/**
- * Returns the "expected" and "got" lines. Two values may differ only in a part that was cut off; they would then look
- * equal, so neither is shown.
- */
-function comparedLines({ expected, got, meanwhile }: Failure["violation"]): Shown[] {
-  if (expected === got) return [];
+/** Lists the sections in order. Each starts with a blank line, unless it is empty. */
+function failureLines(run: RunOutcome, failure: Failure, options: FailureOptions): Shown[] {
+  const { paint, warnings = [], width = WIDTH } = options;
+  const { what, frames, compared } = violationLines(failure.violation, options);
   return [
-    ...(expected.length > 0 ? [line`    expected  ${expected}`] : []),
-    ...(got.length > 0 ? [line`    got       ${got}`] : []),
-    ...(meanwhile === undefined ? [] : [line`  ${meanwhile}`]),
-  ];
+    BLANK,
+    paint.strong(fitToWidth(line`  ${failure.title}`, width)),
+    fitToWidth(line`    ${failure.place}`, width),
+    textSection([what, ...frames, ...compared], width),
+    // A server that flooded the run with requests.
+    textSection(stormLines(failure, options), width),
+    // For an extra run: the faults that the tester added, and whether the failure costs points.
+    textSection(indentLines([describeAudit(run), describeHarm(run)]), width),
+    textSection(causeLines(failure, options), width),
+    // The clients' operations. This list can be long, so it comes after the cause.
+    evidenceSection(failure, options),
+    narrativeSection(failure, options),
+    listSection(line`At the end`, failure.waiting, paint, width),
+    // The messages and the saved state that the tester can't read.
+    listSection(line`Not seen`, failure.hidden, paint, width),
+    logSection(failure.logs, paint, width),
+    afterBlankLine(codeSection(options)),
+    textSection(reminderLines(run, failure, options), width, REMINDER_ROWS),
+    afterBlankLine(warnings.map(paint.doubt)),
+    adviceSection(failure, width),
+  ].flat();
 }
 
-/** Reports a server that was busy for no reason, and quotes the source line responsible. */
-export function stormLines({ storm }: Failure, { impl, sources = impl, width = WIDTH }: FailureOptions): Shown[] {
-  if (storm === undefined) return [];
-  const [place] = storm.frames;
-  const lines =
-    place === undefined ? [] : [line`      ${frameIn(impl, place)}`, ...quoteStackFrame(place, sources, width)];
-  return [line`  ${storm.what}`, ...lines];
+function afterBlankLine(lines: readonly Shown[]): Shown[] {
+  return lines.length === 0 ? [] : [BLANK, ...lines];
 }
 
-export function logSection(logs: readonly string[], paint: Paint, width = WIDTH, max = LOGS_MAX): Shown[] {
-  const last = logs.slice(-max).map(shown);
-  const extent = last.length < logs.length ? line`, the last ${last.length} of ${logs.length} lines` : "";
-  return listSection(line`What the servers printed${extent}`, last, paint, width);
-}
-
-/** Returns a blank line followed by the advice on where to look, or nothing if there is none. */
-export function adviceSection(failure: Pick<Failure, "often" | "earlierLab" | "readAgain">, width = Infinity) {
-  return textSection(indentLines([failure.often, failure.earlierLab ?? line``, failure.readAgain]), width);
-}
-
-/**
- * Returns the line that names the broken rule, and which layer (Raft or the service) is at fault. It is omitted if the
- * run is stuck at a lock and no rule is suspected, because the lock's location is more useful.
- */
-export function ruleLine({ rule, origin }: Failure, { codeContext }: Pick<FailureOptions, "codeContext">): Shown {
-  return codeContext?.isLocked && origin === undefined ? EMPTY : rule;
-}
-
-/** Returns the event that shows the first broken (or suspected) rule. */
-export function originLines({ origin }: Failure): Shown[] {
-  return origin?.addsInformation === true ? [line`    ${origin.at}  ${origin.what}.`] : [];
-}
-
-/**
- * Returns the sentences about who is stuck where or about a wrong reply, and then the facts of the trace. The sentences
- * about who votes and which servers are absent come right after the first one.
- */
-export function collectFacts(
-  { facts, voters, absent, otherMistake }: Failure,
-  { codeContext }: Pick<FailureOptions, "codeContext">,
-): Shown[] {
-  const { stuck, observed, isLocked } = codeContext ?? {};
-  const sentences = [...new Set([...(stuck ?? []), ...(observed ? [observed] : []), ...facts])];
-  if (otherMistake !== undefined) sentences.splice(1, 0, otherMistake.remark);
-  if (voters !== undefined) sentences.splice(1, 0, voters);
-  // The sentences about a stuck run name the absent servers already, unless they are about a lock, or a reader of
-  // applyCh that has stopped.
-  const areAbsentNamed = stuck !== undefined && !isLocked;
-  // Put the absent servers near the top: they qualify the first fact, and a small screen drops the last facts first.
-  return absent === undefined || areAbsentNamed
-    ? sentences
-    : sentences.toSpliced(voters === undefined ? 1 : 2, 0, absent);
+/** Returns the first broken rule, the event that broke it, and the facts that no other section states. */
+function causeLines(failure: Failure, options: FailureOptions): Shown[] {
+  const narrated = options.codeContext?.narrative?.lines.map(({ text }) => text) ?? [];
+  const saidElsewhere = [failure.violation.what, ...narrated].join(" ");
+  const facts = collectFacts(failure, options).filter((fact) => !saidElsewhere.includes(fact));
+  return [...indentLines([ruleLine(failure, options)]), ...originLines(failure), ...indentLines(facts)];
 }
 
 /**
  * Lists what led to the failure: a counterexample's whole run, or else the numbered steps. The run's last events stand
  * in for fewer than two steps, and follow steps that say little.
  */
-function narrativeSection(failure: Failure, options: FailureOptions): Shown[] {
-  const { codeContext: { narrative, tell } = {}, paint, width = WIDTH } = options;
-  if (narrative !== undefined) return [EMPTY, line`  The whole run:`, ...renderNarrativeLines(narrative, width)];
+function narrativeSection(failure: Failure, { codeContext = {}, paint, width = WIDTH }: FailureOptions): Shown[] {
+  const { narrative, tell } = codeContext;
+  if (narrative !== undefined) return [BLANK, line`  The whole run:`, ...renderNarrativeLines(narrative, width)];
   const { steps = [], isSparse } = tell?.() ?? {};
   const lastEvents = listSection(line`Last events`, failure.before, paint, width);
   if (steps.length < 2) return lastEvents;
-  return [EMPTY, line`  What led to this:`, ...renderStepLines(steps, width), ...(isSparse ? lastEvents : [])];
-}
-
-/** Returns the code frame, in at most `rows` rows. */
-export function codeSection(
-  { codeContext = {}, impl, paint, width = WIDTH }: FailureOptions,
-  rows = Infinity,
-): Shown[] {
-  const { site, error } = codeContext;
-  const missing = error === undefined ? [] : [line`  No code frame, because of an error in raftlab: ${error}`];
-  return site ? renderCodeFrame(site, { impl, paint, width }, rows) : clipToRows(missing, rows, width);
+  return [BLANK, line`  What led to this:`, ...renderStepLines(steps, width), ...(isSparse ? lastEvents : [])];
 }
 
 /** Repeats the best sentence if there is a code frame, which may scroll it off a small terminal. */
-function reminderLines(run: RunReport["run"], failure: Failure, { codeContext }: FailureOptions): Shown[] {
+function reminderLines(run: RunOutcome, failure: Failure, { codeContext }: FailureOptions): Shown[] {
   if (codeContext?.site === undefined) return [];
   const { source, sentences } = chooseBestSentences({ run, failure }, codeContext);
+  // A rule's sentence has no period of its own.
   return [line`  In short: ${sentences[0]}${source === "rule" ? "." : ""}`];
 }
 
-function failureLines(runReport: RunReport, options: FailureOptions): Shown[] {
-  const { run, failure } = runReport;
-  if (failure === undefined) return [];
-  const { paint, warnings = [], width = WIDTH } = options;
-  const { what, frames, compared } = violationLines(failure.violation, options);
-  const narrative = options.codeContext?.narrative;
-  const earlierText = [failure.violation.what, ...(narrative?.lines ?? []).map(({ text }) => text)].join(" ");
-  // Leave out the facts that the violation's message or the narrative already states.
-  const facts = collectFacts(failure, options).filter((fact) => !earlierText.includes(fact));
-  const code = codeSection(options);
-  const sections: Shown[][] = [
-    textSection([what, ...frames, ...compared], width),
-    textSection(stormLines(failure, options), width),
-    textSection(indentLines([describeAudit(run), describeHarm(run)]), width),
-    textSection([...indentLines([ruleLine(failure, options)]), ...originLines(failure), ...indentLines(facts)], width),
-    // This list can be long, so it comes after the first broken rule.
-    evidenceSection(failure, options),
-    narrativeSection(failure, options),
-    // `waiting` says what each server was waiting for. `hidden` names the messages and saved state that the tester
-    // can't read.
-    listSection(line`At the end`, failure.waiting, paint, width),
-    listSection(line`Not seen`, failure.hidden, paint, width),
-    logSection(failure.logs, paint, width),
-    code.length === 0 ? [] : [EMPTY, ...code],
-    textSection(reminderLines(run, failure, options), width, REMINDER_ROWS),
-    warnings.length === 0 ? [] : [EMPTY, ...warnings.map(paint.doubt)],
-    adviceSection(failure, width),
-  ];
-  const heading = [
-    paint.strong(fitToWidth(line`  ${failure.title}`, width)),
-    fitToWidth(line`    ${failure.place}`, width),
-  ];
-  return [EMPTY, ...heading, ...sections.flat()];
-}
-
-export function replayLine(token: string, impl: string): Shown {
-  return line`  Replay:    ${replayCommand(token, impl)}`;
-}
-
-/** Returns the line of a short report that says where the page is, if there can be one. */
-export function pageLine(path: string | undefined, { traceExceeds }: Pick<ScenarioResult, "traceExceeds">) {
-  if (path !== undefined) return line`Timeline: ${shownLine(path)}`;
-  return traceExceeds === undefined ? undefined : line`Timeline: this run is long, so only the replay writes one.`;
-}
-
-/** Returns the line with the command that replays a smaller run that also fails. */
-export function smallerLine({ token }: SmallerRun, impl: string): Shown {
-  return line`  Smaller:   ${replayCommand(token, impl)}`;
-}
-
-/** Returns {@link renderFailure} without its commands, for a run that has no token to replay. */
-export function renderFailureWithoutCommands(runReport: RunReport, options: FailureOptions): Shown {
-  return paragraph(failureLines(runReport, options));
-}
-
-/**
- * Returns the full report of a failed run. The order is: law, time and servers, what happened, first broken rule,
- * events that led to it, server output, code, best sentence, warnings, advice, replay command, timeline. The text
- * starts with a blank line and has no trailing newline.
- */
-export function renderFailure(runReport: RunReport, options: FailureOptions): Shown {
-  const { run } = runReport;
-  const { impl, timeline, isOnline } = options;
-  const lines = failureLines(runReport, options);
-  // Commands are never wrapped, because users copy them.
-  lines.push(EMPTY, replayLine(run.token, impl));
-  if (options.smaller !== undefined) lines.push(smallerLine(options.smaller, impl));
-  if (isOnline) lines.push(line`  Browser:   ${linkCommand(run.token, impl)}`);
+/** Commands are never wrapped, because users copy them. */
+function commandLines(token: string, { impl, smaller, isOnline, timeline }: FailureOptions): Shown[] {
+  const lines = [replayLine(token, impl)];
+  if (smaller !== undefined) lines.push(smallerLine(smaller, impl));
+  if (isOnline) lines.push(line`  Browser:   ${linkCommand(token, impl)}`);
   if (timeline !== undefined) lines.push(line`  Timeline:  ${shownLine(timeline)}`);
-  return paragraph(lines);
+  return lines;
 }

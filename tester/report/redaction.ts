@@ -4,7 +4,7 @@ import { withSource } from "../explain/wording/failure";
 import { wordsOfLaw } from "../explain/law-words";
 import type { Violation } from "../run/result";
 import { line, paragraph, shown, type Shown } from "../base/text/shown";
-import { adviceSection } from "./failure";
+import { adviceSection } from "./failure-sections";
 
 /**
  * Describes a failed run using nothing that the submission controls: only the law, the time, the servers and the first

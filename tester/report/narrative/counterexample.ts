@@ -8,7 +8,7 @@ import { findCode } from "../../explain/locate/find-code";
 import { chooseBestSentences } from "../best-sentence";
 import { renderBriefFailure } from "../brief-failure";
 import { buildCodeContext } from "../code-context";
-import { textSection, type FailureOptions } from "../failure";
+import { textSection, type FailureOptions } from "../failure-sections";
 import { WIDTH } from "../terminal/width";
 import { renderNarrativeLines } from "./narrative-text";
 

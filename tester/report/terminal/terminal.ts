@@ -13,7 +13,7 @@ import { line, paragraph, type Shown } from "../../base/text/shown";
 import { firstToFix } from "../../explain/first-to-fix";
 import { traceOf } from "../../explain/parsed-trace";
 import type { ExplainedResult } from "../../explain/explain";
-import { logSection, smallerLine } from "../failure";
+import { logSection, smallerLine } from "../failure-sections";
 import { shortToken } from "../run-commands";
 import { describeSkippedSteps } from "../narrative/listed-run";
 import { FailurePrinter, type ScreenEnding } from "./failure-printer";

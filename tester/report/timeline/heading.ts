@@ -8,7 +8,7 @@ import { DEMANDS } from "../../laws/demands";
 import { describeAudit } from "../audit-note";
 import { chooseBestSentences } from "../best-sentence";
 import { ClientKinds } from "../cluster-view/client-kinds";
-import { collectFacts } from "../failure";
+import { collectFacts } from "../failure-sections";
 import { clickableLine } from "../problems";
 import { describeBrokenRule } from "../rule-text";
 import type { DrawnRun } from "./drawn-run";

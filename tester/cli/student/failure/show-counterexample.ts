@@ -3,7 +3,7 @@ import { counted } from "../../../base/text/counted";
 import { line, paragraph, shownLine, type Shown } from "../../../base/text/shown";
 import type { Program } from "../../../engine/runtime/program";
 import { withRunReport, type ExplainedResult } from "../../../explain/explain";
-import { replayLine } from "../../../report/failure";
+import { replayLine } from "../../../report/failure-sections";
 import { fixedCommand, ownTestCommand } from "../../../report/run-commands";
 import { BEST_EVIDENCE, renderCounterexample, rateEvidence } from "../../../report/narrative/counterexample";
 import type { RunReply } from "../../../run/child/child-messages";

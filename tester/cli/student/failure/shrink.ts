@@ -8,7 +8,7 @@ import { UsageError } from "../../../base/usage-error";
 import { labPart } from "../../../course/registry";
 import type { RunName } from "../../../course/run-name";
 import type { Program } from "../../../engine/runtime/program";
-import { replayLine } from "../../../report/failure";
+import { replayLine } from "../../../report/failure-sections";
 import type { RunReply } from "../../../run/child/child-messages";
 import { Pool } from "../../../run/child/pool";
 import { chooseJobs } from "../../../run/jobs";

@@ -8,7 +8,7 @@ import { labPart } from "../../../course/registry";
 import { withRunReport, type ExplainedResult } from "../../../explain/explain";
 import { renderBriefFailure } from "../../../report/brief-failure";
 import { buildCodeContext } from "../../../report/code-context";
-import { pageLine } from "../../../report/failure";
+import { pageLine } from "../../../report/failure-sections";
 import { describeHarm } from "../../../report/harm-note";
 import { renderWarnings } from "../../../report/problems";
 import { fixedCommand, hintCommand } from "../../../report/run-commands";
