@@ -8,11 +8,15 @@ import { excuseFullStack } from "./stack-limit";
 
 const DEPTH = "const depth = (n: number): number => (n === 0 ? 0 : depth(n - 1) + 1);";
 
-/** Plays runs of one program in one engine, as the playground does. */
-async function play(statements: string, ...tests: string[]) {
+async function load(statements: string) {
   const compiled = await compile(new MemoryTree({ "raft.ts": toyRaft(DEPTH + statements) }), "raft");
   if (!compiled.ok) throw new Error("it doesn't compile");
-  const loaded = await loadInQuickJS(compiled.program);
+  return loadInQuickJS(compiled.program);
+}
+
+/** Plays runs of one program in one engine, as the playground does. */
+async function play(statements: string, ...tests: string[]) {
+  const loaded = await load(statements);
   const outcomes = [];
   for (const name of tests) {
     outcomes.push(excuseFullStack((await runOnce(loaded, findScenario("2a", name)!, 1, "")).outcome, loaded));
@@ -29,6 +33,13 @@ test("a recursion that is too deep for a browser gets no verdict, but the next r
   });
   expect(deep.violation).toBeUndefined();
   expect(shallow.violation?.law).toBe("leader");
+});
+
+test("an overflow also counts for the simulations that follow it in the same request", async () => {
+  const loaded = await load("if (peers.length === 1) depth(3_000);");
+  await runOnce(loaded, findScenario("2a", "lone-server")!, 1, "");
+  const { outcome } = await runOnce(loaded, findScenario("2a", "initial-election")!, 1, "");
+  expect([outcome.verdict, excuseFullStack(outcome, loaded).verdict]).toEqual(["fail", "unknown"]);
 });
 
 test.each([

@@ -73,6 +73,46 @@ test("a run leaves nothing behind for the next one", async () => {
   expect(hashes.slice(3)).toEqual([hashes[1], hashes[0]]);
 });
 
+test("texts of any length and alphabet reach a server and come back unchanged", async () => {
+  const program = await raft(`
+    async begin() {
+      for (const length of [0, 253, 254, 255, 256, 257, 70_000])
+        for (const end of ["", "\\x7f", "\\x80", "é", "😀"])
+          this.peers[0].call("Raft.requestVote", "x".repeat(length) + end).then((text) => console.log(text?.slice(-300)));
+    }
+    requestVote(text) { return text; }`);
+  const { v8, difference } = await inBoth(program, "2a", "two-servers");
+  expect(v8.trace.events.filter(({ kind }) => kind === "log")).toHaveLength(70);
+  expect(difference).toBeUndefined();
+});
+
+test("a realm that was cut short doesn't affect the next one in its runtime", async () => {
+  const program = await raft(`async begin() {
+    if (this.peers.length === 1) new Uint8Array(2 ** 30);
+    await 0;
+    console.log("awake");
+  }`);
+  const loaded = await loadInQuickJS(program);
+  expect((await runOnce(loaded, findScenario("2a", "lone-server")!, 1, "")).outcome.violation?.law).toBe("budget");
+  const { outcome } = await runOnce(loaded, findScenario("2a", "two-servers")!, 1, "");
+  expect(outcome.traceHash).toBe((await inBoth(program, "2a", "two-servers")).v8.outcome.traceHash);
+});
+
+test("a program that replaces another in its engine runs as in a new engine", async () => {
+  const scenario = findScenario("2a", "two-servers")!;
+  const first = await loadInQuickJS(await raft(`begin() { console.log("first"); }`));
+  await runOnce(first, scenario, 1, "");
+  first.end();
+  const second = await raft(TALKATIVE);
+  const { outcome } = await runOnce(first.replaceWith(second), scenario, 1, "");
+  expect(outcome.traceHash).toBe((await inBoth(second, "2a", "two-servers")).v8.outcome.traceHash);
+});
+
+test("a flood names its line, although its realms have been released", async () => {
+  const { violation } = await onlyInQuickJS(`begin() { const go = () => { setTimeout(go, 1); setTimeout(go, 1); }; go(); }`);
+  expect(violation).toMatchObject({ law: "budget", frames: expect.arrayContaining([expect.stringMatching(/raft\.ts:/)]) });
+});
+
 test("an error names the student's own line", async () => {
   const { quickjs } = await inBoth(await raft(`begin() { throw new TypeError("no"); }`), "2a", "initial-election");
   expect(quickjs.outcome.violation?.frames?.[0]).toMatch(/begin \(raft\.ts:\d+:\d+\)$/);

@@ -55,6 +55,8 @@ export class QuickJSProgram implements Bootable {
       getOrInsert(compiledInside, inside, () => engine.vm.compile(inside, INSIDE_NAME)),
       engine.vm.compile(program.script, SUBMISSION_NAME),
     ];
+    // The compiler's use of the stack must not become part of the image.
+    engine.restore();
     this.preload(PRELOADED_AT_FIRST);
   }
 
