@@ -3,8 +3,9 @@
  * (child.ts). Each server runs in its own QuickJS instance.
  *
  * A browser can create a fresh JavaScript context only as an iframe, which a worker can't have. Running all servers in
- * the worker's own context would take about half the CPU time. But they would then share `Math`, `Date` and every
- * prototype, and the kit replaces parts of those for each server.
+ * the worker's own context would take less than half the CPU time. But they would share `Math`, `Date` and every
+ * prototype with each other and with the tester, and nothing but a list of deleted globals would keep them from
+ * the page's storage.
  */
 import { getOrInsert } from "../base/get-or-insert";
 import { QuickJSProgram } from "../engine/runtime/quickjs";

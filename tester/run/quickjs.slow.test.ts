@@ -109,8 +109,13 @@ test("a program that replaces another in its engine runs as in a new engine", as
 });
 
 test("a flood names its line, although its realms have been released", async () => {
-  const { violation } = await onlyInQuickJS(`begin() { const go = () => { setTimeout(go, 1); setTimeout(go, 1); }; go(); }`);
-  expect(violation).toMatchObject({ law: "budget", frames: expect.arrayContaining([expect.stringMatching(/raft\.ts:/)]) });
+  const { violation } = await onlyInQuickJS(
+    `begin() { const go = () => { setTimeout(go, 1); setTimeout(go, 1); }; go(); }`,
+  );
+  expect(violation).toMatchObject({
+    law: "budget",
+    frames: expect.arrayContaining([expect.stringMatching(/raft\.ts:/)]),
+  });
 });
 
 test("an error names the student's own line", async () => {

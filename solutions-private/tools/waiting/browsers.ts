@@ -22,13 +22,15 @@ async function openChromium(): Promise<BrowserWindow> {
 
 async function openOther(kind: BrowserKind): Promise<BrowserWindow> {
   const browser = new DrivenBrowser(kind);
-  try {
-    await browser.start();
-    return browser;
-  } catch (error) {
-    await browser.close();
-    throw error;
-  }
+  // The driver has its own process group, so Ctrl-C doesn't reach it.
+  const close = (): Promise<void> => {
+    process.off("exit", closeAtExit);
+    return browser.close();
+  };
+  const closeAtExit = (): void => void close();
+  process.once("exit", closeAtExit);
+  await browser.start();
+  return { goTo: (url) => browser.goTo(url), read: (expression) => browser.read(expression), close };
 }
 
 export const BROWSERS: readonly Browser[] = [

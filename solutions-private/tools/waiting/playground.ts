@@ -40,7 +40,14 @@ const STEPS: readonly Step[] = [
   { what: "a failure after an edit", program: TWO_VOTES, lab: "2a", until: [FAILED, /./] },
   { what: "Lab 2B", program: REFERENCE, lab: "2b", until: ALL_POINTS },
   { what: "Lab 3A", program: REFERENCE, lab: "3a", until: ALL_POINTS },
-  { what: "an endless loop", program: ENDLESS, lab: "2a", until: [FAILED, /must not loop forever/], isRepeated: true, busyMs: 3_000 },
+  {
+    what: "an endless loop",
+    program: ENDLESS,
+    lab: "2a",
+    until: [FAILED, /must not loop forever/],
+    isRepeated: true,
+    busyMs: 3_000,
+  },
 ];
 
 const READY = "until it is ready";
@@ -107,7 +114,9 @@ async function buildSites({ kits, scratch }: Bench, steps: readonly Step[]): Pro
 }
 
 async function* rowsOf(browser: Browser, sites: Pair<string>, steps: readonly Step[]): AsyncGenerator<Figure> {
-  const [before, now] = await inBoth(sites, async (site) => Map.groupBy(await visit(browser, site, steps), ({ what }) => what));
+  const [before, now] = await inBoth(sites, async (site) =>
+    Map.groupBy(await visit(browser, site, steps), ({ what }) => what),
+  );
   const medianOf = (waits: readonly Wait[]): number => spreadOf(waits, ({ s }) => s).median;
   for (const [what, waits] of now)
     yield { what: `${browser.name}: ${what}`, unit: "s", values: [medianOf(before.get(what)!), medianOf(waits)] };

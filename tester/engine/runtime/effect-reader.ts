@@ -35,10 +35,10 @@ export class EffectReader {
   }
 
   /** Like {@link read}, for a list of effects in JSON. */
-  readJson(text: string, onWarning?: Mailbox["onWarning"]): Effect[] {
+  readJson(text: string): Effect[] {
     const list = parseJson(text);
     // If the text isn't a list, a count that isn't a number makes `read` report that the effects can't be read.
-    return Array.isArray(list) ? this.read(list, list.length, onWarning) : this.read([], undefined);
+    return Array.isArray(list) ? this.read(list, list.length) : this.read([], undefined);
   }
 
   /** Maps stack frames, one per line, to the student's files and lines. An empty string has no frames. */
