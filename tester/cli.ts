@@ -689,6 +689,7 @@ export function main(checker?: WarmChecker): void {
   program(checker)
     .parseAsync(expandTildes(withVariables(process.argv)))
     .catch((error: unknown) => (process.exitCode = reportError(error)))
+    .finally(() => checker?.close())
     .finally(exitWhenFlushed);
 }
 

@@ -30,17 +30,17 @@ testIf(HAS_GO, "no Go")("the latest program is used again, unless its files or i
 });
 
 testIf(HAS_GO && hasScript, "no Go, or no script command")(
-  "a terminal names the broken law in a row that the report replaces",
+  "a terminal shows the broken law, then a row that the code replaces",
   () =>
     inScratchFolder(async (folder) => {
       const impl = writeForm([NEVER_VOTES], folder);
       const command = `"${process.execPath}" "${builtPath("cli.js")}" test 2a/initial-election --impl "${impl}"`;
       const args = ["-qfc", `stty cols 80 rows 24; ${command}`, "/dev/null"];
       const { stdout } = await promisify(execFile)("script", args, { cwd: kitRoot() });
-      const [before, after, ...more] = stdout.split(/Broken law: [^\r\n]+…\r.\[2K/);
+      const [before, after, ...more] = stdout.split(/Finding the lines of code …\r.\[2K/);
       expect([before, after, more]).toEqual([
-        expect.not.stringContaining("FAILED"),
-        expect.stringContaining("FAILED"),
+        expect.stringMatching(/FAILED[^]*Broken law/),
+        expect.stringMatching(/^(?![^]*Broken law)[^]*\d+ \| /),
         [],
       ]);
     }),

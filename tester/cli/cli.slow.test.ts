@@ -1,11 +1,12 @@
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { createHash } from "node:crypto";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { labNames } from "../course/registry";
 import { resultsSchema } from "../report/results-schema";
+import { checksFolder } from "../submission/type-check/checks-folder";
 import { ToyFolders, toyRaft } from "../run/toy.fixture";
-import { raftlab } from "./command.fixture";
+import { raftlab, runNode } from "./command.fixture";
 import { sampled } from "../dev/sample.fixture";
 
 const folders = new ToyFolders();
@@ -59,6 +60,11 @@ test("--in-process still runs with --sandbox, and warns that there is none", asy
   const { stdout, stderr } = await raftlab(args);
   expect(stderr).toContain("Warning: --in-process ignores --sandbox, so this run has no sandbox.\n");
   expect(stdout).toContain("a cluster of one");
+});
+
+test("the type checker that the launcher starts doesn't keep a failed command alive", async () => {
+  mkdirSync(checksFolder(), { recursive: true });
+  expect(await runNode(["tester/build/raftlab.cjs", "test", "2a", "--in-process"])).toMatchObject({ code: 1 });
 });
 
 test("--version and --help", async () => {

@@ -48,7 +48,8 @@ export class SuiteOutput extends TerminalReport {
   async addCode(inspect: Inspect, signal: AbortSignal | undefined): Promise<void> {
     const { unfinished } = this;
     if (unfinished === undefined) return;
-    this.settings.progress?.note(FINDING_CODE);
+    // Through a pipe, the verdict may reach the terminal only after the note.
+    if (process.stdout.isTTY) this.settings.progress?.note(FINDING_CODE);
     const inspected = await inspect(unfinished);
     if (!signal?.aborted && this.unfinished !== undefined) this.finishFirst(withRunReport(inspected));
   }

@@ -139,6 +139,13 @@ describe("a report in two pieces", () => {
     expect(rest).not.toContain("Broken first");
   });
 
+  test("quotes an error's line at once only if the frame will show another", () => {
+    const violation = { ...VIOLATION, law: "submission", frames: ["at f (raft.ts:1:1)"] };
+    const quotes = (report: RunReport) => /\b1 \| /.test(piecesOf(report)[0]);
+    expect(quotes(runReportOf({ ...FAILED, violation }, twoVotes.diagnosis))).toBe(true);
+    expect(quotes(runReportOf({ ...FAILED, violation }))).toBe(false);
+  });
+
   test.each([4, 8, 14, 20])("fits into %i rows", (rows) => {
     expect(piecesOf(twoVotes, twoVotes, rows).filter(Boolean).join("\n").split("\n").length).toBeLessThanOrEqual(rows);
   });

@@ -146,7 +146,9 @@ const reserveFrame: ReportPart = (rows) => Array<Shown>(Math.min(rows, USUAL_FRA
 export function renderVerdict(report: RunReport, options: BriefOptions, rows: number): Verdict {
   const origin = mayBeOverruled(report) ? undefined : report.failure?.origin;
   const parts = partsOfVerdict(report, origin);
-  const layout = layOut(report, { ...options, isFramePending: true }, rows, { frame: reserveFrame });
+  // If there is a mistake, the frame will show its line instead.
+  const willFrameError = report.failure?.origin === undefined;
+  const layout = layOut(report, { ...options, willFrameError }, rows, { frame: reserveFrame });
   return { lines: parts.flatMap((part) => layout.get(part) ?? []), parts, origin };
 }
 

@@ -31,7 +31,7 @@ export interface FailureOptions {
   smaller?: SmallerRun | undefined;
   codeContext?: CodeContext | undefined;
   /** Set while the replay is still under way, whose frame will quote the line of an error. */
-  isFramePending?: boolean | undefined;
+  willFrameError?: boolean | undefined;
   /** The most important one comes first. Each is shown whole or not at all. */
   warnings?: readonly Shown[] | undefined;
   /** Whether the course has a playground that can show the run. */
@@ -93,11 +93,11 @@ function isFramed({ frames }: Failure["violation"], { codeContext }: Pick<Failur
 /** Formats what happened. If the violation points to the student's code, a source line that has no frame is quoted. */
 export function violationLines(
   violation: Failure["violation"],
-  { impl, sources = impl, width = WIDTH, codeContext, isFramePending }: FailureOptions,
+  { impl, sources = impl, width = WIDTH, codeContext, willFrameError }: FailureOptions,
 ): { what: Shown; frames: Shown[]; compared: Shown[] } {
   const { what, frames } = violation;
   const quoted =
-    isFramePending || isFramed(violation, { codeContext }) ? [] : quoteStackFrame(frames.at(0), sources, width);
+    willFrameError || isFramed(violation, { codeContext }) ? [] : quoteStackFrame(frames.at(0), sources, width);
   const places = frames.map((frame) => line`      ${frameIn(impl, frame)}`);
   return {
     what: line`  ${what}`,

@@ -79,12 +79,17 @@ export interface IdleChildren {
   spare?: SpareChildren;
 }
 
-/** @param kit the folder of the built kit that executes the runs */
-export function planFor(kit: string, { warm, spare: children }: IdleChildren = { warm: [] }): Series[] {
-  const withChild = <Result>(work: (child: WarmChild) => Promise<Result>): Promise<Result> => {
+/** Returns a function that lends an idle child, or a new one, to a piece of work. */
+function lendChildren(kit: string, warm: WarmChild[]) {
+  return <Result>(work: (child: WarmChild) => Promise<Result>): Promise<Result> => {
     const child = warm.pop() ?? new WarmChild(kit);
     return work(child).finally(() => warm.push(child));
   };
+}
+
+/** @param kit the folder of the built kit that executes the runs */
+export function planFor(kit: string, { warm, spare: children }: IdleChildren = { warm: [] }): Series[] {
+  const withChild = lendChildren(kit, warm);
   const grader = kitIdentity().hash;
   // The tools contain the diagnosis and the oracle, which the kit's hash doesn't cover.
   const checkers = sha256([grader, readBuiltFile("tools.js")]);

@@ -13,6 +13,7 @@ import { createDetectors } from "./detectors/detectors";
 import type { RaftMistake } from "./detectors/mistakes";
 import { collectFacts, findNeedlessElection, type RaftFact } from "./facts/facts";
 import { type VoterHistory, findVoterHistory } from "./facts/voters";
+import { RULES_READ_FROM_SAVES } from "./memory";
 import { selectPossibleCauses } from "./origins";
 import { keepReliable, hasOwnIndices } from "./own-indices";
 import { playTurns } from "./playback";
@@ -118,18 +119,6 @@ function crashesBeforeNextSave(events: readonly TraceEvent[], server: NodeId, n:
   return events.slice(n + 1).find(isEnd)?.kind === "crash";
 }
 
-/**
- * These rules are about what a server holds in memory, but their detectors read its saves. Such a finding is dropped if
- * a replay shows that the save differed from the memory.
- */
-const MEMORY_RULES: readonly RuleName[] = [
-  "vote-kept-in-its-term",
-  "vote-survives-a-crash",
-  "matching-entries-kept",
-  "snapshot-replaces-its-prefix",
-  "restored-as-saved",
-];
-
 function runDetectors(
   events: readonly TraceEvent[],
   states?: readonly Inspected[],
@@ -137,6 +126,7 @@ function runDetectors(
   const world = new World(events, states);
   const findings = new Findings<RuleName, RaftMistake>();
   playTurns(world, createDetectors(findings));
-  const isContradicted = ({ rule, n }: RaftFinding) => MEMORY_RULES.includes(rule) && world.misleadingSaves.has(n);
+  const isContradicted = ({ rule, n }: RaftFinding) =>
+    RULES_READ_FROM_SAVES.includes(rule) && world.misleadingSaves.has(n);
   return { world, findings: findings.all.filter((each) => !isContradicted(each)) };
 }

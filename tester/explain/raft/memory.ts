@@ -18,18 +18,26 @@ import type { RuleName } from "./rule";
 import { lastIndex, termOfEntry, type SavedState } from "./saved-state";
 import { raftServers } from "./server-tracker";
 
-/** The rules whose findings a server's fields may overrule. */
-export const RULES_ABOUT_MEMORY: ReadonlySet<string> = new Set<RuleName>([
+/**
+ * These rules are about what a server holds in memory, but their detectors read its saves. Such a finding is dropped if
+ * a replay shows that the save differed from the memory.
+ */
+export const RULES_READ_FROM_SAVES: readonly RuleName[] = [
   "vote-kept-in-its-term",
   "vote-survives-a-crash",
+  "matching-entries-kept",
+  "snapshot-replaces-its-prefix",
+  "restored-as-saved",
+];
+
+/** The rules whose findings a server's fields may overrule: those above, and those whose detectors ask `Memory`. */
+export const RULES_ABOUT_MEMORY: ReadonlySet<string> = new Set<RuleName>([
+  ...RULES_READ_FROM_SAVES,
   "previous-entry-checked",
   "refusal-changes-nothing",
   "conflicts-removed",
-  "matching-entries-kept",
   "entries-stored-as-sent",
   "saved-before-answered",
-  "restored-as-saved",
-  "snapshot-replaces-its-prefix",
 ]);
 
 /** A log in a server's memory, with the indices of Figure 2. */

@@ -146,11 +146,12 @@ export function isOnLinux({ root }: Toolchain, name: string): boolean {
 const FAILED = "# failed";
 
 /**
- * Whether a cached import configuration is still valid. A full disk may have prevented a package from compiling, and Go
- * may trim its cache at any time.
+ * Whether a cached import configuration is still valid. A full disk may have prevented a package from compiling, a
+ * crash may have left the file empty, and Go may trim its cache at any time.
  */
 function isUsable(listing: string): boolean {
-  return !listing.includes(FAILED) && (listing.match(/(?<==).+/g) ?? []).every((archive) => existsSync(archive));
+  const isWhole = listing.includes("packagefile runtime=") && !listing.includes(FAILED);
+  return isWhole && (listing.match(/(?<==).+/g) ?? []).every((archive) => existsSync(archive));
 }
 
 /**

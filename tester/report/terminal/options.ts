@@ -29,7 +29,7 @@ export interface TerminalOptions extends Omit<SummaryOptions, "first"> {
   writeTimeline?: (failure: ExplainedResult) => unknown;
   /** Returns the path at which the timeline will be written, without writing anything. */
   timelineOf?: (failure: ExplainedResult) => string | undefined;
-  /** Receives the first failure to fix, once it has been printed. */
+  /** Receives the first failure to fix, as its report begins. */
   onFirstFailure?: (failure: ExplainedResult) => void;
   /**
    * Set if the caller offers keystrokes instead of commands, as watch mode does, and prints no summary after a failure.

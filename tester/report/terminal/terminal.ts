@@ -114,7 +114,6 @@ export class TerminalReport {
     this.summaryRows = this.endScreen?.(inspected) ?? Infinity;
     this.endScreen = undefined;
     this.first = inspected;
-    this.options.onFirstFailure?.(inspected);
     this.options.guide?.(inspected);
   }
 
@@ -250,6 +249,7 @@ export class TerminalReport {
     }
     const gap = this.remindOfGap(first);
     const warnings = this.heldWarnings.map((each) => renderWarnings([each], impl, this.width));
+    this.options.onFirstFailure?.(first);
     if (this.isBrief) {
       this.markPrinted(first);
       this.endScreen = this.failures.beginScreen(first, { gap, warnings });
