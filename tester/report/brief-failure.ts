@@ -3,8 +3,11 @@
  * excerpt, called the frame. If no cause is known, it shows the last steps of the run's narrative. `replay` and the
  * timeline show what didn't fit.
  *
- * The report's parts (brief-parts.ts) claim rows in turn. The frame needs a replay, so a terminal prints the report in
- * two pieces: the verdict at once, and the rest when the replay has ended.
+ * brief-parts.ts defines the report's parts, and the order in which they are printed. This file only decides how much
+ * of each is shown. It goes down one list of claims, and each claim gets the rows that it asks for, if they are still
+ * free. A part's later claim replaces its earlier one, so a claim that moves up takes rows from those that it passes.
+ *
+ * The frame needs a replay, so a terminal prints two pieces: the verdict at once, and the rest when the replay ends.
  */
 import { line, type Shown } from "../base/text/shown";
 import { mayBeOverruled } from "../explain/explain";
@@ -25,6 +28,13 @@ type Parts = Record<PartName, ReportPart>;
 
 const ALL = Infinity;
 const NONE = 0;
+/** The rows of a part's first lines, of a few of its sentences, and of a short list. */
+const FIRST_LINES = 3;
+const SOME_LINES = 4;
+const LIST_ROWS = 6;
+/** The rows of an error's place and its source line, and of the heading and six operations of the clients. */
+const PLACE_ROWS = 2;
+const EVIDENCE_ROWS = 7;
 /** The most rows for the best sentences, before the frame gets any. Those about stalls (delayed threads) are longer. */
 const LEAD_ROWS = 6;
 const STALLS_ROWS = 9;
@@ -52,9 +62,9 @@ function essentialClaims({ violation }: Failure, lead: Claim, { frame }: Parts):
   return [
     ["law", ALL],
     lead,
-    ["compared", violation.meanwhile === undefined ? NONE : OWED_ROWS],
-    ["printed", 3],
-    ["gap", ALL],
+    ["values", violation.meanwhile === undefined ? NONE : OWED_ROWS],
+    ["lastOutput", FIRST_LINES],
+    ["todo", ALL],
     ["firstWarning", ALL],
     ["frame", hasShortFrame ? SHORT_FRAME_ROWS : USUAL_FRAME_ROWS],
     ["page", ALL],
@@ -68,15 +78,15 @@ function explainingClaims(run: RunOutcome, { violation: { law } }: Failure, { so
   return [
     // Such a failure costs points only because several extra runs repeated it.
     ["harm", run.harm === "repeated" ? ALL : NONE],
-    ["compared", needsValues ? 4 : NONE],
-    ["origin", ALL],
-    ["stack", 2],
-    ["narrative", 6],
-    ["rule", 3],
+    ["values", needsValues ? SOME_LINES : NONE],
+    ["mistake", ALL],
+    ["stack", PLACE_ROWS],
+    ["narrative", LIST_ROWS],
+    ["rule", FIRST_LINES],
     ["earlierLab", ALL],
-    ["facts", 3],
+    ["facts", FIRST_LINES],
     // A demand's sentence only repeats its title.
-    ["what", law in DEMANDS ? NONE : 4],
+    ["sentence", law in DEMANDS ? NONE : SOME_LINES],
     ["frame", USUAL_FRAME_ROWS],
   ];
 }
@@ -85,14 +95,25 @@ function explainingClaims(run: RunOutcome, { violation: { law } }: Failure, { so
 function remainingClaims({ frame }: Parts): Claim[] {
   const whole = (...parts: PartName[]): Claim[] => parts.map((part) => [part, ALL]);
   return [
-    ["facts", 6],
-    ...whole("rule", "storm", "often", "compared"),
-    ["evidence", 7],
+    ["facts", LIST_ROWS],
+    ...whole("rule", "flood", "usualCauses", "values"),
+    ["evidence", EVIDENCE_ROWS],
     ["narrative", ALL],
     // Without a frame, the narrative's steps are the best that is left.
-    ["steps", frame(ALL).length === 0 ? ALL : NONE],
-    ...whole("warnings", "aboveFrame", "belowFrame", "frame", "steps", "prints", "test", "harm", "what", "facts"),
-    ["stack", 4],
+    ["lastSteps", frame(ALL).length === 0 ? ALL : NONE],
+    ...whole(
+      "warnings",
+      "aboveFrame",
+      "belowFrame",
+      "frame",
+      "lastSteps",
+      "printsNote",
+      "test",
+      "harm",
+      "sentence",
+      "facts",
+    ),
+    ["stack", SOME_LINES],
     ...whole("evidence", "shrinkOffer"),
   ];
 }
@@ -131,11 +152,11 @@ export interface Verdict {
 }
 
 /** The parts that come before the facts, in the order of printing. */
-const LEADING_PARTS: readonly PartName[] = ["law", "what", "printed", "stack", "compared", "rule", "origin"];
+const LEADING_PARTS: readonly PartName[] = ["law", "sentence", "lastOutput", "stack", "values", "rule", "mistake"];
 
 /** A verdict ends with the mistake, or else with the law's sentence and place. A demand's title says it all. */
 function partsOfVerdict({ run }: RunReport, origin: FirstBrokenRule | undefined): PartName[] {
-  const last = origin !== undefined ? "origin" : run.violation!.law in DEMANDS ? "law" : "stack";
+  const last = origin !== undefined ? "mistake" : run.violation!.law in DEMANDS ? "law" : "stack";
   return LEADING_PARTS.slice(0, LEADING_PARTS.indexOf(last) + 1);
 }
 
@@ -162,6 +183,6 @@ function earlierMistakeLines(failure: Failure | undefined, { origin: named }: Ve
 export function renderAfterVerdict(report: RunReport, options: BriefOptions, rows: number, verdict: Verdict): Shown[] {
   const { width = WIDTH } = options;
   const replaced: Partial<Parts> = Object.fromEntries(verdict.parts.map((part) => [part, () => []]));
-  if (verdict.origin !== undefined) replaced.origin = wholePart(earlierMistakeLines(report.failure, verdict), width);
+  if (verdict.origin !== undefined) replaced.mistake = wholePart(earlierMistakeLines(report.failure, verdict), width);
   return [...layOut(report, options, rows - countRows(verdict.lines, width), replaced).values()].flat();
 }

@@ -41,7 +41,7 @@ export interface BriefOptions extends FailureOptions {
  * The lead is the part that holds the best sentences (see best-sentence.ts). This maps their source to that part's
  * name.
  */
-export const LEAD_PART_BY_SOURCE = { law: "what", rule: "origin", stalls: "facts", facts: "facts" } as const;
+export const LEAD_PART_BY_SOURCE = { law: "sentence", rule: "mistake", stalls: "facts", facts: "facts" } as const;
 
 /** Selecting the narrative's steps is slow, so it is skipped if fewer rows than this are left. */
 const STEPS_ROWS_MIN = 3;
@@ -88,9 +88,9 @@ function lastStepsPart({ violation }: Failure, { codeContext, width = WIDTH }: B
 /**
  * Returns the parts that say what failed.
  *
- * `law`: the heading. `what`: the violation's message. `printed`: the code's last output. `stack`: the stack trace.
- * `compared`: the expected and actual values. `test`: what the test or its audit did. `harm`: whether a failure in an
- * extra run costs points. `evidence`: the clients' operations.
+ * `law`: the heading. `sentence`: the violation's message. `lastOutput`: the code's last output. `stack`: the stack
+ * trace. `values`: the expected and actual values. `test`: what the test or its audit did. `harm`: whether a failure in
+ * an extra run costs points. `evidence`: the clients' operations.
  */
 function lawParts(run: RunReport["run"], failure: Failure, options: FailureOptions) {
   const { paint, width = WIDTH } = options;
@@ -103,10 +103,10 @@ function lawParts(run: RunReport["run"], failure: Failure, options: FailureOptio
   const heading = wholePart([longHeadings.find((each) => each.length <= width) ?? shortHeading], width);
   return {
     law: (rows: number) => heading(rows).map(paint.strong),
-    what: sentencesPart([what], width),
-    printed: (rows: number) => clipToRows(lastOutputLines(run), rows, width),
+    sentence: sentencesPart([what], width),
+    lastOutput: (rows: number) => clipToRows(lastOutputLines(run), rows, width),
     stack: leadingPart(frames, width),
-    compared: wholePart(compared, width),
+    values: wholePart(compared, width),
     test: wholePart(isStepListRun(run) ? [] : indentLines([describeAudit(run) ?? describeTest(run)]), width),
     harm: wholePart(indentLines([describeHarm(run)]), width),
     // The section starts with a blank line, which this report drops.
@@ -118,8 +118,8 @@ function lawParts(run: RunReport["run"], failure: Failure, options: FailureOptio
  * Returns the parts that say why it failed.
  *
  * `narrative`: the whole narrative of a counterexample. `rule`: the name of the first broken rule of the protocol.
- * `origin`: the event that broke it. `earlierLab`: the lab that teaches it. `facts`: observations from the trace.
- * `storm`: a server that flooded the run with timers or requests. `often`: common causes. The rest are warnings.
+ * `mistake`: the event that broke it. `earlierLab`: the lab that teaches it. `facts`: observations from the trace.
+ * `flood`: a server that flooded the run with timers or requests. `usualCauses`: common causes. The rest are warnings.
  */
 function causeParts(failure: Failure, best: BestSentences, options: BriefOptions) {
   const { codeContext, gap = [], warnings = [], paint, width = WIDTH } = options;
@@ -133,12 +133,12 @@ function causeParts(failure: Failure, best: BestSentences, options: BriefOptions
       width,
     ),
     rule: wholePart(indentLines([ruleLine(failure, options)]), width),
-    origin: sentencesPart(originLines(failure), width),
+    mistake: sentencesPart(originLines(failure), width),
     earlierLab: wholePart(indentLines([failure.earlierLab ?? line``]), width),
     facts: sentencesPart(indentLines([...facts]), width, leadsWithFact ? 1 : 0),
-    storm: leadingPart(stormLines(failure, options), width),
-    often: wholePart(indentLines([failure.often]), width),
-    gap: warningPart(gap),
+    flood: leadingPart(stormLines(failure, options), width),
+    usualCauses: wholePart(indentLines([failure.often]), width),
+    todo: warningPart(gap),
     firstWarning: warningPart(warnings.slice(0, 1)),
     warnings: warningPart(warnings.slice(1)),
   };
@@ -151,12 +151,12 @@ export function buildParts(run: RunReport["run"], failure: Failure, best: BestSe
   const parts = {
     ...lawParts(run, failure, options),
     ...causeParts(failure, best, options),
-    steps: isExplained ? () => [] : lastStepsPart(failure, options),
+    lastSteps: isExplained ? () => [] : lastStepsPart(failure, options),
     // The blank lines around the code excerpt are parts too, so that a full screen can do without them.
     aboveFrame: () => (codeContext?.site === undefined ? [] : [line``]),
     frame: (rows: number) => codeSection(options, rows),
     belowFrame: () => [line``],
-    prints: wholePart(failure.logs.length === 0 ? [] : [line`The replay shows what your servers printed.`], width),
+    printsNote: wholePart(failure.logs.length === 0 ? [] : [line`The replay shows what your servers printed.`], width),
     page: () => (page === undefined ? [] : [page]),
     shrinkOffer: () => (isExplained || shrinkOffer === undefined ? [] : [shrinkOffer]),
     offers: () => offers,

@@ -34,7 +34,16 @@ import { WIDTH } from "./width";
 
 export type { TerminalOptions } from "./options";
 
-/** Prints the first failure to fix as soon as it is known, and the other results at the requested level of detail. */
+/**
+ * A command calls `early` at most once, `result` for each test, `endPart` after each lab part, and then `end`. There
+ * are three levels of detail:
+ *
+ * - One screen (`isBrief`): the first failure to fix, after which results are only counted. Or else the passed tests.
+ * - Long: each passed test as it arrives, the first failure to fix in full, and a list of the others.
+ * - Long with `printsAll`: every failure in full.
+ *
+ * If a screen's failure has `canInspect`, only its verdict is printed, and the caller adds the rest by `finishFirst`.
+ */
 export class TerminalReport {
   private readonly printer: Printer;
   private readonly failures: FailurePrinter;
@@ -158,20 +167,31 @@ export class TerminalReport {
   /** Finishes the report. `note` is printed before the summary. */
   end(suite: SuiteResult, note?: Shown): void {
     this.endPart();
-    const options = { ...this.options, first: this.first };
-    const isAfterFailure = this.isOnlyCounting;
-    const summary = suite.scenarios.length === 0 || isAfterFailure ? [] : [renderSummary(suite, options)];
-    const warnings = isAfterFailure
-      ? []
-      : renderSuiteWarnings(suite, options.impl, this.width, options.printsAll).map(options.paint.doubt);
-    const untried = this.first === undefined ? describeUntriedLocks(suite, options.printsAll) : [];
-    const below = [...warnings, ...untried, ...(note === undefined ? [] : [note]), ...summary];
-    this.closePart(below);
-    for (const text of below) this.printer.paragraph(text);
-    if (isAfterFailure) this.printer.print(renderBriefSummary(suite, options, this.summaryRows));
+    if (this.isOnlyCounting) this.endScreenWithSummary(suite, note);
+    else this.endWithResults(suite, note);
     if (suite.fault !== undefined) this.fault(suite.fault, suite.faultCause);
     this.labOfLastTable = undefined;
     this.printer.progress.clear();
+  }
+
+  /** Ends a one-screen report of a failure, with what fits of the summary. */
+  private endScreenWithSummary(suite: SuiteResult, note: Shown | undefined): void {
+    this.partResults = [];
+    if (note !== undefined) this.printer.paragraph(note);
+    this.printer.print(renderBriefSummary(suite, { ...this.options, first: this.first }, this.summaryRows));
+  }
+
+  /** Ends any other report, with the last lab part's results, the warnings and the whole summary. */
+  private endWithResults(suite: SuiteResult, note: Shown | undefined): void {
+    const { impl, paint, printsAll } = this.options;
+    const below = [
+      ...renderSuiteWarnings(suite, impl, this.width, printsAll).map(paint.doubt),
+      ...(this.first === undefined ? describeUntriedLocks(suite, printsAll) : []),
+      ...(note === undefined ? [] : [note]),
+      ...(suite.scenarios.length === 0 ? [] : [renderSummary(suite, { ...this.options, first: this.first })]),
+    ];
+    this.closePart(below);
+    for (const text of below) this.printer.paragraph(text);
   }
 
   fault(text: string, cause?: SuiteResult["faultCause"]): void {
@@ -239,26 +259,26 @@ export class TerminalReport {
   }
 
   private printFirst(first: ExplainedResult): void {
-    const { impl, guide } = this.options;
     this.first = first;
     if (this.isBrief) this.failures.printStep(first);
-    if (first.verdict === "not-started") {
-      const gap = first.shown?.violation;
-      if (gap !== undefined) this.printDoubts([notStartedText(gap, impl, createPaint(false), this.width)]);
-      return guide?.(first);
-    }
-    const gap = this.remindOfGap(first);
-    const warnings = this.heldWarnings.map((each) => renderWarnings([each], impl, this.width));
+    if (first.verdict === "not-started") return this.printNotStarted(first);
     this.options.onFirstFailure?.(first);
+    const gap = this.remindOfGap(first);
+    const warnings = this.heldWarnings.map((each) => renderWarnings([each], this.options.impl, this.width));
     if (this.isBrief) {
       this.markPrinted(first);
       this.endScreen = this.failures.beginScreen(first, { gap, warnings });
-      if (!first.canInspect) this.finishFirst(first);
     } else {
       this.printDoubts(gap);
       this.printInFull(first, warnings);
-      this.finishFirst(first);
     }
+    if (this.endScreen === undefined || !first.canInspect) this.finishFirst(first);
+  }
+
+  private printNotStarted(first: ExplainedResult): void {
+    const gap = first.shown?.violation;
+    if (gap !== undefined) this.printDoubts([notStartedText(gap, this.options.impl, createPaint(false), this.width)]);
+    this.options.guide?.(first);
   }
 
   /** Returns a reminder of a `todo` that no run reached, if this run needed it or the part's first test has failed. */
