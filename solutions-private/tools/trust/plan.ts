@@ -6,14 +6,14 @@ import { findScenario } from "../../../tester/course/registry";
 import type { SpareChildren } from "../../../tester/run/child/spare-children";
 import { readBuiltFile, builtFilePath, kitIdentity, RUN_FILES } from "../../../tester/run/kit-identity";
 import { allProtocols, bankOf, electiveBank, electiveFakes, sourcesOf } from "../../programs/bank";
-import type { Changed, Variant } from "../../programs/change";
+import type { Changed, Mutant, Variant } from "../../programs/change";
 import { fakes as coreFakes } from "../../programs/fakes/fakes";
 import { isOwed } from "../bank/matrix/matrix";
 import { ownRunsOf } from "../bank/matrix/part";
 import { WarmChild } from "../bank/warm-child";
 import { countRuns, type Evidence } from "./evidence";
 import { shuffled } from "./order";
-import { pairsOf, sampleFixes, sampleSalts } from "./points";
+import { pairsOf, sampleFixes, sampleSalts, type CampaignContext } from "./points";
 import { nameOf, sampleCorrect, sampleFake, sampleWrong, type CorrectPart } from "./samples";
 import type { Measured, Series } from "./schedule";
 import { sampleWalks, walkFiguresOf } from "./walks";
@@ -87,15 +87,35 @@ function lendChildren(kit: string, warm: WarmChild[]) {
   };
 }
 
+/** Returns the series that measure how well points follow these buggy programs. */
+function pointsSeries(owed: readonly Mutant[], { kit, children }: Omit<CampaignContext, "signal">): Series[] {
+  const grader = kitIdentity().hash;
+  const pairs = shuffled(pairsOf(owed), nameOf).slice(0, PAIRS);
+  const salted = owed.slice(0, SALTED_PROGRAMS);
+  return [
+    {
+      name: "salts",
+      inputs: hashWith(grader, salted),
+      share: 3,
+      length: salted.length,
+      take: through(salted, (mutant, _, signal) => sampleSalts(mutant, { kit, signal, children })),
+    },
+    {
+      name: "fixes",
+      inputs: hashWith(grader, pairs),
+      share: 2,
+      length: pairs.length,
+      take: through(pairs, (pair, _, signal) => sampleFixes(pair, { kit, signal, children })),
+    },
+  ];
+}
+
 /** @param kit the folder of the built kit that executes the runs */
 export function planFor(kit: string, { warm, spare: children }: IdleChildren = { warm: [] }): Series[] {
   const withChild = lendChildren(kit, warm);
-  const grader = kitIdentity().hash;
   // The tools contain the diagnosis and the oracle, which the kit's hash doesn't cover.
-  const checkers = sha256([grader, readBuiltFile("tools.js")]);
+  const checkers = sha256([kitIdentity().hash, readBuiltFile("tools.js")]);
   const owed = shuffled(mutants.filter(isOwed), nameOf);
-  const pairs = shuffled(pairsOf(owed), nameOf).slice(0, PAIRS);
-  const salted = owed.slice(0, SALTED_PROGRAMS);
   // The seeds follow from this hash, so that mending a false verdict leads to runs that nobody has seen.
   const unseen = hashWith(runCode(), variants);
   return [
@@ -122,20 +142,7 @@ export function planFor(kit: string, { warm, spare: children }: IdleChildren = {
       length: fakes.length,
       take: through(shuffled(fakes, nameOf), (fake, _, signal) => sampleFake(fake, { kit, signal, children })),
     },
-    {
-      name: "salts",
-      inputs: hashWith(grader, salted),
-      share: 3,
-      length: salted.length,
-      take: through(salted, (mutant, _, signal) => sampleSalts(mutant, { kit, signal, children })),
-    },
-    {
-      name: "fixes",
-      inputs: hashWith(grader, pairs),
-      share: 2,
-      length: pairs.length,
-      take: through(pairs, (pair, _, signal) => sampleFixes(pair, { kit, signal, children })),
-    },
+    ...pointsSeries(owed, { kit, children }),
     {
       name: "walks",
       inputs: unseen,
