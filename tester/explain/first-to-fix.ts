@@ -66,7 +66,7 @@ export function firstToFix(results: readonly ExplainedResult[], isComplete = tru
   if (first === undefined) return undefined;
   const failures = earliest.filter(({ verdict }) => verdict === "fail");
   const [best] = first.verdict === "fail" ? failures.sort((a, b) => byEaseOfFixing(traitsOf(a), traitsOf(b))) : [first];
-  return isComplete || isGoodEnough(best, results.slice(results.findIndex(isFailure) + 1)) ? best : undefined;
+  return isComplete || endsLookAhead(best, results.slice(results.findIndex(isFailure) + 1)) ? best : undefined;
 }
 
 /** Whether a result's test is the last one of this step, or belongs to a later one. */
@@ -81,7 +81,7 @@ function endsStep({ lab, scenario: name }: ScenarioResult, step: number): boolea
  * After a broken law, it waits briefly for an error such as an uncaught exception, which is easier to fix. The wait can
  * be brief because such an error usually ends many tests.
  */
-function isGoodEnough(best: ExplainedResult, later: readonly ExplainedResult[]): boolean {
+function endsLookAhead(best: ExplainedResult, later: readonly ExplainedResult[]): boolean {
   // A failed extra run is never enough, because a later test may fail in its own run.
   if (isExtraRun(best)) return false;
   // The test hit a `todo`, or all tests of its step have run, so no later result can be chosen.
@@ -93,9 +93,9 @@ function isGoodEnough(best: ExplainedResult, later: readonly ExplainedResult[]):
 }
 
 /**
- * Makes the choice of `firstToFix` while a suite is still running, and asks for no more runs than it needs. `failure`
- * is the suite's first failure, `isRepeated` says that it was run early because it also failed last time, and `others`
- * runs the other tests on demand. Returns undefined if the suite should continue instead.
+ * Makes the choice of `firstToFix` while a suite is still running. `failure` is the suite's first failure, and
+ * `isRepeated` says that it was run early because it also failed last time. It runs the `others` one by one, until the
+ * look-ahead has ended and no earlier step can have been missed. Returns undefined to leave the choice to the suite.
  */
 export async function chooseFirstToFix({
   failure,
@@ -105,19 +105,18 @@ export async function chooseFirstToFix({
   const results = [explainIfShort(failure)];
   // A test without points is optional. It waits for the results of the others.
   if (failure.points === 0) return isRepeated ? results[0] : undefined;
-  const bestSoFar = () => firstToFix(results) ?? results[0];
-  const needsMore = () => !firstToFix(results, false) || (isRepeated && mayMissEarlierStep(bestSoFar(), results));
+  let [best] = results;
   const runs = others[Symbol.asyncIterator]();
-  while (needsMore()) {
+  // `results` always has a failure, so here `firstToFix` returns nothing only while it looks ahead.
+  while (!firstToFix(results, false) || (isRepeated && mayMissEarlierStep(best, results))) {
     const next = await runs.next();
     if (next.done) break;
-    results.push(explainIfBetter(next.value, bestSoFar()));
+    results.push(explainIfBetter(next.value, best));
+    best = firstToFix(results) ?? results[0];
   }
-  const best = bestSoFar();
-  // If an extra run failed and its cause is unknown, wait, because another test's extra run may show the cause. But if
-  // this run also failed last time, it was already the best choice then.
-  const shouldWait = isExtraRun(best) && !hasKnownCause(best) && !isLong(best) && !isRepeated;
-  return shouldWait ? undefined : best;
+  // Another test's extra run may show the cause that this one doesn't. But a repeated run was already the best choice.
+  const leavesChoiceToSuite = isExtraRun(best) && !hasKnownCause(best) && !isLong(best) && !isRepeated;
+  return leavesChoiceToSuite ? undefined : best;
 }
 
 function isLong(result: ScenarioResult): boolean {

@@ -34,27 +34,29 @@ export function locate(report: RunReport, run: Recording): Located {
 }
 
 class SuspectSearch extends Search {
-  /**
-   * Follows the strongest evidence first: a deadlock, a proven rule, a stack, facts and guesses, and last the law.
-   *
-   * @param stuckAt the step at which a node is stuck, if the run made no progress
-   */
+  /** @param stuckAt the step at which a node is stuck, if the run made no progress */
   locate(stuckAt: Suspect): Suspect {
-    const { violation, run, hasProvenRule } = this;
-    if (isDeadlock(violation)) return locateDeadlock(run, violation);
-    // Once a mistake is proven, the place where the cluster got stuck later would only mislead.
-    const isSettled = hasProvenRule && this.rule?.subcase !== "unplaced-timer";
-    const diagnosed = this.locateFromDiagnosis() ?? (isSettled ? undefined : stuckAt);
-    // In a storm of requests, the line that exceeded the budget says little.
-    if (diagnosed !== undefined && (hasProvenRule || violation.law === "budget")) return diagnosed;
-    return locateFromStack(run, violation) ?? diagnosed ?? this.locateWrongReply() ?? this.locateViolation();
+    if (isDeadlock(this.violation)) return locateDeadlock(this.run, this.violation);
+    return (
+      (this.hasProvenRule ? this.locateWithProof(stuckAt) : this.locateWithoutProof(stuckAt)) ?? this.locateViolation()
+    );
   }
 
-  /** A proven rule comes first. A fact about the service says more than a guessed rule. */
-  private locateFromDiagnosis(): Suspect {
-    const proven = this.hasProvenRule ? this.locateRule() : undefined;
-    if (this.report.run.stalls !== undefined) return proven ?? this.locateStalledThread();
-    if (this.hasProvenRule) return proven;
+  private locateWithProof(stuckAt: Suspect): Suspect {
+    // Where a node got stuck after the mistake would mislead, unless the mistake is a timer that has no known line.
+    const fallback = this.rule?.subcase === "unplaced-timer" ? stuckAt : undefined;
+    return this.locateRule() ?? this.locateStalledThread() ?? fallback ?? locateFromStack(this.run, this.violation);
+  }
+
+  private locateWithoutProof(stuckAt: Suspect): Suspect {
+    const guess = (this.report.run.stalls ? this.locateStalledThread() : this.locateFactOrRule()) ?? stuckAt;
+    // A stack beats a guess. But in a storm of requests, the line that exceeded the budget says little.
+    if (guess && this.violation.law === "budget") return guess;
+    return locateFromStack(this.run, this.violation) ?? guess ?? this.locateWrongReply();
+  }
+
+  /** A fact about the service says more than a guessed rule. */
+  private locateFactOrRule(): Suspect {
     const fact = this.factsFor(SERVICE_FACT_LOCATORS).at(0);
     return (fact && this.runLocator(SERVICE_FACT_LOCATORS[fact.kind], fact)) ?? this.locateRule();
   }
@@ -78,7 +80,7 @@ class SuspectSearch extends Search {
 
   /** Shows where the tester delayed a thread, unless another server broke a rule, which that delay doesn't explain. */
   private locateStalledThread(): Suspect {
-    const stall = this.run.events[this.report.run.stallAt ?? -1];
+    const stall = this.report.run.stalls && this.run.events[this.report.run.stallAt ?? -1];
     if (stall?.kind !== "stall") return undefined;
     return this.hasProvenRule && this.rule?.servers[0] !== stall.server ? undefined : locateStall(this.run, stall);
   }
@@ -87,7 +89,7 @@ class SuspectSearch extends Search {
   private locateWrongReply(): Suspect {
     const { run, violation } = this;
     const isTooSlow = this.isUnmet && isAboutProgress(violation);
-    if (this.hasProvenRule || isTooSlow || !this.hasClients || isAboutReplicas(run.events, violation)) return undefined;
+    if (isTooSlow || !this.hasClients || isAboutReplicas(run.events, violation)) return undefined;
     return showFailingRequest(run, violation, this.rule?.n);
   }
 

@@ -27,28 +27,38 @@ export function explainRun(
   violation: Violation,
   states?: readonly Inspected[],
 ): Explanation {
-  const layered = hasLayers(events) ? diagnoseLayers(events, violation, states) : undefined;
-  const { facts = [], ...explanation } = layered?.explanation ?? diagnose(events, violation, states);
+  const { layer, explanation } = hasLayers(events)
+    ? diagnoseLayers(events, violation, states)
+    : { explanation: diagnose(events, violation, states) };
   // The facts about an error or an exceeded budget come first.
   const stopFacts = collectStopFacts(events, violation).map((fact) => wordStopFact(fact, namesIn(events)));
-  const layer = layered && describeLayer(layered.layer, protocolIn(events).title);
-  const found = { ...explanation, layer, facts: [...stopFacts, ...facts] };
+  const withoutClients = {
+    ...explanation,
+    layer: layer && describeLayer(layer, protocolIn(events).title),
+    facts: stopFacts.concat(explanation.facts ?? []),
+  };
   const hasClients = events.some(isKind("invoke"));
-  return hasClients ? withClientFacts(found, new ServiceRun(events), violation) : found;
+  return hasClients ? withClientFacts(withoutClients, new ServiceRun(events), violation) : withoutClients;
 }
 
-function withClientFacts({ facts = [], ...found }: Explanation, run: ServiceRun, violation: Violation): Explanation {
+function withClientFacts(
+  { facts = [], broken, ...rest }: Explanation,
+  run: ServiceRun,
+  violation: Violation,
+): Explanation {
   const labelFacts = collectLabelFacts(run, violation).map((fact) => toFact(SERVICE_FACTS, fact, run));
   // If two writes carry the same request ID, that explains whatever a server does with the second, so guesses go.
   const dropsGuesses = labelFacts.some(isKind("same-label"));
-  const broken = found.broken.filter(({ isHint }) => !(isHint && dropsGuesses));
-  const serviceFacts = isServiceRule(broken.at(0)?.rule) ? [] : wordServiceFacts(run, violation);
-  return { ...found, broken, facts: [...facts, ...labelFacts, ...serviceFacts] };
+  const kept = broken.filter(({ isHint }) => !(isHint && dropsGuesses));
+  // A rule of the service already says what the service did wrong.
+  const serviceFacts = isServiceRule(kept.at(0)?.rule) ? [] : wordServiceFacts(run, violation);
+  return { ...rest, broken: kept, facts: [...facts, ...labelFacts, ...serviceFacts] };
 }
 
 function wordServiceFacts(run: ServiceRun, violation: Violation): Fact[] {
   if (violation.law !== "budget")
     return collectServiceFacts(run, violation).map((fact) => toFact(SERVICE_FACTS, fact, run));
+  // A budget cuts the run off, so no operation has failed. But a clerk may have been stuck until then.
   const stuck = findStuckClerk(run.events);
   return stuck === undefined ? [] : [{ kind: "stuck-meanwhile", ...stuck }];
 }

@@ -18,9 +18,15 @@ import { leadersAtEnd } from "../trace-index";
 /** The demands that the replicas must meet without the service's help. */
 const REPLICA_DEMANDS: readonly string[] = ["leader", "same-term", "calm", "agreement"];
 
-/** Which layer the violated law is about, and what is known of the replicas' part in it. */
 export interface Layer {
-  kind: "replica-law" | "replica-error" | "service-law" | "replica-mistake-first" | "no-leader" | "either" | "unknown";
+  kind:
+    | "replica-law" // The law is about the replicas.
+    | "replica-error" // The replicas' file threw an error.
+    | "service-law" // The law is about the service, and nothing points to the replicas.
+    | "replica-mistake-first" // The law is about the service, but a replica's mistake can have led to it.
+    | "no-leader" // The service is stuck, and a group has no leader.
+    | "either" // The service is stuck, and either layer may be why.
+    | "unknown"; // The run has no group, or another file threw an error.
   /** Set if the replicas also made a mistake, which may be unrelated. */
   hasOtherMistake?: boolean;
 }
@@ -60,26 +66,23 @@ function inLayer(kind: Layer["kind"], explanation = NO_EXPLANATION): LayeredExpl
   return { layer: { kind }, explanation };
 }
 
-/**
- * Explains the violation of a service's law. It blames the replicas only for a mistake that can have led to the
- * violation.
- */
+/** Blames the replicas if their mistake can have led to the violation. Otherwise asks whether the service is stuck. */
 function explainServiceLaw(
   events: readonly TraceEvent[],
   violation: Violation,
   groups: readonly GroupTrace[],
 ): LayeredExplanation {
-  const hasMistake = groups.some((group) => hasMistakeBefore(group, violation));
-  // If a program has its own message format, the laws that would expose a bug in the service can't read its messages.
-  // Since such a bug can't be ruled out, don't blame the replicas.
-  const mayBlame = hasMistake && !(events[0] as EventOf<"run">).facts.hasOwnMessages;
-  const broken = mayBlame ? firstCauseIn(groups, violation) : [];
+  const haveReplicasErred = groups.some((group) => hasMistakeBefore(group, violation));
+  // The laws can't read a program's own message format, so they can't rule out a bug in its service.
+  const mayBlameReplicas = haveReplicasErred && !(events[0] as EventOf<"run">).facts.hasOwnMessages;
+  const broken = mayBlameReplicas ? firstCauseIn(groups, violation) : [];
   if (broken.length > 0) return inLayer("replica-mistake-first", { ...NO_EXPLANATION, broken });
   const last = events[violation.n];
   // A lab may report a stuck run under a law of its own, so the demand in the last event decides.
   const isStuck = last?.kind === "unmet" && isAboutProgress({ law: last.demand });
   const found = isStuck ? explainStuckService(last, violation, groups) : inLayer("service-law");
-  if (!hasMistake) return found;
+  if (!haveReplicasErred) return found;
+  // Their mistake wasn't blamed above, so it is only mentioned: a rule in `broken` would be shown as the cause.
   return { layer: { ...found.layer, hasOtherMistake: true }, explanation: { ...found.explanation, broken: [] } };
 }
 

@@ -22,9 +22,9 @@ export type Scroll = "near" | "centre";
 
 /** The rest of the page, which owns the selection. */
 interface ChartOwner {
-  readonly choice: TimelineSelection;
-  choose(choice: TimelineSelection, scroll?: Scroll): void;
-  click(choice: TimelineSelection): void;
+  readonly selection: TimelineSelection;
+  select(selection: TimelineSelection, scroll?: Scroll): void;
+  onEventClick(selection: TimelineSelection): void;
 }
 
 export class Chart {
@@ -42,7 +42,7 @@ export class Chart {
     const view = new View(run);
     this.view = view;
     this.overview = new Overview(view, find<HTMLCanvasElement>("overview"), (fraction) =>
-      owner.choose({ place: run.turns[view.turnAt(fraction * view.contentHeightPx)].first }, "centre"),
+      owner.select({ place: run.turns[view.turnAt(fraction * view.contentHeightPx)].first }, "centre"),
     );
     this.heads = new LaneHeads(view, (node) => this.toggleLane(node));
     this.bindControls();
@@ -53,7 +53,7 @@ export class Chart {
   /** Scrolls the selected event into view. */
   reveal(scroll: Scroll): void {
     const { run, view, viewport } = this;
-    const { place } = this.owner.choice;
+    const { place } = this.owner.selection;
     const y = view.contentY(run.turnOf[place]);
     const margin = Math.min(90, view.heightPx / 4);
     if (scroll === "centre" || y < viewport.scrollTop + margin || y > viewport.scrollTop + view.heightPx - margin) {
@@ -89,8 +89,8 @@ export class Chart {
       view.scrollPx = viewport.scrollTop;
       view.scrollXPx = viewport.scrollLeft;
       updateColours();
-      paint(view, owner.choice);
-      this.overview.draw(owner.choice.place);
+      paint(view, owner.selection);
+      this.overview.draw(owner.selection.place);
       find("heads").style.transform = `translateX(${-viewport.scrollLeft}px)`;
     });
   }
@@ -99,8 +99,8 @@ export class Chart {
   private clickAt(x: number, y: number): void {
     const { view, owner } = this;
     const fold = view.foldsInView().find((each) => view.extentOf(each)[0] <= y && y <= view.extentOf(each)[1]);
-    if (fold === undefined) return owner.click(findNearest(view, x, y));
-    owner.choose({ place: this.run.turns[fold.first].first });
+    if (fold === undefined) return owner.onEventClick(findNearest(view, x, y));
+    owner.select({ place: this.run.turns[fold.first].first });
     this.setFilter({ unfolded: [...view.filter.unfolded, fold.first] });
   }
 

@@ -17,17 +17,17 @@ interface KeyboardTarget {
   readonly run: PageRun;
   readonly chart: Chart;
   readonly cluster: ClusterViewer;
-  readonly choice: TimelineSelection;
-  choose(choice: TimelineSelection): void;
+  readonly selection: TimelineSelection;
+  select(selection: TimelineSelection): void;
   /** Opens the tab of the full timeline, unless the timeline is in view. */
   showChart(): void;
   openCode(): void;
 }
 
 /** Returns the event index of the selected node's next or previous visible turn. */
-function findNextInLane({ run, chart: { view }, choice }: KeyboardTarget, direction: 1 | -1): number | undefined {
+function findNextInLane({ run, chart: { view }, selection }: KeyboardTarget, direction: 1 | -1): number | undefined {
   const { shown } = view.rows;
-  const currentTurn = run.turnOf[choice.place];
+  const currentTurn = run.turnOf[selection.place];
   const { node } = run.turns[currentTurn];
   const indices = direction === 1 ? shown : shown.toReversed();
   const found = indices.find((turn) => (turn - currentTurn) * direction > 0 && run.turns[turn].node === node);
@@ -35,9 +35,9 @@ function findNextInLane({ run, chart: { view }, choice }: KeyboardTarget, direct
 }
 
 /** Returns the event index of the nearest turn in the neighboring lane. */
-function findInNextLane({ run, chart: { view }, choice }: KeyboardTarget, direction: 1 | -1): number | undefined {
-  const currentTurn = run.turnOf[choice.place];
-  const lane = view.lanes.indexOf(nodeOf(run.events[choice.place]));
+function findInNextLane({ run, chart: { view }, selection }: KeyboardTarget, direction: 1 | -1): number | undefined {
+  const currentTurn = run.turnOf[selection.place];
+  const lane = view.lanes.indexOf(nodeOf(run.events[selection.place]));
   const node = view.lanes[lane < 0 ? 0 : lane + direction];
   let best: number | undefined;
   for (const turn of view.rows.shown) {
@@ -48,14 +48,14 @@ function findInNextLane({ run, chart: { view }, choice }: KeyboardTarget, direct
 }
 
 /** Returns the index of the event at the other end of the selected event's message. */
-function findOtherEnd({ run, choice }: KeyboardTarget): number | undefined {
-  const { first, last } = run.turnAt(choice.place);
-  for (let place = choice.place; place <= last; place++) {
+function findOtherEnd({ run, selection }: KeyboardTarget): number | undefined {
+  const { first, last } = run.turnAt(selection.place);
+  for (let place = selection.place; place <= last; place++) {
     const { sent, end } = run.messageAt(place) ?? {};
     if (end === place) return sent;
     if (sent === place && end !== undefined) return end;
   }
-  return first === choice.place ? undefined : first;
+  return first === selection.place ? undefined : first;
 }
 
 function isTyping({ target }: KeyboardEvent): boolean {
@@ -75,7 +75,7 @@ function isKeyNeededElsewhere({ key, target }: KeyboardEvent): boolean {
 
 export function createKeyHandler(timeline: KeyboardTarget): (event: KeyboardEvent) => void {
   const go = (place: number | undefined): void => {
-    if (place !== undefined) timeline.choose({ place });
+    if (place !== undefined) timeline.select({ place });
   };
   const { run, cluster, chart } = timeline;
   const goToStep = (step: number): unknown => step >= 0 && cluster.goToStep(step);

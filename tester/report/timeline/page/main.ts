@@ -46,22 +46,22 @@ function showInEditor(place: string): void {
 }
 
 class TimelinePage {
-  /** The selected event. */
-  choice: TimelineSelection = { place: 0 };
+  /** The selected event. The selected step is `cluster.player.step`, because the animation moves it. */
+  selection: TimelineSelection = { place: 0 };
   /** The sequence diagram of all events, in the tab "lines". */
   readonly chart: Chart;
-  /** The animated picture of the cluster. Its player knows the selected step. */
+  /** The animated picture of the cluster. */
   readonly cluster: ClusterViewer;
   private readonly detail: Detail;
   private readonly narrative: NarrativeView;
   /** A page without whole source files has no tab "code". */
   private readonly code: CodeView | undefined;
-  private readonly tabs = new Tabs(() => this.updatePanels());
+  private readonly tabs = new Tabs(() => this.drawOpenTab());
   private followTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(readonly run: PageRun) {
     this.chart = new Chart(run, this);
-    this.detail = new Detail(run, find("detail"), (place) => this.click({ place }));
+    this.detail = new Detail(run, find("detail"), (place) => this.onEventClick({ place }));
     this.code = run.data.listings && new CodeView(run, run.data.listings);
     const stepCode = new StepCodeView(run, (n) => this.openCode(n), showInEditor);
     this.narrative = new NarrativeView(run, stepCode, (step) => this.cluster.goToStep(step));
@@ -77,13 +77,14 @@ class TimelinePage {
   /** Goes where the reader was before a reload, or else to the step that went wrong, or else to the first message. */
   open(): void {
     const { run } = this;
-    const badStep = findOpeningStep(run.data.steps);
-    const { tab, step, place } = readBookmark(run) ?? { tab: badStep >= 0 ? "story" : "lines", step: badStep };
+    const openingStep = findOpeningStep(run.data.steps);
+    // A `step` of -1 is none. Only a bookmark has a `place`.
+    const { tab, step, place } = readBookmark(run) ?? { tab: openingStep >= 0 ? "story" : "lines", step: openingStep };
     this.tabs.open(tab);
     if (step >= 0) this.cluster.goToStep(step);
-    if (place !== undefined) this.chooseInStep(place);
+    if (place !== undefined) this.selectKeepingStep(place);
     else if (step < 0)
-      this.chooseInStep(
+      this.selectKeepingStep(
         Math.max(
           0,
           run.events.findIndex(({ kind }) => kind === "send"),
@@ -92,18 +93,18 @@ class TimelinePage {
   }
 
   /** Selects an event in all panels. */
-  choose(choice: TimelineSelection, scroll?: Scroll): void {
-    this.cluster.goTo(choice.place);
-    this.show(choice, scroll);
+  select(selection: TimelineSelection, scroll?: Scroll): void {
+    this.cluster.goTo(selection.place);
+    this.syncPanels(selection, scroll);
   }
 
   /** Selects a clicked event. In the playground, the editor goes to the line that printed or threw in its turn. */
-  click(choice: TimelineSelection): void {
+  onEventClick(selection: TimelineSelection): void {
     const { run } = this;
-    this.choose(choice);
-    if (choice.message !== undefined) this.tabs.open("lines");
-    const { first, last } = run.turnAt(choice.place);
-    let source = run.sourceAt(choice.place);
+    this.select(selection);
+    if (selection.message !== undefined) this.tabs.open("lines");
+    const { first, last } = run.turnAt(selection.place);
+    let source = run.sourceAt(selection.place);
     for (let place = last; place >= first; place--) source ??= run.sourceAt(place);
     if (source !== undefined) showInEditor(source);
   }
@@ -115,53 +116,52 @@ class TimelinePage {
   /** Opens the code with the keyboard's focus in it, at event number `n` or else at the selected event. */
   openCode(n?: number): void {
     if (this.code === undefined) return;
-    if (n !== undefined) this.chooseInStep(this.run.placeOf(n));
+    if (n !== undefined) this.selectKeepingStep(this.run.placeOf(n));
     this.tabs.open("code");
     find("source").focus();
   }
 
   /** Shows a write to a field: its line if the page has whole files, or else its step, or its row in the chart. */
   private openWrite(place: number, line: FileLine | undefined): void {
-    this.choose({ place, ...(line && { line }) }, "centre");
+    this.select({ place, ...(line && { line }) }, "centre");
     if (this.code === undefined) this.tabs.open(this.cluster.player.step === undefined ? "lines" : "story");
     else this.openCode();
   }
 
   /** Selects an event, and keeps the selected step, whose message may have its other end there. */
-  private chooseInStep(place: number): void {
+  private selectKeepingStep(place: number): void {
     const { player } = this.cluster;
     const { step } = player;
     this.cluster.goTo(place);
     player.step = step ?? player.step;
-    this.show({ place }, "centre");
+    this.syncPanels({ place }, "centre");
   }
 
   private followAnimation(place: number): void {
-    if (this.cluster.player.mode === "paused") return this.show({ place });
-    this.choice = { place };
-    this.followTimer ??= setTimeout(() => this.show(this.choice), FOLLOW_MS);
+    if (this.cluster.player.mode === "paused") return this.syncPanels({ place });
+    this.selection = { place };
+    this.followTimer ??= setTimeout(() => this.syncPanels(this.selection), FOLLOW_MS);
   }
 
-  /** Shows an event in all panels except the animation. */
-  private show(choice: TimelineSelection, scroll: Scroll = "near"): void {
+  /** Brings the other panels to the event at which the animation is. */
+  private syncPanels(selection: TimelineSelection, scroll: Scroll = "near"): void {
     clearTimeout(this.followTimer);
     this.followTimer = undefined;
-    this.choice = choice;
+    this.selection = selection;
     this.chart.reveal(scroll);
-    this.updatePanels();
+    this.drawOpenTab();
   }
 
-  /** Updates the panels of the open tab. */
-  private updatePanels(): void {
-    const { run, choice, detail } = this;
-    const { place } = choice;
+  private drawOpenTab(): void {
+    const { run, selection, detail } = this;
+    const { place } = selection;
     const { step, mode } = this.cluster.player;
     const tab = this.tabs.current;
     // "said" is the live region that a screen reader announces.
     if (mode === "paused") find("said").textContent = detail.describeAloud(place);
     if (mode === "paused" && !isFramed) writeBookmark(run, { tab, step: step ?? -1, place });
-    if (tab === "lines") detail.show(choice);
-    else if (tab === "code") this.code?.show(choice, detail.heading(place));
+    if (tab === "lines") detail.show(selection);
+    else if (tab === "code") this.code?.show(selection, detail.heading(place));
     else if (tab === "servers") showServers(run, place, detail.heading(place));
     else this.narrative.show(step, step === undefined ? place : run.steps[step].place);
   }
@@ -171,7 +171,7 @@ class TimelinePage {
     if (target.kind === "server") return [{ label: "Show its state", run: () => this.tabs.open("servers") }];
     if (target.kind !== "message") return [];
     const { message } = target;
-    return [{ label: "Show its contents", run: () => this.click({ place: message.sent, message }) }];
+    return [{ label: "Show its contents", run: () => this.onEventClick({ place: message.sent, message }) }];
   }
 }
 

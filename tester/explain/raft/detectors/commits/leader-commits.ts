@@ -22,11 +22,11 @@ export class LeaderCommits extends Detector {
    * Returns the highest index that a server may commit, given the acknowledgments that it has received. Returns 0 if
    * the entry at that index is too old to commit by counting replicas.
    */
-  committable({ id, term, savedLog: disk, reportedLog }: ObservedNode, world: World): number {
+  committable({ id, term, savedLog, reportedLog }: ObservedNode, world: World): number {
     const index = world.majorityIndexWith(this.acknowledgements.confirmed.indices(id, term));
-    if (disk !== undefined && lastIndex(disk) < index) return 0;
+    if (savedLog !== undefined && lastIndex(savedLog) < index) return 0;
     const entryTerm =
-      disk === undefined ? (reportedLog.reportedTermAt(index) ?? term) : (termOfEntry(disk, index) ?? 0);
+      savedLog === undefined ? (reportedLog.reportedTermAt(index) ?? term) : (termOfEntry(savedLog, index) ?? 0);
     return isTooOld(entryTerm, term) ? 0 : index;
   }
 
@@ -36,19 +36,20 @@ export class LeaderCommits extends Detector {
     const canReadReplication = (world.canReadAppendReplies && world.canRead.append) || world.servers === 1;
     // Replies that we can't read may be acknowledgments, so they would make any count too low.
     if (!canReadReplication || node.unreadAsLeader === term) return;
+    // A follower confirms the entries that it was sent. It may claim to have more.
     const { confirmed, claimed } = this.acknowledgements;
-    const indices = confirmed.indices(node.id, term);
+    const highestFirst = confirmed.indices(node.id, term);
     const { fewest } = world.voters.ever;
-    const majorityIndex = fewest === 1 ? Infinity : world.majorityIndexWith(indices);
+    const majorityIndex = fewest === 1 ? Infinity : world.majorityIndexWith(highestFirst);
     if (majorityIndex < apply.index) return this.earlyCommits.report(apply, term, scene);
     // If the followers alone are no majority, the leader counted its own copy.
-    if ((indices[fewest - 1] ?? 0) < apply.index) this.checkOwnCopy(apply, node, world);
-    // The leader may also believe what followers claim to have, and a claim may cover an entry from its term.
-    const counted = Math.max(majorityIndex, world.majorityIndexWith(claimed.indices(node.id, term)));
-    this.checkTerm(apply, node, counted, term);
+    if ((highestFirst[fewest - 1] ?? 0) < apply.index) this.checkOwnCopy(apply, node, world);
+    // The leader may also believe a claim, which may cover an entry from its term.
+    const believedIndex = Math.max(majorityIndex, world.majorityIndexWith(claimed.indices(node.id, term)));
+    this.checkTerm(apply, node, believedIndex, term);
   }
 
-  /** Checks that the leader has saved an entry when its own copy is needed for the majority. */
+  /** Checks that the leader has saved the entry. Unlike `savedLog`, `disk` also shows a program that never saves. */
   private checkOwnCopy(apply: EventOf<"apply">, { id, disk }: ObservedNode, world: World): void {
     const { index } = apply;
     if (disk === undefined || lastIndex(disk) >= index) return;
@@ -61,11 +62,12 @@ export class LeaderCommits extends Detector {
     );
   }
 
-  /** Checks that the newest entry that a majority has confirmed, at index `counted`, may be committed by counting. */
-  private checkTerm(apply: EventOf<"apply">, node: ObservedNode, counted: number, term: number): void {
-    const { savedLog: disk, reportedLog } = node;
+  /** Checks that the newest entry that the leader can think a majority has may be committed by counting. */
+  private checkTerm(apply: EventOf<"apply">, node: ObservedNode, believedIndex: number, term: number): void {
+    const { savedLog, reportedLog } = node;
     // If the entry isn't on disk yet, its term is unknown and may be the leader's, so report nothing.
-    const newest = disk === undefined ? reportedLog.reportedTermAt(counted) : termOfEntry(disk, counted);
+    const newest =
+      savedLog === undefined ? reportedLog.reportedTermAt(believedIndex) : termOfEntry(savedLog, believedIndex);
     if (newest === undefined || !isTooOld(newest, term)) return;
     this.blame(
       "own-term-commits",
