@@ -62,6 +62,15 @@ function shareAbove({ source, line: marked, isTrue, endsWindow }: Site): number 
 
 /** Returns at most `rows` rows of at most `width` columns, or none if even the marked line doesn't fit. */
 export function renderCodeFrame(site: Site, options: FrameOptions, rows = FRAME_ROWS): Shown[] {
+  return fitCodeFrame(site, options, rows).rows;
+}
+
+/** Returns the lines that fit into a frame, and the rows that show them. */
+export function fitCodeFrame(
+  site: Site,
+  options: FrameOptions,
+  rows = FRAME_ROWS,
+): { lines: ExcerptLine[]; rows: Shown[] } {
   const heading = renderHeading(site, options);
   const room = Math.min(rows, FRAME_ROWS) - heading.length;
   const { file, listing } = site;
@@ -72,9 +81,9 @@ export function renderCodeFrame(site: Site, options: FrameOptions, rows = FRAME_
       const lines = cutExcerpt(site, count, shareAbove(site));
       const layout = { ...options, file, isRoomy };
       const body = listing ? renderListing(lines, layout) : renderRows(site, lines, layout);
-      if (body.length <= room) return [...heading, ...body];
+      if (body.length <= room) return { lines, rows: [...heading, ...body] };
     }
-  return [];
+  return { lines: [], rows: [] };
 }
 
 /**

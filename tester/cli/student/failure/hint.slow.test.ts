@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Shown } from "../../../base/text/shown";
+import { line, type Shown } from "../../../base/text/shown";
 import { runEvent } from "../../../engine/trace/run-event.fixture";
 import { Trace } from "../../../engine/trace/trace";
 import type { Broken } from "../../../explain/diagnosis";
@@ -34,6 +34,9 @@ test("a hint lists the changes that ran before the mistake, and doesn't name a f
     expect.stringMatching(/^ {2}0\.3\d+ s, event \d+: raft.ts:22, in tick$/),
     "      this.currentTerm = 0;",
   ]);
+  // What the student prints may look like a row of the frame.
+  const failure = { ...result.runReport!.failure!, logs: [line`term 32 | voted`] };
+  expect(computeHints({ ...result, runReport: { ...result.runReport!, failure } })!.hints).toEqual(hints);
   const substitute = { ...result, code: { ...result.code, texts: {} } };
   expect(computeHints(substitute)!.hints.join()).not.toContain("raft.ts");
 });

@@ -14,8 +14,10 @@ import { findCode } from "../../../explain/locate/find-code";
 import { traceOf } from "../../../explain/parsed-trace";
 import type { ExplainedResult } from "../../../explain/explain";
 import { buildCodeContext, type CodeContext } from "../../../report/code-context";
+import { fitCodeFrame } from "../../../report/code-frame";
 import { renderFailure } from "../../../report/failure";
 import { createPaint } from "../../../report/terminal/paint";
+import { WIDTH } from "../../../report/terminal/width";
 import { protocolIn } from "../../../protocols/protocols";
 import { findReadmeHint } from "../../../report/readme-hint";
 import { fieldsOf } from "./hinted-fields";
@@ -93,14 +95,16 @@ function usesPaperNames({ code }: HintInputs, fields: readonly string[]): boolea
  */
 function* generateFieldHints(result: HintInputs, subject: HintSubject, codeContext: CodeContext): Generator<Shown[]> {
   const { fields, n } = subject;
-  const report = renderFailure(result.runReport!, { impl: "", paint: createPaint(false), codeContext });
+  const options = { impl: "", paint: createPaint(false), width: WIDTH, codeContext };
+  const report = renderFailure(result.runReport!, options);
   const names = joinShown(fields.map(shownLine), ", ");
   if (!fields.some((field) => new RegExp(`\\b${field}\\b`).test(report)))
     yield [line`Find every place in your code that reads or changes: ${names}.`];
   const changes = findLastChanges(result, subject);
-  const isInCodeExcerpt = (each: FieldChange): boolean =>
-    each.file === codeContext.site?.file && report.includes(` ${each.line} | `);
-  if (changes.every(isInCodeExcerpt)) return;
+  const framed = codeContext.site ? fitCodeFrame(codeContext.site, options).lines : [];
+  const isInFrame = (change: FieldChange): boolean =>
+    framed.some((each) => each.file === change.file && each.line === change.line);
+  if (changes.every(isInFrame)) return;
   const server = shownLine(nameOf(subject.server, result.runReport!.run.stats.servers));
   const heading = line`These lines change a field that matters here (${names}). The mistake appears at event ${n}.`;
   yield [
