@@ -13,11 +13,14 @@ const SAVE = { kind: "save", server: 0, state: "" } as EventData;
 const THROW = { kind: "throw", server: 2 } as EventData;
 
 /** S0 makes a mistake in the `first` event, and repeats it in the events `again`. The last event is the failure. */
-function rank(later: readonly EventData[], { first = SAVE, again = [] as number[], role = "raft" } = {}) {
+function rank(
+  later: readonly EventData[],
+  { first = SAVE, again = [] as number[], role = "raft", law = VIOLATION.law, servers = [0], failing = [0] } = {},
+) {
   const all = [{ kind: "run", servers: 3, protocol: "raft", role } as EventData, first, ...later];
   const run = new TraceIndex(all.map((event, n) => ({ ...event, n, atUs: n })));
-  const found = [1, ...again].map((n): Finding => ({ rule: "a-rule", servers: [0], n, atUs: n, mistake: {} }));
-  const { broken, otherMistake } = rankFindings(found, run, { ...VIOLATION, servers: [0], n: all.length - 1 });
+  const found = [1, ...again].map((n): Finding => ({ rule: "a-rule", servers, n, atUs: n, mistake: {} }));
+  const { broken, otherMistake } = rankFindings(found, run, { ...VIOLATION, law, servers: failing, n: all.length - 1 });
   return { cause: broken.at(0)?.n, other: otherMistake?.n };
 }
 
@@ -53,4 +56,13 @@ test.each([
   [5, { other: 1 }],
 ])("a mistake in applying index 1 is the cause only of a failure at that index: %i", (index, expected) => {
   expect(rank([apply(1, index)], { first: apply(0, 1) })).toEqual(expected);
+});
+
+test.each<[string, EventData[], number[], object]>([
+  ["the cause if the peer fails and is still behind", AGREED_2, [2], { cause: 1 }],
+  ["another mistake if the peer has caught up", [...AGREED_2, apply(2, 2)], [2], { other: 1 }],
+  ["another mistake if a third server fails", AGREED_2, [1], { other: 1 }],
+])("a mistake toward a peer is %s", (_, later, failing, expected) => {
+  const unmet = { kind: "unmet", demand: "agreement", servers: failing } as EventData;
+  expect(rank([...later, unmet], { law: "agreement", servers: [0, 2], failing })).toEqual(expected);
 });

@@ -41,13 +41,15 @@ export function linkTo(violation: Violation, events: readonly TraceEvent[]): (fi
   // A service's state may stay wrong, however well the logs agree.
   const hasService = (events[0] as EventOf<"run">).role !== "raft";
   const catchUps = new Map<NodeId, number>();
-  return ({ servers: [server], n }) => {
+  return ({ servers: [server, ...peers], n }) => {
     if (server === undefined) return true;
     if (isThrownElsewhere(earlier, end, server)) return false;
     if (hasService) return true;
     // Only the service sees an applied entry, so one that is applied wrongly changes no other entry.
     const mistake = events[n];
     if (mistake.kind === "apply" && end.kind === "apply") return mistake.index === end.index;
-    return n >= getOrInsert(catchUps, server, () => findCatchUp(earlier, end, server));
+    // The harm may lie with a peer, so one that the violation names has to catch up, too.
+    const affected = [server, ...peers.filter((peer) => violation.servers.includes(peer))];
+    return affected.some((each) => n >= getOrInsert(catchUps, each, () => findCatchUp(earlier, end, each)));
   };
 }

@@ -97,7 +97,8 @@ function reportOnEvents(
   const found = diagnoseSafely(events, violation, states);
   const hasOtherCause = run.stalls !== undefined && hasCauseBesidesStalls(found, events, run.stallAt);
   const shownRun = hasOtherCause ? { ...run, stalls: undefined } : run;
-  const explanation = shownRun.stalls ? { ...NO_EXPLANATION, broken: found.broken } : found;
+  const { broken, otherMistake } = found;
+  const explanation = shownRun.stalls ? { ...NO_EXPLANATION, broken, otherMistake } : found;
   const report = runReportOf(shownRun, { ...explanation, ...adviceFor(explanation, events) });
   return withTraceNotes(report, events, violation);
 }

@@ -52,9 +52,11 @@ function inDialect(explainer: Explainer, { changed, without }: Dialect): Explain
 function allowingForStalls(explainer: Explainer): Explainer {
   return {
     diagnose: (events, violation) => {
-      const { broken, facts, waiting } = explainer.diagnose(events, violation);
+      const { broken, otherMistake, facts, waiting } = explainer.diagnose(events, violation);
       const progress = isAboutProgress(violation) ? { facts, waiting } : { facts: [] };
-      return { ...NO_EXPLANATION, ...progress, broken: keepDespiteStalls(broken, explainer, events) };
+      // Only proven findings are kept, and `broken` has none if there is another mistake.
+      const kept = keepDespiteStalls(otherMistake ? [otherMistake] : broken, explainer, events);
+      return { ...NO_EXPLANATION, ...progress, ...(otherMistake ? { otherMistake: kept.at(0) } : { broken: kept }) };
     },
     brokenRules: (events) => keepDespiteStalls(explainer.brokenRules(events), explainer, events),
   };

@@ -1,4 +1,6 @@
 import { findStallSpans } from "../engine/trace/stalls";
+import { FAILED } from "../run/result.fixture";
+import { explain } from "./explain";
 import { TraceBuilder } from "./raft/trace-builder.fixture";
 import { explainRun } from "./service/explain-service";
 import { hasCauseBesidesStalls } from "./stalled-run";
@@ -20,7 +22,7 @@ test("a vote that is lost in a crash is named even after a stall", () => {
 });
 
 /** S0 votes twice in one term, between a stall of the given server and a stall of S2. */
-function doubleVote(stalledFirst: number) {
+function traceDoubleVote(stalledFirst: number): TraceBuilder {
   const trace = new TraceBuilder();
   const stall = (server: number, number: number): void => {
     trace.fire(server);
@@ -37,6 +39,11 @@ function doubleVote(stalledFirst: number) {
     trace.record({ kind: "return", server: candidate, from: 0, call });
   }
   stall(2, 2);
+  return trace;
+}
+
+function doubleVote(stalledFirst: number) {
+  const trace = traceDoubleVote(stalledFirst);
   const { events } = trace;
   const found = explainRun(events, trace.violation("one-leader-a-term", [1, 2]));
   const blamesStall = (stallAt: number): boolean => !hasCauseBesidesStalls(found, events, stallAt);
@@ -46,4 +53,18 @@ function doubleVote(stalledFirst: number) {
 test("a stall isn't blamed if a server that had no stall broke a rule before it", () => {
   expect(doubleVote(1)).toEqual({ rules: 1, blamed: [true, false] });
   expect(doubleVote(0)).toEqual({ rules: 0, blamed: [true, true] });
+});
+
+test.each([
+  [1, "one-vote-a-term"],
+  [0, undefined],
+])("a run with stalls names another mistake, unless a stall can have faked it: S%i stalls", (stalled, rule) => {
+  const trace = traceDoubleVote(stalled);
+  // An exception in a timer of another server has no link to the vote, whatever the law.
+  trace.fire(2);
+  trace.record({ kind: "throw", server: 2, error: { how: "throw", text: "TypeError", frames: [] } });
+  const violation = trace.violationAtLast("one-leader-a-term", [1, 2]);
+  const shown = { ...FAILED, violation, stalls: ["A thread was delayed."] };
+  const { run, diagnosis } = explain({ shown, trace: trace.jsonl() });
+  expect([run.stalls, diagnosis!.broken, diagnosis!.otherMistake?.rule]).toEqual([shown.stalls, [], rule]);
 });

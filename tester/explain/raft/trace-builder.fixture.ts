@@ -34,6 +34,10 @@ export class TraceBuilder {
     return this.trace.events;
   }
 
+  jsonl(): string {
+    return this.trace.jsonl();
+  }
+
   record(event: EventData): TraceEvent {
     return this.trace.record(this.trace.events.length * 1_000, event);
   }
@@ -103,7 +107,7 @@ export class TraceBuilder {
   }
 
   send(from: NodeId, to: NodeId, method: string, args: object): number {
-    const call = this.calls++;
+    const call = ++this.calls;
     this.ends.set(call, { from, to });
     this.record({ kind: "send", server: from, to, call, method, args: JSON.stringify(args) });
     return call;

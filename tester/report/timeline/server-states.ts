@@ -22,8 +22,9 @@ export function statesForPage(events: readonly TraceEvent[], states: readonly In
 /** Attaches the server's saved log to a step, if the step's mistake involves persistence. */
 export function withDisk(step: NarrativeStep, events: readonly TraceEvent[], { diagnosis }: RunReport): NarrativeStep {
   const event = events[step.n];
+  const mistake = step.kind === "mistake" ? diagnosis?.otherMistake : diagnosis?.broken[0];
   const isAboutSaving =
-    ["cause", "suspect", "mistake"].includes(step.kind) && SAVING_RULES.includes(diagnosis?.broken[0]?.rule ?? "");
+    ["cause", "suspect", "mistake"].includes(step.kind) && SAVING_RULES.includes(mistake?.rule ?? "");
   if (!isAboutSaving || !isRaft(events) || !("server" in event)) return step;
   const saved = savedAt(events, event.server, step.n);
   if (saved === undefined) return step;

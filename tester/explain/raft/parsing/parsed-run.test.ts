@@ -122,7 +122,7 @@ test("a heartbeat that omits its entries has none, but one with unparsable entri
     builder.call(0, 1, "Raft.appendEntries", { ...place, ...more });
   }
   const world = new World(builder.events);
-  expect([0, 1, 2].map((call) => world.requestOf({ call }))).toMatchObject([
+  expect([1, 2, 3].map((call) => world.requestOf({ call }))).toMatchObject([
     { kind: "append", entries: [{ term: 1 }] },
     { kind: "append", entries: [] },
     { kind: "heartbeat", isLoaded: true },

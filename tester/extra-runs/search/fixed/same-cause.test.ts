@@ -23,3 +23,12 @@ test.each([
 test("a run without a diagnosis may have the same cause", () => {
   expect(compareCauses(breaking(["a"]), runReportOf(FAILED, undefined))).toBe("unknown");
 });
+
+test.each([
+  ["a", "unknown"],
+  ["b", "different"],
+])("after the rule a, a run that shows %s only as another mistake gives %s", (rule, likeness) => {
+  const diagnosis = breaking([rule]).diagnosis!;
+  const now = runReportOf(FAILED, { ...diagnosis, broken: [], otherMistake: diagnosis.broken[0] });
+  expect(compareCauses(breaking(["a"]), now)).toBe(likeness);
+});

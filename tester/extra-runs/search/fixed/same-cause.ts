@@ -15,7 +15,9 @@ export function compareCauses(old: RunReport, now: RunReport): Likeness {
   const [rule] = provenRules(old);
   // A run without a trace has no diagnosis, so it may well break the rule.
   if (rule === undefined || now.diagnosis === undefined) return "unknown";
-  return provenRules(now).includes(rule) ? "same" : "different";
+  if (provenRules(now).includes(rule)) return "same";
+  // The old mistake is still there, although this run doesn't link it to its failure.
+  return now.diagnosis.otherMistake?.rule === rule ? "unknown" : "different";
 }
 
 function provenRules({ diagnosis }: RunReport): string[] {
