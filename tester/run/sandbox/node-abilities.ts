@@ -45,8 +45,11 @@ const OPTIMIZING_A_TOOL = ["--invocation-count-for-maglev=10000"];
 /**
  * Allocates all objects in the young heap. A test's trace lives long, so V8 would otherwise put the events of every
  * short extra run into the old heap too, where they keep their messages alive.
+ *
+ * Large saves and snapshots still reach the old heap. The second option lets it grow to four times what is alive, which
+ * more than halves the full collections. V8 still collects at half of the room that is left.
  */
-const YOUNG_AT_FIRST = "--no-allocation-site-pretenuring";
+const COLLECTING_LESS = ["--no-allocation-site-pretenuring", "--heap-growing-percent=300"];
 
 /**
  * Compiles all functions before a run and keeps them compiled. Servers share compiled code, so with lazy compilation a
@@ -66,7 +69,7 @@ const PROBED_OPTIONS = [
   ...FOR_WEBASSEMBLY,
   ...OPTIMIZING_LATE,
   ...OPTIMIZING_THE_HOST,
-  YOUNG_AT_FIRST,
+  ...COLLECTING_LESS,
   ...COMPILED_AHEAD,
   EXPOSE_STACK_WRITER,
   `${INITIAL_HEAP}=16`,
@@ -152,7 +155,7 @@ export function engineOptions(
 ): string[] {
   const initialHeap = `${INITIAL_HEAP}=${Math.floor(heapMb * UNCOLLECTED_SHARE)}`;
   const stackWriter = choosesStackWriters ? [EXPOSE_STACK_WRITER] : [];
-  const forSpeed = [...ONE_THREAD, ...OPTIMIZING_THE_HOST, YOUNG_AT_FIRST, ...FOR_WEBASSEMBLY];
+  const forSpeed = [...ONE_THREAD, ...OPTIMIZING_THE_HOST, ...COLLECTING_LESS, ...FOR_WEBASSEMBLY];
   const forTask = isForRuns ? [...forSpeed, ...COMPILED_AHEAD, ...stackWriter] : OPTIMIZING_A_TOOL;
   return [
     `${HEAP_LIMIT}=${heapMb}`,
