@@ -13,6 +13,9 @@ import { startWorker } from "./start-worker";
 /** Idle workers. They are reused because a new worker spends half of its first suite on JIT warm-up. */
 const spare: Worker[] = [];
 
+/** Workers with a run. Nothing else refers to them, and a browser may collect a worker that it takes for idle. */
+const busy = new Set<Worker>();
+
 export function startRunners(script: string, count: number): void {
   while (spare.length < count) spare.push(startWorker(script, "runner"));
 }
@@ -79,12 +82,14 @@ export class WorkerPool implements Runner {
 
   private async execute(request: RunRequest, { isEndless = false } = {}): Promise<RunReply> {
     const worker = this.idle.pop() ?? this.startRunner();
+    busy.add(worker);
     const answer = await new Promise<FromRunner>((resolve, reject) => {
       worker.onmessage = ({ data }: MessageEvent<FromRunner>) => resolve(data);
       worker.onerror = ({ message }) => reject(new KitError(message));
       const { protocol } = this.program;
       worker.postMessage({ kind: "run", request: { ...request, protocol }, isEndless } satisfies ToRunner);
     });
+    busy.delete(worker);
     (this.isClosed ? spare : this.idle).push(worker);
     if (this.isClosed) throw new GivenUp();
     if (answer.kind === "fault") throw new KitError(answer.text);

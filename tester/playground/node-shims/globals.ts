@@ -20,25 +20,11 @@ export const Buffer = {
 };
 
 const waiting: (() => void)[] = [];
-const MARK = "immediate";
-
-new PerformanceObserver(() => {
-  // Several marks may share one call, and others, such as TypeScript, may set marks too.
-  const callback = waiting.shift();
-  if (waiting.length > 0) queueTask();
-  callback?.();
-}).observe({ type: "mark" });
-
-/**
- * An observer of marks is called in a task of its own, within 20 µs. The usual way, a MessageChannel, takes forty times
- * as long in WebKit, which sends each message through another process.
- */
-function queueTask(): void {
-  performance.mark(MARK);
-  performance.clearMarks(MARK);
-}
+const { port1, port2 } = new MessageChannel();
+port1.onmessage = () => waiting.shift()!();
 
 /** Runs the callback in a new task, after all microtasks and without the minimum delay of `setTimeout`. */
 export function setImmediate(callback: () => void): void {
-  if (waiting.push(callback) === 1) queueTask();
+  waiting.push(callback);
+  port2.postMessage(undefined);
 }
