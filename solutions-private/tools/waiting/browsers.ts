@@ -2,7 +2,7 @@
 import { hasChromium, launchChromium } from "../../../tester/report/chromium";
 import { DrivenBrowser, OTHER_BROWSERS, type BrowserKind } from "../../../tester/report/webdriver.fixture";
 
-export type BrowserWindow = Pick<DrivenBrowser, "goTo" | "read" | "close">;
+type BrowserWindow = Pick<DrivenBrowser, "goTo" | "read" | "close">;
 
 export interface Browser {
   name: string;
