@@ -7,7 +7,7 @@ import { startCommand as delegate, type Cli } from "./delegate";
 
 /**
  * No result is shown before the type check ends, so the checker loads on another core while the command does. That
- * would be wasted on a student of Go, who has no earlier checks.
+ * would be wasted on a student of another language, who has no earlier checks.
  */
 function startChecker(): WarmChecker | undefined {
   const isUseful = process.argv[2] === "test" && availableParallelism() > 1 && existsSync(checksFolder());
