@@ -13,6 +13,7 @@ import { line, type Shown } from "../base/text/shown";
 import { mayBeOverruled } from "../explain/explain";
 import type { Failure, FirstBrokenRule, RunReport } from "../explain/run-report";
 import { DEMANDS } from "../laws/demands";
+import { isOwnError } from "../run/order/simplicity";
 import { missesRate, type RunOutcome } from "../run/outcome";
 import { chooseBestSentences, type BestSentences } from "./best-sentence";
 import { buildParts, LEAD_PART_BY_SOURCE, type BriefOptions, type PartName } from "./brief-parts";
@@ -80,7 +81,8 @@ function explainingClaims(run: RunOutcome, { violation: { law } }: Failure, { so
     ["harm", run.harm === "repeated" ? ALL : NONE],
     ["values", needsValues ? SOME_LINES : NONE],
     ["mistake", ALL],
-    ["stack", PLACE_ROWS],
+    // If the student's code threw, its callers matter more than a tall frame.
+    ["stack", isOwnError(run) ? SOME_LINES : PLACE_ROWS],
     ["narrative", LIST_ROWS],
     ["rule", FIRST_LINES],
     ["earlierLab", ALL],
