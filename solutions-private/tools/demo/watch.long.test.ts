@@ -55,7 +55,10 @@ class Watcher {
   /** Returns what was printed up to the line with the keys, without the progress bar. */
   async screen(): Promise<string> {
     while (!/ quit\r?\n/.test(this.text)) await once(this.child.stdout, "data");
-    const text = stripVTControlCharacters(this.text).replace(/\r|[= ]{30} \d+ of \d+ runs(, [\w ]+? left)?/g, "");
+    const text = stripVTControlCharacters(this.text).replace(
+      /\r|[= ]{30} \d+ of \d+ runs(, [\w ]+? left)?|Finding the lines of code …/g,
+      "",
+    );
     this.text = "";
     return text.trim();
   }
