@@ -73,6 +73,13 @@ test("an audit that failed last time yields to an earlier test that now fails by
   expect(shown).toEqual({ token: "1/1", after: "2 0 1" });
 });
 
+test("a second worker starts with the earlier tests, on which the choice waits", async () => {
+  const early = ["2", "3"].map((name) => ({ lab: "2a", name, seed: 1 }));
+  const { shown } = await suiteOf(["pass", "pass", "law", "law"], { jobs: 3, early });
+  expect(made.slice(0, 2)).toEqual(["2", "0"]);
+  expect(shown?.token).toBe((await suiteOf(["pass", "pass", "law", "law"], { early })).shown?.token);
+});
+
 test("the lines of an early failure are requested only once", async () => {
   const early = [{ lab: "2a", name: "1", seed: 1 }];
   const chooseFirst: Chooser = async ({ failure }) => failure;

@@ -101,13 +101,18 @@ export class Workers {
   /**
    * Returns each worker's runs in starting order. A run is taken only when a worker is free. A worker follows up its
    * own ordinary runs before those of others, because its child process still holds their traces.
+   *
+   * If an early run fails again, the choice of the failure waits for the earlier tests' ordinary runs. So only one
+   * worker starts with the early runs, and the others with those tests.
    */
   private queuesOfRound(round: Round): (worker: number) => RunQueue {
     const early = this.earlyRuns(round.early);
     const rest = this.runsOfRound(round, () => true);
     const followUpsOf = (worker: number): RunQueue =>
       this.runsOfRound(round, (tally, position) => this.playedBy.get(tally)?.[position] === worker);
+    const notEarly = this.runsOfRound(round, (tally) => round.early.every((run) => run.tally !== tally));
     return function* (worker): RunQueue {
+      if (round.isOrdinary && worker > 0) yield* notEarly;
       yield* early;
       if (round.follows !== undefined) yield* followUpsOf(worker);
       yield* rest;
