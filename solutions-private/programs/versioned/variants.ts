@@ -23,7 +23,23 @@ const designs: readonly Variant[] = [
       "submit polls, and gives up after a fixed time.",
     folder: "versioned/publishes-early",
     raftOf: "variants/background-saves",
-    changes: [],
+    // This Raft may apply entries before it has saved them, so the RSM measures its state again afterward.
+    changes: [
+      rsm(
+        "private isKilled = false;",
+        "private isKilled = false;\nprivate secondLook?: ReturnType<typeof setTimeout>;",
+      ),
+      rsm("if (this.isKilled) return;", "if (this.isKilled) return;\nclearTimeout(this.secondLook);"),
+      rsm(
+        "this.raft.snapshot(msg.index, this.machine.snapshot());",
+        `this.raft.snapshot(msg.index, this.machine.snapshot());
+        else if (this.maxRaftState !== -1)
+          this.secondLook = setTimeout(() => {
+            if (!this.isKilled && this.persister.raftStateSize() >= this.maxRaftState)
+              this.raft.snapshot(msg.index, this.machine.snapshot());
+          }, 50);`,
+      ),
+    ],
   },
   {
     name: "in-phases",

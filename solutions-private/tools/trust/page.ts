@@ -48,7 +48,7 @@ function defectsText(evidence: Evidence): string {
   const all = defectsIn(evidence);
   const more = all.length > DEFECTS_SHOWN ? [`${all.length - DEFECTS_SHOWN} more`] : [];
   const lines = [...all.slice(0, DEFECTS_SHOWN), ...more].map((line) => `- ${line}\n`);
-  return `\`${EVIDENCE_FILE}\` names the run or program behind each error${all.length === 0 ? ".\n" : `. These are defects of the kit:\n\n${lines.join("")}`}`;
+  return `\`${EVIDENCE_FILE}\` names the run or program behind each error${all.length === 0 ? ".\n" : `. Each of these is a defect of the kit, or of a program that the bank called correct:\n\n${lines.join("")}`}`;
 }
 
 /** Returns a table row for each figure about points: its name, the count, and the percentage. */
