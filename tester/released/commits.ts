@@ -13,4 +13,5 @@ export const COMMITS = {
   "0.11": "6c4d9fbc9",
   "0.12": "891ec89bb",
   "0.13": "2c27683fd",
+  "0.14": "a5f4ff35c",
 };
