@@ -3,6 +3,7 @@ import { KitError } from "../../base/fault";
 import { neededVariables } from "../../base/platform/system";
 import type { Tool, ToolEnd, ToolRunner } from "../../submission/language";
 import { GATE_MEMORY_MB } from "../sandbox/child-command";
+import { prlimitOptions } from "../sandbox/kernel-limits";
 import type { Launch } from "../sandbox/launch";
 import { parentDeathSignal } from "../sandbox/parent-death-signal";
 import { describeProcessEnd, isFromOutside } from "../sandbox/process-end";
@@ -14,12 +15,7 @@ import { describeExcess, type StageOptions } from "./gate-stage";
 const PRINTED_MAX = 16_384;
 
 /** Kernel limits on file size, data size and threads. They are a backstop, since the watchdog normally fires first. */
-const KERNEL_LIMITS = [
-  `--fsize=${256 * 1_048_576}`,
-  `--data=${2 * GATE_MEMORY_MB * 1_048_576}`,
-  "--nproc=64",
-  "--core=0",
-];
+const KERNEL_LIMITS = { fsize: 256 * 1_048_576, data: 2 * GATE_MEMORY_MB * 1_048_576, nproc: 64, core: 0 };
 
 function buildLaunch({ line, env: toolEnv, reads, scratch }: Tool, sandbox: Sandbox): Launch {
   const env = { ...toolEnv, TMPDIR: scratch, ...neededVariables() };
@@ -33,7 +29,7 @@ function buildLaunch({ line, env: toolEnv, reads, scratch }: Tool, sandbox: Sand
   const { bwrap, prlimit } = sandbox.tools;
   return {
     command: bwrap,
-    args: [...isolationFlags, ...files, "--", prlimit, ...KERNEL_LIMITS, "--", ...line],
+    args: [...isolationFlags, ...files, "--", prlimit, ...prlimitOptions(KERNEL_LIMITS), "--", ...line],
     env,
     isWrapped: true,
   };

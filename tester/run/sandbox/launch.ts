@@ -7,6 +7,7 @@ import { sandboxCacheOf } from "../../base/platform/code-cache";
 import { neededVariables } from "../../base/platform/system";
 import type { ChildCommand } from "./child-command";
 import { cachedAbilities } from "./cached-abilities";
+import { prlimitOptions } from "./kernel-limits";
 import { parentDeathSignal } from "./parent-death-signal";
 import { abilities, engineOptions } from "./node-abilities";
 import { INNER_NODE, nodeFiles } from "./node-files";
@@ -124,15 +125,9 @@ export function cacheFillingLaunch(command: ChildCommand): Launch {
 
 /** Returns the kernel's limits for a strict child. They catch anything that the parent doesn't notice in time. */
 function kernelLimits({ dataMb, threads }: ChildCommand): string[] {
-  return [
-    ...(dataMb === undefined ? [] : [`--data=${dataMb * 1_048_576}`]),
-    `--nproc=${threads}`,
-    "--nofile=128",
-    "--fsize=0",
-    "--core=0",
-    // A child serves many runs, so this limit only catches orphaned processes.
-    "--cpu=3600",
-  ];
+  // A child serves many runs, so the limit on CPU time only catches orphaned processes.
+  const data = dataMb && dataMb * 1_048_576;
+  return prlimitOptions({ data, nproc: threads, nofile: 128, fsize: 0, core: 0, cpu: 3_600 });
 }
 
 /**
