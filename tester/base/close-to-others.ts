@@ -3,10 +3,10 @@ import { chmodSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { ignoreMachineErrors } from "./machine-error";
 
-const GROUP = 0o070;
+export const GROUP = 0o070;
 const OTHERS = 0o007;
 /** A folder with this bit is shared with its group on purpose, as with a course's TAs. */
-const SETGID = 0o2000;
+export const SETGID = 0o2000;
 
 /**
  * Takes all permissions from others, and from the group unless it shares the folder: on macOS, all users are in one

@@ -1,6 +1,8 @@
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { hostname, tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { testIf } from "../dev/skip.fixture";
 import { FolderLock } from "./folder-lock";
 import { UsageError } from "./usage-error";
 
@@ -81,4 +83,23 @@ describe("with the library as it behaves on another system", () => {
     expect(() => FolderLock.take(file)).toThrow(UsageError);
     lock.release();
   });
+});
+
+testIf(process.platform === "linux", "it needs Linux's modes").each([
+  ["shared", 0o2770, [0o660, 0o770, 0o660, 0o600]],
+  ["shared for reading", 0o2750, [0o640, 0o750, 0o640, 0o600]],
+  ["private", 0o770, [0o600, 0o700, 0o600, 0o600]],
+])("in a folder that is %s, the group gets its rights to what the holder writes", async (_, mode, expected) => {
+  const [folder, page, notes] = ["students", "students/ada.html", "notes.txt"].map((name) => join(file, "..", name));
+  chmodSync(join(file, ".."), mode);
+  writeFileSync(notes, "", { mode: 0o600 });
+  await delay(20);
+  writeFileSync(file, "", { mode: 0o600 });
+  const lock = FolderLock.take(file);
+  const lockMode = statSync(file).mode;
+  mkdirSync(folder, { mode: 0o700 });
+  writeFileSync(page, "", { mode: 0o600 });
+  lock.release();
+  const modes = [lockMode, ...[folder, page, notes].map((path) => statSync(path).mode)];
+  expect(modes.map((each) => each & 0o777)).toEqual(expected);
 });

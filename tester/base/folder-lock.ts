@@ -1,10 +1,11 @@
 /** Locks an output folder, so that two commands can't write into it at once. */
 import { closeSync, fstatSync, ftruncateSync, openSync, readFileSync, rmSync, statSync, writeSync } from "node:fs";
 import { hostname } from "node:os";
-import { resolve } from "node:path";
+import { dirname, resolve } from "node:path";
 import * as z from "zod";
 import { tryParseJson } from "./text/json";
 import { ignoreMachineErrors, withFile } from "./machine-error";
+import { shareWithGroup } from "./share-with-group";
 import { UsageError } from "./usage-error";
 
 /** The lock's holder, as recorded in the lock file. */
@@ -31,12 +32,17 @@ const TRIES_MAX = 100;
  * command blocks the next for seconds.
  */
 export class FolderLock {
+  private readonly takenMs: number;
+
   private constructor(
     private readonly file: string,
     private readonly descriptor: number,
     /** A warning if locking isn't available, in which case nothing prevents a second command from using the folder. */
     readonly notice?: string,
-  ) {}
+  ) {
+    this.takenMs = fstatSync(descriptor).ctimeMs;
+    shareWithGroup(dirname(file), this.takenMs);
+  }
 
   /** @throws UsageError if another process holds the lock */
   static take(file: string): FolderLock {
@@ -62,7 +68,9 @@ export class FolderLock {
     return new FolderLock(file, descriptor);
   }
 
+  /** In a shared folder, it first hands what the command wrote to the group. */
   release(): void {
+    shareWithGroup(dirname(this.file), this.takenMs);
     if (isSameFile(this.file, this.descriptor)) rmSync(this.file, { force: true });
     closeSync(this.descriptor);
   }
