@@ -11,9 +11,6 @@ import { hashKit } from "./kit-hashes";
 import { LICENSES, Licenses } from "./licenses";
 import { formatJsonFile } from "../base/text/json";
 
-/** The fields of bare-events' classes. They get other names, so that a submission's subclass can't overwrite them. */
-const EVENT_FIELDS = ["_listeners", "_state", "_type", "_target", "_currentTarget", "_detail"];
-
 /**
  * The esbuild options for each place where an output runs: in Node, in a server's isolated context (a realm), inside a
  * compiled submission, or in a web page.
@@ -31,8 +28,6 @@ export const BUNDLING = {
     minifyWhitespace: true,
     legalComments: "none",
     supported: { "template-literal": false },
-    mangleProps: new RegExp(`^(${EVENT_FIELDS.join("|")})$`),
-    mangleCache: Object.fromEntries(EVENT_FIELDS.map((name) => [name, `$${name}`])),
   },
   page: {
     bundle: true,

@@ -14,6 +14,7 @@ import { EffectReader } from "./effect-reader";
 import { INSIDE_NAME, SUBMISSION_NAME, TAKE_ENTRY_POINTS } from "./entries";
 import type { Bootable, Effect, EventIn, Mailbox } from "./mailbox";
 import { MEMORY_MAX_MB, QuickJSEngine, type Runtime } from "./quickjs-engine";
+import { FROM_ASYNC_AS_IN_V8 } from "./quickjs-from-async";
 import type { WireField } from "./wire";
 
 /**
@@ -119,6 +120,7 @@ export class QuickJSProgram implements Bootable {
     const { vm } = this.engine;
     const [inside, submission] = this.scripts;
     const runtime = this.engine.newRuntime();
+    vm.evalCode(FROM_ASYNC_AS_IN_V8, INSIDE_NAME);
     vm.evalBytecode(inside);
     const taken = vm.evalCode(TAKE_ENTRY_POINTS, INSIDE_NAME);
     const entryPoints = Object.fromEntries(ENTRY_POINTS.map((name) => [name, taken.getProp(name)]));

@@ -4,7 +4,8 @@
  */
 import { DOMException } from "./dom-exception";
 import { outOfRange, wrongType } from "./errors";
-import { Event, EventTarget, MAX_LISTENERS } from "./event-target";
+import { Event } from "./event";
+import { EventTarget, MAX_LISTENERS } from "./event-target";
 
 type AbortListener = (event: object) => void;
 

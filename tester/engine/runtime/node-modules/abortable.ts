@@ -1,4 +1,5 @@
 /** Implements the `signal` option of the functions that wait. */
+import { ONCE_AND_UNSTOPPABLE } from "./event-target";
 
 export interface Abortable {
   signal?: AbortSignal | undefined;
@@ -23,6 +24,6 @@ export function onAbort(signal: AbortSignal | undefined, fail: (error: Error) =>
   // code is running.
   const error = abortError(signal);
   const listener = (): void => fail(Object.assign(error, { cause: signal.reason as unknown }));
-  signal.addEventListener("abort", listener);
+  signal.addEventListener("abort", listener, ONCE_AND_UNSTOPPABLE);
   return () => signal.removeEventListener("abort", listener);
 }

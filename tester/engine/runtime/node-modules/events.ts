@@ -4,7 +4,8 @@
  */
 import { refuseOption } from "../inside/options";
 import { onAbort, throwIfAborted, type Abortable } from "./abortable";
-import { Event, MAX_LISTENERS } from "./event-target";
+import { dispatchOf, Event } from "./event";
+import { MAX_LISTENERS, ONCE_AND_UNSTOPPABLE } from "./event-target";
 
 type Emitter = NodeJS.EventEmitter;
 type EventOrigin = Emitter | EventTarget;
@@ -16,12 +17,17 @@ declare const require: (name: "events/events.js") => { new (): Emitter; defaultM
 const emitterClass = require("events/events.js");
 
 /** Adds a listener, and returns a function that removes it. */
-function listen(source: EventOrigin, name: Name, listener: (...args: unknown[]) => void): () => void {
+function listen(
+  source: EventOrigin,
+  name: Name,
+  listener: (...args: unknown[]) => void,
+  options?: typeof ONCE_AND_UNSTOPPABLE,
+): () => void {
   if ("on" in source) {
     source.on(name, listener);
     return () => source.removeListener(name, listener);
   }
-  source.addEventListener(name as string, listener);
+  source.addEventListener(name as string, listener, options);
   return () => source.removeEventListener(name as string, listener);
 }
 
@@ -35,8 +41,10 @@ function subscribe(
   { signal }: Abortable,
   onEvent: (...args: unknown[]) => void,
   onError: (error: unknown) => void,
+  options?: typeof ONCE_AND_UNSTOPPABLE,
 ): () => void {
-  const all = [onAbort(signal, onError), listen(source, name, onEvent)];
+  throwIfAborted(signal);
+  const all = [listen(source, name, onEvent, options), onAbort(signal, onError)];
   if ("on" in source && name !== "error") all.push(listen(source, "error", onError));
   return () => all.forEach((stop) => stop());
 }
@@ -48,10 +56,11 @@ async function once(source: EventOrigin, name: Name, options: Abortable = {}): P
       unsubscribe();
       resolve(args);
     };
-    const unsubscribe = subscribe(source, name, options, onEvent, (error) => {
+    const onError = (error: unknown): void => {
       unsubscribe();
       reject(error);
-    });
+    };
+    const unsubscribe = subscribe(source, name, options, onEvent, onError, ONCE_AND_UNSTOPPABLE);
   });
 }
 
@@ -64,41 +73,46 @@ type Next = IteratorResult<unknown[], undefined>;
 
 /** The events since a call of `on`. This isn't a generator, because `return` must also end a `next` that is waiting. */
 class EventQueue implements AsyncIterableIterator<unknown[]> {
-  /** At most one of these two is nonempty. An outcome is a function, so that an unread error rejects no promise. */
-  readonly #outcomes: (() => Next | Promise<Next>)[] = [];
-  readonly #readers: ((next: Next | Promise<Next>) => void)[] = [];
+  /** At most one of these two is nonempty. */
+  readonly #unread: unknown[][] = [];
+  readonly #readers: PromiseWithResolvers<Next>[] = [];
+  /** The error that no reader has got yet. It follows the unread events. */
+  readonly #errors: unknown[] = [];
   #unsubscribe: (() => void) | undefined;
 
   constructor(source: EventOrigin, name: Name, options: OnOptions) {
-    const onEvent = (...value: unknown[]): void => this.#add(() => ({ value, done: false }));
     const end = (): void => void this.return();
+    const onEvent = (...value: unknown[]): void => {
+      if (this.#readers.length === 0) this.#unread.push(value);
+      this.#readers.shift()?.resolve({ value, done: false });
+    };
+    const onError = (error: unknown): void => {
+      if (this.#readers.length === 0) this.#errors[0] = error;
+      this.#readers.shift()?.reject(error);
+      end();
+    };
     const all = [
-      subscribe(source, name, options, onEvent, (error) => {
-        this.#add(() => Promise.reject(error));
-        end();
-      }),
+      subscribe(source, name, options, onEvent, onError),
       ...(options.close ?? []).map((each) => listen(source, each, end)),
     ];
     this.#unsubscribe = () => all.forEach((stop) => stop());
   }
 
-  #add(outcome: () => Next | Promise<Next>): void {
-    const reader = this.#readers.shift();
-    if (reader === undefined) this.#outcomes.push(outcome);
-    else reader(outcome());
-  }
-
   next(): Promise<Next> {
-    const outcome = this.#outcomes.shift();
-    if (outcome !== undefined) return Promise.resolve(outcome());
-    return this.#unsubscribe === undefined ? this.return() : new Promise((resolve) => this.#readers.push(resolve));
+    const value = this.#unread.shift();
+    if (value !== undefined) return Promise.resolve({ value, done: false });
+    if (this.#errors.length > 0) return Promise.reject(this.#errors.pop());
+    if (this.#unsubscribe === undefined) return this.return();
+    const reader = Promise.withResolvers<Next>();
+    this.#readers.push(reader);
+    return reader.promise;
   }
 
   async return(): Promise<Next> {
     const end = { value: undefined, done: true } as const;
     this.#unsubscribe?.();
     this.#unsubscribe = undefined;
-    for (const reader of this.#readers.splice(0)) reader(end);
+    for (const reader of this.#readers.splice(0)) reader.resolve(end);
     return end;
   }
 
@@ -113,9 +127,11 @@ function on(source: EventOrigin, name: Name, options: OnOptions = {}): EventQueu
 }
 
 function addAbortListener(signal: AbortSignal, listener: (event: unknown) => void): Disposable {
-  if (!signal.aborted) return { [Symbol.dispose]: listen(signal, "abort", listener) };
+  if (!signal.aborted) return { [Symbol.dispose]: listen(signal, "abort", listener, ONCE_AND_UNSTOPPABLE) };
   let isDisposed = false;
-  queueMicrotask(() => isDisposed || listener(Object.defineProperty(new Event("abort"), "target", { value: signal })));
+  const event = new Event("abort");
+  dispatchOf(event).target = signal;
+  queueMicrotask(() => isDisposed || listener(event));
   return { [Symbol.dispose]: () => void (isDisposed = true) };
 }
 

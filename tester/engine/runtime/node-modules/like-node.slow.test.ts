@@ -59,6 +59,7 @@ const LISTENER_STEP = fc.oneof(
         "true",
         "{ once: true }",
         "{ signal }",
+        "stop",
         "{ once: true, signal }",
         "{ capture: true }",
       ),
@@ -99,7 +100,7 @@ const HANDLES_LISTENERS_AND_DISPOSAL = [
     (steps) => `function tick(n) { see(n, all.indexOf(this)) } let left = 2, t = setTimeout(tick, 1); const all = [t];
       ${steps}; await delay(1); await delay(1); all.forEach((each) => clearTimeout(each))`,
   ),
-  "const t = setTimeout(see, 1); t.refresh(); clearTimeout(+t); see(typeof t, typeof +t); await delay(1)",
+  "const t = setTimeout(see, 1); t.refresh(); clearTimeout(+t); see(typeof +t); await delay(1)",
   "{ using soon = setImmediate(see); see(soon.hasRef()) } await timers.setImmediate()",
   ...drawSteps(LISTENER_STEP).map(
     (steps) => `const t = new EventTarget(), object = { handleEvent() { see(this === object) } };

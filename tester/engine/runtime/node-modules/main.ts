@@ -10,7 +10,7 @@ declare const require: <Exports>(path: string) => Exports;
 
 const assertions = () => require<typeof import("./assert")>("./assert");
 const aborting = () => require<typeof import("./abort")>("./abort");
-const targets = () => require<typeof import("./event-target")>("./event-target");
+const eventClasses = () => require<typeof import("./event")>("./event");
 const promises = () => require<typeof import("./timers")>("./timers").timers;
 
 /** `raftlab replay --env` fills in `env`. */
@@ -39,10 +39,10 @@ export const modules: Record<NodeModule, () => object> = {
 export const globals: Record<NodeGlobal, () => object> = {
   AbortController: () => aborting().AbortController,
   AbortSignal: () => aborting().AbortSignal,
-  CustomEvent: () => targets().CustomEvent,
+  CustomEvent: () => eventClasses().CustomEvent,
   DOMException: () => require<typeof import("./dom-exception")>("./dom-exception").DOMException,
-  Event: () => targets().Event,
-  EventTarget: () => targets().EventTarget,
+  Event: () => eventClasses().Event,
+  EventTarget: () => require<typeof import("./event-target")>("./event-target").EventTarget,
   process: () => process,
 };
 

@@ -9,17 +9,18 @@ function checkDelay(delayMs: unknown): void {
 
 /** @param start sets a timer, and returns its handle */
 function wait<T>(start: (done: () => void) => unknown, value: T, { signal }: Abortable = {}): Promise<T> {
-  return new Promise((resolve, reject) => {
+  let stopListening: (() => void) | undefined;
+  const waiting = new Promise<T>((resolve, reject) => {
     throwIfAborted(signal);
-    const timer = start(() => {
-      stopListening();
-      resolve(value);
-    });
-    const stopListening = onAbort(signal, (error) => {
+    const timer = start(() => resolve(value));
+    if (signal === undefined) return;
+    stopListening = onAbort(signal, (error) => {
       clearTimeout(timer as number); // In a realm, this clears an immediate too.
       reject(error);
     });
   });
+  // Node's promise passes through as many microtasks, so a wait that its rival cancels loses their race.
+  return stopListening === undefined ? waiting : waiting.then().finally(stopListening).then();
 }
 
 function timeout(delayMs?: number, value?: unknown, options?: Abortable): Promise<unknown> {
@@ -38,14 +39,15 @@ function immediate(value?: unknown, options?: Abortable): Promise<unknown> {
 async function* interval(delayMs?: number, value?: unknown, { signal }: Abortable = {}): AsyncGenerator<unknown> {
   checkDelay(delayMs);
   let unread = 0;
-  let wake: (() => void) | undefined;
-  const stopListening = onAbort(signal, () => {
+  let wake: ((outcome?: Promise<never>) => void) | undefined;
+  const stopListening = onAbort(signal, (error) => {
     clearInterval(timer);
-    wake?.();
+    wake?.(Promise.reject(error));
   });
   const timer = setInterval(() => {
     unread++;
     wake?.();
+    wake = undefined;
   }, delayMs);
   try {
     for (;;) {

@@ -6,6 +6,7 @@ import { format, inspectWith } from "../inside/format";
 import { lacksOption, refuseOtherOptions } from "../inside/options";
 import { isDeepStrictEqual } from "./deep-equal";
 import { wrongType } from "./errors";
+import { ONCE_AND_UNSTOPPABLE } from "./event-target";
 import { timers } from "./timers";
 
 type Callable = (this: unknown, ...args: unknown[]) => unknown;
@@ -47,8 +48,9 @@ function debuglog(section: string, sections = ""): unknown {
   return Object.assign(log, { enabled });
 }
 
-function aborted(signal: AbortSignal): Promise<unknown> {
-  return signal.aborted ? Promise.resolve() : new Promise((resolve) => signal.addEventListener("abort", resolve));
+async function aborted(signal: AbortSignal): Promise<unknown> {
+  if (signal.aborted) return Promise.resolve();
+  return new Promise((resolve) => signal.addEventListener("abort", resolve, ONCE_AND_UNSTOPPABLE));
 }
 
 export function createUtil(env: Readonly<Record<string, string | undefined>>): object {
