@@ -38,6 +38,7 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
     "compiler/insertions",
     "compiler/problem",
     "compiler/step-count",
+    "compiler/using-handles",
     "type-check/checks-folder",
     "type-check/declarations",
     "type-check/lib",

@@ -1,4 +1,4 @@
-import { KEY_VALUE, LoneServer, programOf } from "../../engine/runtime/lone-server.fixture";
+import { KEY_VALUE, LoneServer, ofKind, programOf, raftWith } from "../../engine/runtime/lone-server.fixture";
 import { toThrown } from "../../engine/runtime/thrown";
 import { asRecorded, upgradeAction, upgradeEffect, upgradeProgram } from "./older-records";
 
@@ -24,7 +24,7 @@ test("an old early end and an old tie get their fields", () => {
 test("an old program's clerk runs as a key/value clerk", async () => {
   const client = `export class Clerk { async get(key) { return key; } put() {} append() {} }`;
   const program = await programOf({ "server.ts": "", "client.ts": client }, "kv");
-  const script = program.script.replace(`,${JSON.stringify(KEY_VALUE)},false,false`, "");
+  const script = program.script.replace(`,${JSON.stringify(KEY_VALUE)},false`, "");
   expect(script).toMatch(/=steps;\}\);\}$/);
   const clerk = new LoneServer(upgradeProgram({ ...program, script, service: undefined }));
   expect(await clerk.boot({ role: "clerk" })).toEqual([]);
@@ -34,4 +34,11 @@ test("an old program's clerk runs as a key/value clerk", async () => {
 test("an immediate stands for an old record's timer of 1 ms, and for no other", () => {
   expect(asRecorded(["arm", 7, 0], ["arm", 7, 1_000])).toEqual(["arm", 7, 1_000]);
   expect(asRecorded(["arm", 7, 0], ["arm", 7, 2_000])).toEqual(["arm", 7, 0]);
+});
+
+test("an old program whose timers were objects still clears one with using", async () => {
+  const program = await programOf({ "raft.ts": raftWith("", "{ let held = setTimeout(Object); console.log(held); }") });
+  const script = program.script.replace("let held", "using held").replace(/,\w+\);\}$/, ",true$&");
+  const effects = await new LoneServer(upgradeProgram({ ...program, script })).boot();
+  expect([ofKind(effects, "disarm"), ofKind(effects, "throw")]).toEqual([[[1]], []]);
 });

@@ -8,6 +8,7 @@ import type { Program } from "../../engine/runtime/program";
 import { IMMEDIATE_US, TIMER_MIN_US } from "../../engine/runtime/wire";
 import type { EventData } from "../../engine/trace/event";
 import { restoreFaultFields } from "../../engine/trace/fault-text";
+import { withBoxedHandles } from "../../submission/compiler/using-handles";
 
 const CODES: readonly { how: ThrownHow; start: string; code: ThrownHow }[] = [
   { how: "misuse", start: 'called "', code: "no-handler" },
@@ -31,8 +32,12 @@ export function upgradeAction(stored: EventData, servers: number): EventData {
   return action;
 }
 
+/** How the script ends if version 0.14 gave its timers objects as handles, which `using` took as they were. */
+const HAD_OBJECT_HANDLES = /,true,(true|false)\);\}$/;
+
 /** A program of version 0.2 has no `service`. This adds it, also to the script's final call. */
 export function upgradeProgram(program: Program): Program {
+  if (HAD_OBJECT_HANDLES.test(program.script)) return { ...program, script: withBoxedHandles(program.script) };
   const service = program.service ?? roleInterface(program.role);
   if (service === "raft" || program.service !== undefined) return program;
   return { ...program, service, script: program.script.replace(/\);\}$/, () => `,${JSON.stringify(service)});}`) };

@@ -46,6 +46,7 @@ export const { floor, trunc } = Math;
 export const { apply, construct, get, deleteProperty } = Reflect;
 export const StringBuiltin = String;
 export const NumberBuiltin = Number;
+export const ObjectBuiltin = Object;
 export const ErrorBuiltin = Error;
 export const TypeErrorBuiltin = TypeError;
 export const MapBuiltin = Map;

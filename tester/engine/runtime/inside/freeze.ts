@@ -8,7 +8,6 @@
 import { apply, regExpExec, getOwnPropertyDescriptor, inherits, own, put, TypeErrorBuiltin } from "./builtins";
 import { loadInspect } from "./format";
 import { reportViolation } from "./thrown";
-import { Timeout } from "./timers";
 
 /** The properties of `RegExp` that describe the context's latest match. Freezing doesn't stop them from changing. */
 const LAST_MATCH = /^(\$.|input|lastMatch|lastParen|leftContext|rightContext)$/;
@@ -33,7 +32,6 @@ function captureUnlisted(): unknown[] {
     new Error(),
     wrapper,
     wrapper.drop(0),
-    Timeout,
   ];
 }
 

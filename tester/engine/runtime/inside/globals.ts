@@ -15,7 +15,7 @@ import { refuseOption } from "./options";
 import { installLocale } from "./locale";
 import { installStacks } from "./stack";
 import { installTextEncoding } from "./text-encoding";
-import { clearTimer, queueMicrotask, setImmediate, setInterval, setTimeout } from "./timers";
+import { clearTimer, installHandles, queueMicrotask, setImmediate, setInterval, setTimeout } from "./timers";
 
 /**
  * Built-ins that expose the host's clock, garbage collector, locale or threads, or that run code the kit didn't
@@ -43,6 +43,7 @@ function installTimers(): void {
     queueMicrotask,
   };
   for (const [name, value] of Object.entries(timers)) install(realm, name, value);
+  installHandles();
 }
 
 /**

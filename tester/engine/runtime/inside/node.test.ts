@@ -17,8 +17,6 @@ const SHARED = {
     "submission.ts service",
     "submission.ts showsAllFields",
     "submission.ts isStateless",
-    "timers.ts givesObjects",
-    "timers.ts timerOf",
   ],
   "frozen, before any node boots": ["submission.ts sharedExports"],
   "a library without state, which a frozen context loads before any node boots": ["format.ts inspect"],

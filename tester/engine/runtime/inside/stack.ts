@@ -56,7 +56,8 @@ function nameOf(site: CallSite): string {
   // If a class refers to itself, esbuild renames it (`Raft` becomes `_Raft`), so strip the underscore.
   const rawType = site.getTypeName() ?? "";
   const type = charCodeAt(rawType, 0) === UNDERSCORE ? slice(rawType, 1) : rawType;
-  return type === "" || type === "Object" || name === type ? name : type + "." + name;
+  // In a timer's callback, `this` is the handle.
+  return type === "" || type === "Object" || type === "Number" || name === type ? name : type + "." + name;
 }
 
 function formatFrame(site: CallSite): string {

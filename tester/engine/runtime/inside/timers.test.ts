@@ -116,12 +116,42 @@ test("each kind of timer is cleared by its own handle, and then never runs", asy
 });
 
 test.each([
-  ["", "number"],
-  ["console.log('using a timer');", "number"],
-  ["t.unref();", "object"],
-  ["using held = t;", "object"],
-  ["new DisposableStack().use(t);", "object"],
-])("a handle is an object only in a program that may use its members: %s", async (code, type) => {
-  const server = await serverWith(`run() { const t = setTimeout(Object); ${code} return typeof t; }`);
-  expect(ofKind(await server.request("Raft.run"), "answer")).toEqual([[1, `"${type}"`]]);
+  "",
+  "this.refresh = this.ref;",
+  "t.refresh().unref();",
+  "{ using held = t; t = held; }",
+  "t = new DisposableStack().use(t);",
+])("a handle is a number in every program: %s", async (code) => {
+  const server = await serverWith(`run() { let t = setTimeout(Object); ${code} return typeof t + t; }`);
+  expect(ofKind(await server.request("Raft.run"), "answer")).toEqual([[1, '"number1"']]);
+});
+
+test.each([
+  "{ using a = set(), b = set(); see(a); see(b) }",
+  "{ await using a = set(); using b = set(); see(a); see(b) }",
+  "all: for (using a = set(), b = set(); ; ) { for (;;) { if (see(a) > 1) break all; see(b); continue all } }",
+  "if (this) for (using a = set(), b = set(); see(a) < 2; ) see(b);",
+  "for (using each of [set(), set()].reverse()) if (this) see(3 - each);",
+  "if (this) for await (await using each of (0, [set(), set()].reverse())) see(3 - each);",
+  "{ await using all = new AsyncDisposableStack(); see(all.use(set())); see(all.use(set())) }",
+])("using clears each timer when its block ends: %s", async (code) => {
+  const server = await serverWith(`async run() {
+    const set = () => setTimeout(Object, 5), seen = [], see = (each) => seen.push(each);
+    ${code}
+    return seen.slice(0, 2);
+  }`);
+  const effects = await server.request("Raft.run");
+  expect([ofKind(effects, "disarm"), ofKind(effects, "answer")]).toEqual([[[2], [1]], [[1, "[1,2]"]]]);
+});
+
+test("a timeout that has fired can be refreshed, until 1,000 more with its callback have fired", async () => {
+  const server = await serverWith(`elect() {}
+    begin() { setTimeout(this.elect.bind(this)); setTimeout(() => 0); for (let n = 0; n < 1002; n++) raftlab.sleep(1); }
+    refresh(timer) { timer.refresh(); }`);
+  await server.request("Raft.refresh", 3);
+  for (const timer of [1, 2, 1005]) await server.event("fire", timer);
+  for (let timer = 4; timer <= 1004; timer++) await server.event("fire", timer);
+  const refreshes = async (timer: number) => ofKind(await server.request("Raft.refresh", timer), "arm").length;
+  expect([await refreshes(1), await refreshes(2), await refreshes(3), await refreshes(5)]).toEqual([1, 1, 1, 1]);
+  expect(throwsIn(await server.request("Raft.refresh", 4))[0].text).toContain("too long ago");
 });

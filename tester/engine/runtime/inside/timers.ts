@@ -1,14 +1,23 @@
-/** Implements `setTimeout` and the other global timer functions in virtual time. */
+/**
+ * Implements `setTimeout` and the other global timer functions in virtual time.
+ *
+ * A timer's handle is a number, as its type says, and every number has the members of Node's `Timeout`. With objects,
+ * a program that trusts that type would fail at `typeof timer === "number"`.
+ */
 import {
   apply,
+  bare,
   ErrorBuiltin,
   follow,
-  mapDelete,
+  install,
   mapGet,
   mapSet,
   NumberBuiltin,
+  ObjectBuiltin,
+  own,
   trunc,
   TypeErrorBuiltin,
+  uncurry,
 } from "./builtins";
 import { IMMEDIATE_US, TIMER_MAX_MS } from "../wire";
 import { countTimer } from "./busy-line";
@@ -22,69 +31,15 @@ const MIN_DELAY_MS = 1;
 const FAST_INTERVAL_US = 5_000;
 
 /**
- * Whether handles are objects, as in Node. Only a program that names one of their members gets objects
- * (compiler/timer-handles.ts). For any other, a handle is the number that its type says.
+ * No garbage collector can tell that a program has dropped a number, so a timeout that has fired is kept for `refresh`.
+ * It is forgotten once this many more with the same callback have fired, unless it has ever been refreshed. So a loop
+ * of sleeps needs little memory, and doesn't displace an election timer.
  */
-let givesObjects = false;
+const KEPT_FOR_EACH_CALLBACK = 1_000;
 
-export function useHandleObjects(): void {
-  givesObjects = true;
-}
-
-const KEY = Symbol();
-const TO_PRIMITIVE: typeof Symbol.toPrimitive = Symbol.toPrimitive;
 const DISPOSE: typeof Symbol.dispose = Symbol.dispose;
-
-/** Returns the timer behind a handle, or undefined for any other object. */
-let timerOf: (handle: object) => Timer | undefined;
-
-export class Timeout {
-  readonly #timer: Timer;
-  /** A server runs until it crashes, so no timer needs to keep it alive. */
-  #hasRef = true;
-
-  static {
-    timerOf = (handle) => (#timer in handle ? handle.#timer : undefined);
-  }
-
-  constructor(key: unknown, timer: Timer) {
-    // The submission can reach this constructor, and must not forge a timer with it.
-    if (key !== KEY) throw new TypeErrorBuiltin("Illegal constructor");
-    this.#timer = timer;
-  }
-
-  ref(): this {
-    this.#hasRef = true;
-    return this;
-  }
-
-  unref(): this {
-    this.#hasRef = false;
-    return this;
-  }
-
-  hasRef(): boolean {
-    return this.#hasRef;
-  }
-
-  [TO_PRIMITIVE](): number {
-    return this.#timer.id;
-  }
-
-  [DISPOSE](): void {
-    clear(this.#timer);
-  }
-
-  /** Starts the delay again, even if the timer has fired. A timer that was cleared stays cleared. */
-  refresh(): this {
-    const timer = this.#timer;
-    if (timer.isCleared) return this;
-    disarm(timer);
-    mapSet(node.rearmed, timer.id, timer);
-    arm(timer);
-    return this;
-  }
-}
+const codeOf = uncurry<(callback: Callback) => string>(Function.prototype.toString);
+const valueOf = uncurry<(handle: unknown) => number>(Number.prototype.valueOf);
 
 function delayUsOf(delayMs: unknown): number {
   const ms = typeof delayMs === "number" ? delayMs : NumberBuiltin(delayMs ?? 0);
@@ -109,57 +64,65 @@ function disarm(timer: Timer): void {
   timer.armed = 0;
 }
 
-function clear(timer: Timer): void {
-  mapDelete(node.rearmed, timer.id);
-  timer.isCleared = true;
-  disarm(timer);
-}
-
-type Handle = object | number;
-
-function newTimer(what: string, callback: unknown, delayUs: number, args: unknown[], repeats: boolean): Handle {
+function newTimer(what: string, callback: unknown, delayUs: number, args: unknown[], repeats: boolean): number {
   if (typeof callback !== "function") throw new TypeErrorBuiltin(what + " needs a function to call");
   const frames = repeats && delayUs <= FAST_INTERVAL_US ? extractFrames(new ErrorBuiltin()) : "";
   const timer: Timer = {
     id: 0,
-    handle: undefined,
     armed: 0,
     callback: callback as Callback,
     args,
     delayUs,
     repeats,
-    isCleared: false,
+    wasRefreshed: false,
     frames,
   };
   arm(timer);
   timer.id = timer.armed;
-  if (repeats) mapSet(node.rearmed, timer.id, timer);
-  if (givesObjects) timer.handle = new Timeout(KEY, timer);
-  return timer.handle ?? timer.id;
+  node.handles[timer.id] = timer;
+  return timer.id;
 }
 
-export function setTimeout(callback: Callback, delayMs?: number, ...args: unknown[]): Handle {
+export function setTimeout(callback: Callback, delayMs?: number, ...args: unknown[]): number {
   return newTimer("setTimeout", callback, delayUsOf(delayMs), args, false);
 }
 
-export function setImmediate(callback: Callback, ...args: unknown[]): Handle {
+export function setImmediate(callback: Callback, ...args: unknown[]): number {
   return newTimer("setImmediate", callback, IMMEDIATE_US, args, false);
 }
 
-export function setInterval(callback: Callback, delayMs?: number, ...args: unknown[]): Handle {
+export function setInterval(callback: Callback, delayMs?: number, ...args: unknown[]): number {
   return newTimer("setInterval", callback, delayUsOf(delayMs), args, true);
-}
-
-function findTimer(handle: unknown): Timer | undefined {
-  if (typeof handle !== "number") return typeof handle === "object" && handle !== null ? timerOf(handle) : undefined;
-  const timer = mapGet(node.rearmed, handle) ?? node.timers[handle];
-  return timer?.id === handle ? timer : undefined;
 }
 
 /** Clears a timeout, an interval or an immediate. As in Node, an invalid handle is ignored. */
 export function clearTimer(handle?: unknown): void {
-  const timer = findTimer(handle);
-  if (timer !== undefined) clear(timer);
+  const timer = typeof handle === "number" ? node.handles[handle] : undefined;
+  if (timer === undefined) return;
+  node.handles[handle as number] = undefined;
+  if (timer !== "forgotten") disarm(timer);
+}
+
+/** Starts the delay again, even if the timer has fired. A timer that was cleared stays cleared. */
+function refresh(handle: number): void {
+  const timer = node.handles[handle];
+  if (timer === undefined) return;
+  if (timer === "forgotten")
+    throw new ErrorBuiltin("this timeout fired too long ago for its first refresh(): set a new one instead");
+  timer.wasRefreshed = true;
+  disarm(timer);
+  arm(timer);
+}
+
+/** Keeps a timeout that has fired, in place of the oldest one whose callback has the same name, or else code. */
+function keep(timer: Timer): void {
+  const kind = own<{ name: string }, "name">(timer.callback, "name") || codeOf(timer.callback);
+  let fired = mapGet(node.fired, kind);
+  if (fired === undefined) mapSet(node.fired, kind, (fired = { count: 0, newest: bare() }));
+  const place = fired.count++ % KEPT_FOR_EACH_CALLBACK;
+  const oldest = fired.newest[place];
+  if (oldest?.wasRefreshed === false && node.handles[oldest.id] === oldest) node.handles[oldest.id] = "forgotten";
+  fired.newest[place] = timer;
 }
 
 /** Runs an expired timer. An interval is rearmed after its callback, unless the callback cleared or refreshed it. */
@@ -168,10 +131,44 @@ export function fire(id: number): void {
   if (timer === undefined) return;
   node.timers[id] = undefined;
   timer.armed = 0;
-  if (id !== timer.id && !timer.repeats) mapDelete(node.rearmed, timer.id);
-  if (timer.args.length === 0 && timer.handle === undefined) (0, timer.callback)();
-  else apply(timer.callback, timer.handle, timer.args);
-  if (timer.repeats && !timer.isCleared && timer.armed === 0) arm(timer);
+  apply(timer.callback, timer.id, timer.args);
+  if (timer.armed !== 0 || node.handles[timer.id] !== timer) return;
+  if (timer.repeats) arm(timer);
+  else if (!timer.wasRefreshed) keep(timer);
+}
+
+/** The members of a handle. A server runs until it crashes, so `unref` changes only what `hasRef` returns. */
+const MEMBERS = {
+  refresh(this: unknown): number {
+    refresh(valueOf(this));
+    return valueOf(this);
+  },
+  ref(this: unknown): number {
+    node.unreferenced[valueOf(this)] = undefined;
+    return valueOf(this);
+  },
+  unref(this: unknown): number {
+    node.unreferenced[valueOf(this)] = true;
+    return valueOf(this);
+  },
+  hasRef(this: unknown): boolean {
+    return node.unreferenced[valueOf(this)] === undefined;
+  },
+  [DISPOSE](this: unknown): void {
+    clearTimer(valueOf(this));
+  },
+};
+
+/** Only an object can be disposed of, so a stack boxes a handle. For `using`, compiler/using-handles.ts does. */
+export function installHandles(): void {
+  for (const key of Reflect.ownKeys(MEMBERS)) install(Number.prototype, key, MEMBERS[key as keyof typeof MEMBERS]);
+  for (const { prototype } of [DisposableStack, AsyncDisposableStack]) {
+    const useObject = uncurry<(stack: unknown, value: unknown) => void>(prototype.use);
+    install(prototype, "use", function use(this: unknown, value: unknown): unknown {
+      useObject(this, typeof value === "number" ? ObjectBuiltin(value) : value);
+      return value;
+    });
+  }
 }
 
 export function queueMicrotask(callback: () => void): void {
