@@ -21,7 +21,7 @@ export class FileSet {
    */
   constructor(
     readonly first: EditorFiles,
-    storage = new PageStorage(),
+    private readonly storage = new PageStorage(),
     name = "",
   ) {
     this.changed = storage.group(name);
@@ -39,29 +39,36 @@ export class FileSet {
     this.changed.store(changes);
   }
 
+  /** The redo stack stays, because it may have the only copy of later work. */
   replace(changes: FileChanges): void {
-    const replaced = this.exchange(changes);
-    // The redo stack stays, because it may have the only copy of later work.
-    if (Object.keys(replaced).length > 0) this.stacks.undo.push(replaced);
+    const files = new Map(Object.entries(this.load()));
+    const differing = Object.entries(changes).filter(([name, text]) => files.get(name) !== text);
+    this.exchange(differing, "undo");
   }
 
   /** Returns the names of the files that an undo or a redo would change. */
   namesFor(direction: Direction): string[] {
-    return Object.keys(this.stacks[direction].top ?? {});
+    return this.stacks[direction].top.flatMap((part) => Object.keys(part));
   }
 
   /** Undoes or redoes a replacement. The opposite step brings back the files as they are now, with any later edits. */
   step(direction: Direction): void {
-    const texts = Object.entries(this.stacks[direction].top ?? {}).map(([name, text]) => [name, text ?? undefined]);
-    const replaced = this.exchange(Object.fromEntries(texts) as FileChanges);
-    this.stacks[direction].pop();
-    if (Object.keys(replaced).length > 0) this.stacks[direction === "undo" ? "redo" : "undo"].push(replaced);
+    const parts = this.stacks[direction].pop();
+    const texts = [...parts.values()].flatMap((part) => Object.entries(part));
+    this.exchange(texts, direction === "undo" ? "redo" : "undo");
+    for (const [key, part] of parts) {
+      const fileKeys = Object.keys(part).map((name) => this.changed.keyOf(name));
+      this.storage.unstored.move(key, fileKeys);
+    }
   }
 
-  private exchange(changes: FileChanges): Replaced {
-    const files = this.load();
-    const differing = Object.entries(changes).filter(([name, text]) => files[name] !== text);
-    this.changed.store(Object.fromEntries(differing));
-    return Object.fromEntries(differing.map(([name]) => [name, files[name] ?? null]));
+  /** Moves the files' texts onto a stack, and gives them new ones. Each is a part, so a large one holds up no other. */
+  private exchange(texts: readonly [name: string, text: string | null | undefined][], onto: Direction): void {
+    const files = new Map(Object.entries(this.load()));
+    const keys = this.stacks[onto].push(...texts.map(([name]) => ({ [name]: files.get(name) ?? null })));
+    for (const [i, [name, text]] of texts.entries()) {
+      this.storage.unstored.move(this.changed.keyOf(name), [keys[i]]);
+      this.changed.store({ [name]: text ?? undefined });
+    }
   }
 }

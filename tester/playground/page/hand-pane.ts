@@ -271,7 +271,7 @@ export class HandPane {
   }
 
   private offerUndo({ isNewRun = false } = {}): void {
-    const { top } = this.history.earlierIn(this.lab.lab);
+    const top = this.history.earlierIn(this.lab.lab).top.at(0);
     const moves = isNewRun ? (this.parse(top?.token ?? "")?.drive.timed.length ?? 0) : 0;
     find("undo").ariaDisabled = String(top === undefined);
     find("set-aside").textContent =
@@ -335,7 +335,7 @@ export class HandPane {
   private undo(): void {
     this.enqueueForRun(async () => {
       const earlier = this.history.earlierIn(this.lab.lab);
-      const { token = "", atUs } = earlier.top ?? {};
+      const { token = "", atUs } = earlier.top.at(0) ?? {};
       const run = this.parse(token);
       earlier.pop();
       if (run !== undefined && !(await this.runTo(run.drive, atUs ?? lastMoveUs(run.drive), run.setting)))

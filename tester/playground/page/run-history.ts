@@ -26,6 +26,6 @@ export class RunHistory {
 
   setAside(run: EarlierRun): void {
     const earlier = this.earlierIn(run.token.split("/")[0]);
-    if (earlier.top?.token !== run.token) earlier.push(run);
+    if (earlier.top.at(0)?.token !== run.token) earlier.push(run);
   }
 }

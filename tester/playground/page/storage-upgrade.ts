@@ -35,9 +35,12 @@ function isStack(key: string): boolean {
   return key.startsWith("history.") || key.startsWith("choice:undo.");
 }
 
-function takeStack(storage: PageStorage, key: string, json: string): void {
-  const stack = new StoredStack(storage.group<unknown>(key.replace(":", ".")));
-  for (const entry of (parse(json) ?? []) as unknown[]) stack.push(entry);
+/** Returns the keys of what it has stored. */
+function takeStack(storage: PageStorage, key: string, json: string): string[] {
+  const stack = new StoredStack(storage.group<object>(key.replace(":", ".")));
+  const partsOf = (entry: Texts): object[] =>
+    key.startsWith("history.") ? Object.entries(entry).map(([name, text]) => ({ [name]: text })) : [entry];
+  return ((parse(json) ?? []) as Texts[]).flatMap((entry) => stack.push(...partsOf(entry)));
 }
 
 function takeText(storage: PageStorage, key: string, text: string): void {
@@ -53,7 +56,10 @@ export function upgradeStorage(storage: PageStorage, local: Texts): void {
   const taken = storage.group("taken-from-local-storage");
   const known = taken.load();
   const changed = Object.entries(listTexts(local)).filter(([key, text]) => known[key] !== text);
-  for (const [key, json] of changed) if (isStack(key)) takeStack(storage, key, json);
-  for (const [key, text] of changed) if (!isStack(key)) takeText(storage, key, text);
-  taken.store(Object.fromEntries(changed));
+  for (const [key, text] of changed.toSorted(([one], [other]) => Number(isStack(other)) - Number(isStack(one)))) {
+    if (!isStack(key)) takeText(storage, key, text);
+    // A text counts as taken only if the browser also stores it in its new place.
+    storage.unstored.move(taken.keyOf(key), isStack(key) ? takeStack(storage, key, text) : [key]);
+    taken.store({ [key]: text });
+  }
 }
