@@ -29,10 +29,19 @@ test("a recursion that is too deep for a browser gets no verdict, but the next r
   const [deep, shallow] = await play("depth(peers.length === 1 ? 3_000 : 250);", "lone-server", "initial-election");
   expect(deep).toMatchObject({
     verdict: "unknown",
-    reason: expect.stringMatching(/browser's limit .* at raft\.ts:5\./),
+    reason: expect.stringMatching(/browser's limit .* at starter\/raft\.ts:5\./),
   });
   expect(deep.violation).toBeUndefined();
   expect(shallow.violation?.law).toBe("leader");
+});
+
+test.each([
+  ["calls itself", "const again = (): number => leaf(9) + again();"],
+  ["goes through another function", "const again = (): number => leaf(9) + back(), back = (): number => again() + 1;"],
+])("a recursion that %s is placed there, and not in the function that it calls", async (_, recursion) => {
+  const leaf = "const leaf = (n: number): number => twig(n) + 1, twig = (n: number): number => Math.abs(n);";
+  const [{ reason }] = await play(`${leaf}\n${recursion}\nagain();`, "lone-server");
+  expect(reason).toContain("at starter/raft.ts:6.");
 });
 
 test("an overflow also counts for the simulations that follow it in the same request", async () => {

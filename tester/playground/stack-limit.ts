@@ -4,12 +4,23 @@
  */
 import type { QuickJSProgram } from "../engine/runtime/quickjs";
 import { parseFrame } from "../engine/trace/stack-frame";
+import { DEFAULT_IMPL } from "../report/run-commands";
 import type { RunOutcome } from "../run/outcome";
 
+/**
+ * Returns the innermost frame that repeats. The stack may overflow in any function that the recursion calls. A
+ * violation lists equal neighbors once, with a remark.
+ */
+function findRecursion(frames: readonly string[]): string | undefined {
+  return frames.find((frame, i) => frame.endsWith(", repeatedly") || frames.includes(frame, i + 1)) ?? frames.at(0);
+}
+
 function describeLimit({ violation }: RunOutcome): string {
-  const place = violation?.error?.text.includes("call stack size") ? parseFrame(violation.frames?.[0]) : undefined;
+  const isOverflow = violation?.error?.text.includes("call stack size");
+  const place = isOverflow ? parseFrame(findRecursion(violation?.frames ?? [])) : undefined;
+  const where = place === undefined ? "" : `, at ${DEFAULT_IMPL}/${place.file}:${place.line}`;
   return (
-    `Your code reached this browser's limit of a few hundred nested calls${place === undefined ? "" : `, at ${place.file}:${place.line}`}. ` +
+    `Your code reached this browser's limit of a few hundred nested calls${where}. ` +
     "The grader allows thousands, so there is no verdict. Test it on the command line, or replace the recursion with a loop."
   );
 }

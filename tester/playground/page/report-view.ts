@@ -1,14 +1,16 @@
 /**
  * Renders the text of a report in the playground, with ANSI colors. Source locations and tokens (the texts that replay
- * runs) become clickable.
+ * runs) become clickable, and a README links to its page in the handbook.
  */
-import { element } from "../../report/element";
+import { button, element } from "../../report/element";
 
 /** An ANSI color code. Reports contain no other escape sequences. */
 const COLOUR = /\x1b\[(\d+)m/;
 
-/** Matches a source location (`starter/raft.ts:69:5`) or a token. */
-const LINK = /(starter\/[\w./-]+\.m?ts:\d+(?::\d+)?|(?<![\w/.:-])[a-z\d-]*[a-z][a-z\d-]*\/[a-z\d-]+\/\d+(?:\+\S*\w)?)/;
+const PLACE = /starter\/[\w./-]+\.m?ts:\d+(?::\d+)?/;
+const README = /labs\/[\w-]+\/README\.md/;
+const TOKEN = /(?<![\w/.:-])[a-z\d-]*[a-z][a-z\d-]*\/[a-z\d-]+\/\d+(?:\+\S*\w)?/;
+const LINK = new RegExp(`(${PLACE.source}|${README.source}|${TOKEN.source})`);
 
 /** Maps each reset code to the codes that it turns off. */
 const RESETS: Readonly<Record<string, RegExp>> = { "22": /^[12]$/, "39": /^(3|9)\d$/ };
@@ -49,11 +51,15 @@ export class ReportView {
   private appendText(text: string): void {
     text.split(LINK).forEach((piece, i) => {
       if (piece === "") return;
-      const made = element(i % 2 === 0 ? "span" : "button");
+      const made = i % 2 === 0 ? element("span") : this.createLink(piece);
       made.textContent = piece;
-      made.className = this.colours.map((code) => `colour-${code}`).join(" ");
-      if (i % 2 === 1) made.addEventListener("click", () => this.onLinkClick(piece));
+      made.classList.add(...this.colours.map((code) => `colour-${code}`));
       this.host.append(made);
     });
+  }
+
+  private createLink(text: string): HTMLElement {
+    if (!README.test(text)) return button("", () => this.onLinkClick(text), "place");
+    return Object.assign(element("a"), { href: text.replace(/md$/, "html#what-to-build"), target: "_blank" });
   }
 }

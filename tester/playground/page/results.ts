@@ -1,5 +1,6 @@
 /** The results below the editor: type errors, warnings, a summary, and the tests in groups with the same result. */
 import { counted } from "../../base/text/counted";
+import { shownLines } from "../../base/text/shown";
 import { button, element, find } from "../../report/element";
 import type { ListedTest, TestRow } from "../messages";
 import { ReportView } from "./report-view";
@@ -50,7 +51,9 @@ class Group {
   }
 
   setRepresentative(row: TestRow): void {
-    this.heading.replaceChildren(this.link(row, row.cause));
+    this.heading.replaceChildren();
+    if (row.hasPage) this.heading.append(this.link(row, row.cause));
+    else new ReportView(this.heading, this.actions.follow).add(shownLines(row.cause));
     const report = new ReportView(this.report, this.actions.follow);
     report.clear();
     report.add(row.report.replace(/^\n+/, ""));
