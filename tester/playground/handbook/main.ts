@@ -35,7 +35,27 @@ function search(): void {
   list.hidden = input.value.trim() === "";
 }
 
+/** The arrows move the focus through the box and its results. In the box, Enter opens the first result. */
+function handleKey(event: KeyboardEvent): void {
+  const stops: HTMLElement[] = [input, ...list.querySelectorAll("a")];
+  const step = { ArrowUp: -1, ArrowDown: 1 }[event.key];
+  if (event.isComposing) return;
+  if (step !== undefined) {
+    event.preventDefault();
+    list.hidden = input.value.trim() === "";
+    stops.at((stops.indexOf(event.target as HTMLElement) + step) % stops.length)!.focus();
+  } else if (event.key === "Enter" && event.target === input) stops.at(1)?.click();
+  else if (event.key === "Escape") input.focus();
+}
+
 input.addEventListener("input", search);
+input.parentElement!.addEventListener("keydown", handleKey);
+// A click on a result closes the list too, since its section may be on this page.
+for (const type of ["click", "focusin"])
+  document.addEventListener(type, ({ target }) => {
+    if (target === input) search();
+    else if (type === "click" || !list.contains(target as Node)) list.hidden = true;
+  });
 document.addEventListener("keydown", (event) => {
   if (event.key === "/" && document.activeElement !== input) {
     event.preventDefault();
