@@ -82,6 +82,7 @@ describePlayground(() => {
     requests.length = 0;
     expect(await page.textContent("#readme")).not.toContain("make watch");
     expect(await run("initial-election", "1")).toContain("you still have to write the constructor of Raft");
+    expect(await page.getAttribute("#report a", "href")).toBe("labs/2a/README.html#what-to-build");
     await page.click("#report button");
     expect(await page.innerText(".cm-activeLine")).toContain(`todo("2a", "the constructor of Raft")`);
     expect(requests.filter((url) => !url.startsWith("blob:"))).toEqual([]);
@@ -248,8 +249,23 @@ describePlayground(() => {
     await isReady();
     expect(await downloadedFiles()).toEqual({ ...mine, ...files });
     expect(await graveFaults(page)).toEqual([]);
+    await page.click("#attached-count");
+    await page.click("role=button[name='Remove photo.png']");
+    expect(Object.keys(await downloadedFiles())).not.toContain("photo.png");
+    await page.click("#undo-files");
+    expect(await page.innerText("#attached")).toContain("photo.png");
     await page.click("#undo-files");
     expect(await downloadedFiles()).toEqual(mine);
+  });
+
+  test("if the browser refuses to store, a phone shows the warning beside the editor, before any edit", async () => {
+    const other = await page.context().newPage();
+    await other.addInitScript(`IDBObjectStore.prototype.put = () => { throw new Error("full"); }`);
+    await other.goto(served.address);
+    await other.waitForSelector(".cm-line");
+    await other.locator("#editor").scrollIntoViewIfNeeded();
+    expect([await other.evaluate("scrollY > 0"), (await other.locator("#unkept").boundingBox())?.y]).toEqual([true, 0]);
+    await other.close();
   });
 
   test("beside a large PDF, every version comes back after a reload and ten undos and redos", async () => {
@@ -265,6 +281,10 @@ describePlayground(() => {
     }
     await page.reload();
     await isReady();
+    // Only a zip that is compressed in a worker is still under way after the click.
+    const clicked = `document.getElementById("download").click(), new Promise(setTimeout)`;
+    const isShown = `(${clicked}).then(() => document.querySelector("progress").checkVisibility())`;
+    expect((await Promise.all([page.evaluate(isShown), page.waitForEvent("download")]))[0]).toBe(true);
     const steps = [
       ["undo", 1],
       ["undo", 0],
@@ -301,8 +321,17 @@ describePlayground(() => {
     await page.goto(`${served.address}labs/2a/README.html`);
     await page.fill("#search", "restart persister");
     expect(await graveFaults(page)).toEqual([]);
-    await page.click("#found a");
-    expect(new URL(page.url()).pathname).toMatch(/^\/(labs|docs)\/.+\.html$/);
+    await page.click("nav", { position: { x: 1, y: 1 } });
+    expect(await page.isVisible("#found")).toBe(false);
+    await page.click("#search");
+    const second = await page.locator("#found a").nth(1).getAttribute("href");
+    const expected = new URL(second!, page.url()).href;
+    for (const key of ["ArrowDown", "ArrowDown", "ArrowDown", "ArrowUp", "Enter"]) await page.keyboard.press(key);
+    await page.waitForURL(expected);
+    await page.goto(`${served.address}docs/students/playground.html`);
+    await page.fill("#search", "drive it by hand");
+    await page.keyboard.press("Enter");
+    expect([new URL(page.url()).hash, await page.isVisible("#found")]).toEqual(["#drive-it-by-hand", false]);
     await page.click("header a");
     await isReady();
     expect(await page.innerText("#files")).toContain("log.ts");

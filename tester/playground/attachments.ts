@@ -2,7 +2,8 @@
  * An attachment is a file of an opened zip that gets no tab, such as a picture or a test outside the source folder. It
  * is stored among the editor's files, in base64 and under its path in the zip with a slash in front, so Undo covers it.
  */
-import { strFromU8, strToU8 } from "fflate";
+import { strToU8 } from "fflate";
+import { fromBase64, toBase64 } from "../base/text/base64";
 import { foldName } from "../submission/file-name";
 import type { SubmittedFile } from "../submission/file-selection";
 import type { Path } from "../submission/tree";
@@ -18,16 +19,21 @@ export function isAttachment(name: string): boolean {
 }
 
 export function attach(path: Path, bytes: Uint8Array): SubmittedFile {
-  return { name: `/${path.join("/")}`, text: btoa(strFromU8(bytes, true)) };
+  return { name: `/${path.join("/")}`, text: toBase64(bytes) };
 }
 
 export function recordSourceFolder(folder: Path): SubmittedFile {
   return { name: SOURCE_FOLDER, text: [...folder, ""].join("/") };
 }
 
-/** Returns stored names as the user knows them. */
-export function shownNames(names: readonly string[]): string[] {
-  return names.filter((name) => name !== SOURCE_FOLDER).map((name) => name.replace(/^\//, ""));
+/** Returns a stored name as the user knows it. */
+export function shownName(name: string): string {
+  return name === SOURCE_FOLDER ? "the code's folder in the zip" : name.replace(/^\//, "");
+}
+
+/** Returns the stored names of the attachments among these files. */
+export function listAttachments(files: Files): string[] {
+  return Object.keys(files).filter((name) => isAttachment(name) && name !== SOURCE_FOLDER);
 }
 
 /**
@@ -42,7 +48,6 @@ export function zipContents({ [SOURCE_FOLDER]: folder = "", ...files }: Files): 
     contents.set(foldName(free), [free, bytes]);
   };
   for (const [name, text] of Object.entries(files)) if (!isAttachment(name)) add(folder + name, strToU8(text));
-  for (const [name, text] of Object.entries(files))
-    if (isAttachment(name)) add(name.slice(1), strToU8(atob(text), true));
+  for (const [name, text] of Object.entries(files)) if (isAttachment(name)) add(name.slice(1), fromBase64(text));
   return Object.fromEntries(contents.values());
 }

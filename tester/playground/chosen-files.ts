@@ -10,7 +10,7 @@ import { listSorted, Refusal, Unreadable, type Path, type Tree } from "../submis
 import { decodeSource, FILE_BYTES_MAX } from "../submission/source-text";
 import { isEntryFile, isMainFile, takeFiles, whyInvalidName } from "../submission/take";
 import type { SubmittedFile } from "../submission/file-selection";
-import { attach, isAttachment, recordSourceFolder, shownNames } from "./attachments";
+import { attach, isAttachment, recordSourceFolder, shownName } from "./attachments";
 import { openZip } from "./browser-zip";
 
 interface ChosenFile {
@@ -124,7 +124,7 @@ function readAttachments(tree: Tree, paths: readonly Path[], entries: readonly s
       left.push(showName(path.join("/")));
     }
   }
-  const attached = shownNames(files.map(({ name }) => name)).map(showName);
+  const attached = files.map(({ name }) => showName(shownName(name)));
   const notes = [
     ...noteOn(attached, "These get no tab, but Download zip gives them back"),
     ...noteOn(left, "These stay only in the zip, so keep it"),

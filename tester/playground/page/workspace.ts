@@ -2,12 +2,13 @@
 import { getOrInsert } from "../../base/get-or-insert";
 import { few } from "../../base/text/few";
 import { find, onClick } from "../../report/element";
-import { isAttachment, shownNames } from "../attachments";
+import { isAttachment, shownName } from "../attachments";
 import { readChosenFiles } from "../chosen-files";
 import { isCode, nameAmong, spellLike, whyNotNew } from "../file-names";
 import { gapsIn } from "../gaps";
 import type { Kit, ListedLab } from "../kit";
 import type { MarkedLine } from "../messages";
+import { AttachmentList } from "./attachment-list";
 import { Editor } from "./editor";
 import { FileSet, type Direction, type FileChanges } from "./file-set";
 import type { AskLanguage } from "./language-help";
@@ -31,6 +32,7 @@ export class Workspace {
   /** Each set of files that has been open, by its first files. */
   private readonly sets = new Map<EditorFiles, FileSet>();
   private readonly tabs = new Tabs(find("files"), (name) => this.open(name));
+  private readonly attachments = new AttachmentList((removals) => this.replace(removals));
   private readonly example = find<HTMLSelectElement>("example");
 
   /**
@@ -107,7 +109,7 @@ export class Workspace {
       "change",
       () => void this.openUploads([...upload.files!]).finally(() => (upload.value = "")),
     );
-    onClick("download", () => download(this.set.load()));
+    onClick("download", () => void download(this.set.load()));
     onClick("restart", () => this.startOver());
     onClick("add", () => this.add());
     onClick("remove", () => {
@@ -122,10 +124,12 @@ export class Workspace {
   }
 
   private load(): void {
-    this.files = withoutAttachments(this.set.load());
+    const files = this.set.load();
+    this.files = withoutAttachments(files);
+    this.attachments.show(files);
     this.open(this.editor.name in this.files ? this.editor.name : Object.keys(this.files)[0]);
     for (const direction of DIRECTIONS) {
-      const names = few(shownNames(this.set.namesFor(direction)), NAMED_MAX);
+      const names = few(this.set.namesFor(direction).map(shownName), NAMED_MAX);
       find(`${direction}-files`).hidden = names.length === 0;
       find(`${direction}-names`).textContent = names.join(", ");
     }
@@ -152,7 +156,7 @@ export class Workspace {
   private listReplacedBy(files: EditorFiles): string {
     const stored = this.set.load();
     const isLost = (name: string): boolean => ![undefined, files[name], this.set.first[name]].includes(stored[name]);
-    return shownNames(Object.keys(files).filter(isLost)).join(", ");
+    return Object.keys(files).filter(isLost).map(shownName).join(", ");
   }
 
   private startOver(): void {

@@ -1,5 +1,6 @@
 /** Compares and downloads a submission's files. */
-import { zipSync } from "fflate";
+import { zip } from "fflate";
+import { find } from "../../report/element";
 import { zipContents } from "../attachments";
 
 export type EditorFiles = Readonly<Record<string, string>>;
@@ -8,10 +9,21 @@ export function isSameCode(a: EditorFiles, b: EditorFiles): boolean {
   return Object.keys({ ...a, ...b }).every((name) => a[name] === b[name]);
 }
 
-/** Downloads the files as a zip that `raftlab submit-check` accepts. */
-export function download(files: EditorFiles): void {
-  const bytes = zipSync(zipContents(files));
-  saveAs("submission.zip", new Blob([bytes as BlobPart], { type: "application/zip" }));
+/** Downloads the files as a zip that `raftlab submit-check` accepts. fflate compresses large files in workers. */
+export async function download(files: EditorFiles): Promise<void> {
+  const progress = find("zipping");
+  if (!progress.hidden) return;
+  progress.hidden = false;
+  try {
+    const bytes = await new Promise((resolve, reject) =>
+      zip(zipContents(files), (error, zipped) => (error ? reject(error) : resolve(zipped))),
+    );
+    saveAs("submission.zip", new Blob([bytes as BlobPart], { type: "application/zip" }));
+  } catch (error) {
+    alert(`Can't create the zip: ${String(error)}. Remove a large attachment, and try again.`);
+  } finally {
+    progress.hidden = true;
+  }
 }
 
 export function saveAs(name: string, contents: Blob): void {
