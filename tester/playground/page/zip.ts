@@ -16,7 +16,7 @@ export async function download(files: EditorFiles): Promise<void> {
   progress.hidden = false;
   try {
     const bytes = await new Promise((resolve, reject) =>
-      zip(zipContents(files), (error, zipped) => (error ? reject(error) : resolve(zipped))),
+      zip(zipContents(files), { consume: true }, (error, zipped) => (error ? reject(error) : resolve(zipped))),
     );
     saveAs("submission.zip", new Blob([bytes as BlobPart], { type: "application/zip" }));
   } catch (error) {
