@@ -4,11 +4,11 @@ description: Installs the programs without which tests are skipped. The runner c
 runs:
   using: composite
   steps:
-    - uses: actions/setup-node@v5
+    - uses: actions/setup-node@v7
       with:
         node-version-file: .nvmrc
         cache: npm
-    - uses: actions/setup-go@v6
+    - uses: actions/setup-go@v7
       with:
         go-version-file: .go-version
         # The kit has no Go module at its root, and depends on none.

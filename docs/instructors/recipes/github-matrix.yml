@@ -20,11 +20,11 @@ jobs:
         # --shard counts from 1.
         shard: [1, 2, 3, 4, 5, 6, 7, 8]
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version-file: kit/.nvmrc
-      - uses: actions/setup-go@v6
+      - uses: actions/setup-go@v7
         if: ${{ hashFiles('kit/.go-version') != '' }}
         with:
           go-version-file: kit/.go-version
@@ -61,8 +61,8 @@ jobs:
     if: ${{ !cancelled() }}
     runs-on: ubuntu-24.04
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version-file: kit/.nvmrc
       - name: Install the kit
