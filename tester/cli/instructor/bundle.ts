@@ -141,7 +141,7 @@ async function bundleForPrairieLearn(zip: string, options: BundleFlags): Promise
   await writeBundle(zip, createZip(await buildPrairieLearnFiles(buildRelease(kitRoot(), labs), args)), options);
   say(line`${shownLine(zip)}: labs ${shown(labs.join(", "))}, with no hidden seeds.`);
   say(PUBLIC_SEEDS);
-  say(line`Unzip it, run docker build in image/, and publish the image on Docker Hub.`);
+  say(line`Unzip it, run docker build in image/, and publish the image, such as on Docker Hub or GHCR.`);
   say(line`Copy serverFilesCourse/ into your course, and keep it private: it has any hidden tests.`);
   say(line`The question is info.json and question.html. Enter your image's name in info.json.`);
   return EXIT.pass;
