@@ -97,6 +97,18 @@ describe("a course", () => {
     expect(readFileSync(saltFile(), "utf8")).toBe("");
   });
 
+  test("refuses any other text as a salt, says how to make one, and records nothing", () => {
+    const refusal = (source: string) =>
+      new RegExp(`${source} doesn't hold a salt that raftlab generated.*raftlab salt`);
+    expect(() => findOrCreateSalt("salt.txt", noListener)).toThrow(refusal("--salt"));
+    expect(() => requireSalt(OURS.slice(1), "grade-one")).toThrow(refusal("--salt"));
+    put(mockRoot, { "salt.txt": "spring" });
+    expect(courseSalt).toThrow(refusal("salt.txt"));
+    process.env.RAFTLAB_SALT = "spring";
+    expect(courseSalt).toThrow(refusal("RAFTLAB_SALT"));
+    expect(filesIn(mockRoot)).toEqual({ "salt.txt": "spring" });
+  });
+
   test("isn't changed by a typed salt, or by a request for the public seeds", () => {
     expect([OTHER, "none"].map((typed) => findOrCreateSalt(typed, noListener))).toEqual([OTHER, undefined]);
     expect(filesIn(mockRoot)).toEqual({});
@@ -119,7 +131,7 @@ test.each([true, false])("a copied salt.txt becomes read-only when it is used (i
 
 test("a command for many machines uses the course's salt, but never creates one", () => {
   expect(() => requireSalt(undefined, "grade-one")).toThrow("grade-one never creates a salt");
-  const fresh = { folder: "out", before: undefined, memory: undefined };
+  const fresh = { folder: "out", memory: undefined };
   expect(() => chooseSalt({ shard: { number: 1, of: 2 } }, fresh, noListener)).toThrow("A shard never creates");
   expect(filesIn(mockRoot)).toEqual({});
   expect(savedSalt()).toBe(requireSalt(undefined, "grade-one"));
@@ -129,7 +141,7 @@ describe("a graded folder, in a course with a salt", () => {
   function regrade(gradedWith: string | undefined, options: Partial<TypedOptions>): string | undefined {
     put(mockRoot, { "salt.txt": OURS });
     const memory = { choices: {}, fromSettings: [], salt: gradedWith && fingerprintOfSalt(gradedWith) };
-    return chooseSalt(options, { folder: "out", before: undefined, memory }, noListener);
+    return chooseSalt(options, { folder: "out", memory }, noListener);
   }
 
   test.each<[string, string | undefined, Partial<TypedOptions>, string | undefined]>([
@@ -144,6 +156,7 @@ describe("a graded folder, in a course with a salt", () => {
   test.each<[string | undefined, Partial<TypedOptions>, string]>([
     [OTHER, {}, "out was graded with a different salt from the one in /"],
     [OURS, { salt: OTHER, only: ["ada"] }, "a different salt from the one in --salt"],
+    ["spring", { salt: "spring", only: ["ada"] }, "regrade it with --forget salt"],
     [undefined, { salt: OTHER, only: ["ada"] }, "was graded without a salt"],
   ])("stops rather than change its seeds (%#)", (gradedWith, options, sentence) => {
     expect(() => regrade(gradedWith, options)).toThrow(sentence);

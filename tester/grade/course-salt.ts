@@ -3,6 +3,9 @@
  * a file that git takes. So a copy of the course that lacks the salt, or has another one, stops instead of grading with
  * other seeds. A clone of the kit keeps a salt.txt too, but no fingerprint, which would be committed to the kit.
  *
+ * A salt is one that raftlab generated. Students could guess any other text, and it may be a slip, such as a file's
+ * name.
+ *
  * The files are found from the kit's location. In the current folder, a submission could bring its own salt.
  *
  * Only `init` and `salt --save` create a course's salt. If a grading did, two copies of a new course would each get
@@ -12,7 +15,7 @@
  */
 import { chmodSync, existsSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { hostname } from "node:os";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { closeToOthers } from "../base/close-to-others";
 import { courseFolder, projectRoot } from "../base/kit-root";
 import { ignoreMachineErrors, systemCode } from "../base/machine-error";
@@ -21,7 +24,7 @@ import { keepOutOfGit } from "../base/private-files";
 import { UsageError } from "../base/usage-error";
 import { writeWholeFile } from "../base/whole-file";
 import type { Listener } from "./listener";
-import { fingerprintOfSalt, newSalt } from "./salt";
+import { fingerprintOfSalt, isSalt, newSalt } from "./salt";
 import { findSpareCopy, keepSpareCopy } from "./salt-store";
 
 /** In place of a salt, this word requests the public seeds. */
@@ -46,16 +49,27 @@ export function saltFile(root = projectRoot()): string {
   return join(root, SALT_FILE);
 }
 
-/** Reads a salt from a file or from standard input. @throws UsageError */
+/** Reads a salt, or the word `none`, from a file or from standard input. @throws UsageError */
 export function readSalt(file: string | typeof STANDARD_INPUT): string {
   const name = typeof file === "string" ? file : "Standard input";
   const text = decodeTextFile(readFileUpTo(file, SALT_FILE_BYTES_MAX), name).text.trim();
   if (text === "") throw new UsageError(`${name} is empty, but should hold the salt. Restore it from a copy.`);
-  return text;
+  return saltFrom(name, text).text ?? NO_SALT;
 }
 
+/** @throws UsageError if the text is neither a salt nor `none`. The message doesn't repeat it, as it may be secret. */
 function saltFrom(source: string, text: string): Salt {
-  return { text: text.trim() === NO_SALT ? undefined : text, source };
+  if (text.trim() === NO_SALT) return { text: undefined, source };
+  if (isSalt(text)) return { text, source };
+  if (text.trim() === "")
+    throw new UsageError("The salt is empty, perhaps because a variable isn't set. Pass the text of salt.txt.");
+  const remedy =
+    basename(source) === SALT_FILE
+      ? `Restore it. Or move it away, delete any ${RECORD_FILE}, and run npx raftlab salt --save.`
+      : `Pass the text of ${SALT_FILE}, or make a salt with npx raftlab salt.`;
+  throw new UsageError(
+    `${source} doesn't hold a salt that raftlab generated. ${remedy} To change a graded folder's salt, regrade it with --forget salt.`,
+  );
 }
 
 /** Returns the salt of `--salt`, or else that of the environment, or else the course's. It creates none. */
@@ -65,7 +79,7 @@ export function findSalt(typed?: string): Salt | undefined {
   if (!existsSync(saltFile())) return restoreSalt();
   const text = readSalt(saltFile());
   protectSaltFile();
-  return { text, source: saltFile() };
+  return saltFrom(saltFile(), text);
 }
 
 /** Puts back a salt.txt that has been deleted, if the user has a spare copy of the recorded salt. */
@@ -75,7 +89,7 @@ function restoreSalt(): Salt | undefined {
   if (text === undefined) return undefined;
   keepOutOfGit(saltFile());
   ignoreMachineErrors(() => writeWholeFile(saltFile(), `${text}\n`, READ_ONLY));
-  return { text, source: saltFile() };
+  return saltFrom(saltFile(), text);
 }
 
 /** Makes a salt.txt read-only and private that somebody has copied or written by hand. */

@@ -13,6 +13,7 @@ import { playLab, type PlayedEnding } from "./played.fixture";
 import { doneSchema, type Grade } from "./result";
 import { sheetOf } from "./sheet";
 import { shareOf } from "../dev/sample.fixture";
+import { SALT } from "./salt.fixture";
 
 const KEY = Buffer.from("a secret");
 const HIDDEN = { visibility: "after_published" } as const;
@@ -113,9 +114,9 @@ test.each<[PlayedEnding, PlayedEnding, PlayedEnding, "all" | "fraction"]>([
 test("a plan that keeps no public seed says why", () => {
   const notesOf = (seeds: number): string[] => {
     const notes: string[] = [];
-    const options = { labs: ["2a/re-election"], seeds, salt: "seven geese cross 41 bridges at dawn!" };
+    const options = { labs: ["2a/re-election"], seeds, salt: SALT };
     buildPlanFromOptions(options, { ...noListener, note: (note) => notes.push(note) });
-    return notes.filter((note) => !note.startsWith("Warning"));
+    return notes;
   };
   expect(notesOf(1).join(" ")).toMatch(/hides the only seed of 1 test.*two or more seeds/);
   expect(notesOf(2)).toEqual([]);

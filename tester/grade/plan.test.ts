@@ -90,10 +90,9 @@ test.each([
   expect([new Set(seeds).size, seeds.filter((seed) => seed <= count).length]).toEqual([count, open]);
 });
 
-test("a hidden seed is the first 53 bits of an HMAC-SHA256, or the first 32 for a salt of version 0.1", () => {
+test("a hidden seed is the first 53 bits of an HMAC-SHA256", () => {
   // Computed with Python's hmac module, from the key "spring" and the text "2a/initial-election/2".
   expect(seedsOfGrade(SCENARIO, { key: Buffer.from("spring"), count: 2 })).toEqual([1, 7037647050666087]);
-  expect(seedsOfGrade(SCENARIO, { key: Buffer.from("other"), phrase: "spring", count: 2 })).toEqual([1, 3355811620]);
 });
 
 test("a student's dialect applies only to Raft's lab parts", () => {

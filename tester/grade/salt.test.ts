@@ -1,4 +1,5 @@
-import { fingerprintOf, isSalt, deriveSaltKey, newSalt, weaknessOf } from "./salt";
+import { fingerprintOfSalt, isSalt, deriveSaltKey, newSalt } from "./salt";
+import { SALT } from "./salt.fixture";
 
 test("each new salt is valid and differs from the last", () => {
   const salt = newSalt();
@@ -6,34 +7,12 @@ test("each new salt is valid and differs from the last", () => {
   expect(newSalt()).not.toBe(salt);
 });
 
-test.each([
-  "",
-  "spring",
-  "a secret",
-  "correct horse battery staple of 2026",
-  "0".repeat(40),
-  "DistributedSystems-Fall-2026",
-  "a1".repeat(20),
-])("%j is guessable and is not a valid salt", (text) =>
-  expect([isSalt(text), weaknessOf(text)]).toEqual([false, "guessable"]),
+test.each(["", "spring", "0".repeat(40), SALT.slice(0, 32), `0${SALT.slice(1)}`])("%j is not a salt", (text) =>
+  expect(isSalt(text)).toBe(false),
 );
 
-test.each(["9c4e07b1d85a3f62e0b7c94d1a6f3825", "q3Zr8VnK1xTb6LmW0yHc5JdP+9s=", "3f2b8c1e-7d4a-4e95-b06c-a1d9e5c27f48"])(
-  "%j from another random generator is strong enough",
-  (text) => expect(weaknessOf(text)).toBeUndefined(),
-);
-
-test("a typo in a salt is detected", () => {
-  const salt = newSalt();
-  const typo = `${salt[0] === "0" ? "1" : "0"}${salt.slice(1)}`;
-  expect(isSalt(typo)).toBe(false);
-  expect(weaknessOf("9c4e07b1d85a3f62e0b7c94d1a6f3825O1b2c3d")).toBe("mistyped");
-});
-
-test("deriving a key from a salt is slow, and the fingerprint is not part of the key", () => {
-  const beganAtMs = performance.now();
-  const key = deriveSaltKey("a");
-  expect(performance.now() - beganAtMs).toBeGreaterThan(50);
-  expect(fingerprintOf(key)).toMatch(/^[0-9a-f]{16}$/);
-  expect(key.toString("hex")).not.toContain(fingerprintOf(key));
+test("a salt outlasts a change of case and a newline, and its fingerprint is not part of the key", () => {
+  const mailed = `${SALT.toUpperCase()}\r\n`;
+  expect([isSalt(mailed), fingerprintOfSalt(mailed)]).toEqual([true, "305d49aaf0067c54"]);
+  expect(deriveSaltKey(SALT).toString("hex")).not.toContain(fingerprintOfSalt(SALT));
 });

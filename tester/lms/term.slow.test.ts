@@ -13,6 +13,7 @@ import { CanvasStandIn, type Student } from "./canvas/stand-in.fixture";
 import { MoodleStandIn } from "./moodle/stand-in.fixture";
 import { readGradedClass } from "./results";
 import { classIn, download, inWords, TOKEN, upload } from "./session.fixture";
+import { SALT } from "../grade/salt.fixture";
 
 const EARLY = "2026-12-06T12:00:00Z";
 /** A download needs no gradebook. */
@@ -333,9 +334,9 @@ describe("another graded folder", () => {
 
   test("changes a grade only with a second answer, even after it has agreed with it", async () => {
     await threeCommands();
-    await gradeInto("other", { salt: "another secret" });
+    await gradeInto("other", { salt: SALT });
     expect((await sendFrom("other")).outcomes).toEqual([]);
-    await gradeInto("other", { salt: "another secret", latePenalty: 0 });
+    await gradeInto("other", { salt: SALT, latePenalty: 0 });
     expect((await sendFrom("other")).lines).toContain(
       "  Ann A (ann)  18 → 20  sent from another graded folder; penalty: now 0%",
     );

@@ -6,6 +6,7 @@ import { readGradesFile } from "../grade/folder/grades-file";
 import { hasTotal, type GradesFile } from "../grade/result";
 import { sheetOf } from "../grade/sheet";
 import { sampled } from "../dev/sample.fixture";
+import { SALT } from "../grade/salt.fixture";
 
 const { "class.json": CLASS, ...SAMPLE } = filesIn(join(__dirname, "files/0.9/with-doubts"));
 
@@ -24,7 +25,7 @@ test("the grades keep every field, and only the settled submission has a total",
 
 sampled(test, 2).each([
   ["applying the adjustments", () => []],
-  ["a regrade", () => [folderWith(JSON.parse(CLASS) as Record<string, string>), "--salt", "a secret", "--jobs", "1"]],
+  ["a regrade", () => [folderWith(JSON.parse(CLASS) as Record<string, string>), "--salt", SALT, "--jobs", "1"]],
 ])("%s releases and lists every total but the one that lacks a time", async (_, words) => {
   const out = folderWith(SAMPLE);
   const { stdout, stderr } = await raftlab(["grade", ...words(), "--out", out]);

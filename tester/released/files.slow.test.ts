@@ -10,17 +10,14 @@ import { readHuntKey } from "../grade/hunt/hunt-key";
 import { failuresFolder, loadSavedFailure } from "../cli/saved-failure";
 import { LATEST_FILE, latestResults } from "../cli/latest-results";
 import { mergeFolders } from "../grade/commands/merge-folders";
-import { loadSalt } from "../grade/salt";
 import { takeHint } from "../cli/student/failure/taken-hints";
 import { GradeJournal } from "../grade/execute/journal";
 import { sheetOf } from "../grade/sheet";
-import { seedsOfGrade } from "../grade/plan";
 import { judgeRecord } from "../live/record/judged-record";
 import { historySchema } from "../history/views/json";
 import { findScenario } from "../course/registry";
 import { Trace } from "../engine/trace/trace";
 import { noListener } from "../grade/listener";
-import { printer } from "../cli/instructor/grade/printer";
 import { kitRoot, SETTINGS_FILE } from "../base/kit-root";
 import { folderWith } from "../build/course-sources/course.fixture";
 import { generateCompleteSettings } from "../build/installed/whole-settings";
@@ -48,10 +45,9 @@ const scratch = mkdtempSync(join(tmpdir(), "released-"));
 cpSync(join(__dirname, "files"), scratch, { recursive: true });
 afterAll(() => rmSync(scratch, { recursive: true }));
 
-let aside: jest.SpyInstance;
 beforeEach(() => {
   jest.spyOn(process.stdout, "write").mockReturnValue(true);
-  aside = jest.spyOn(process.stderr, "write").mockReturnValue(true);
+  jest.spyOn(process.stderr, "write").mockReturnValue(true);
 });
 afterEach(() => jest.restoreAllMocks());
 
@@ -87,14 +83,6 @@ test.each(["0.1", "0.2"])("shards from version %s can be merged and their costs 
   expect(readGradesFile(out).grades.map(({ submission }) => submission)).toEqual(["ada", "bob", "cyd", "Šárka"]);
   expect(readSample(`${version}/merged/students/bob/index.html`)).not.toContain(String(HIDDEN_SEED));
   expect(costs(at(`${version}/shard-1`))).toBe(0);
-});
-
-test("a salt from version 0.1 still yields the same seed, with a warning", () => {
-  expect(readSample("0.1/shard-2/grades.json")).toContain(`2a/lone-server/${HIDDEN_SEED}`);
-  expect(seedsOfGrade(findScenario("2a", "lone-server")!, { ...loadSalt("a secret", printer), count: 30 })).toContain(
-    HIDDEN_SEED,
-  );
-  expect(aside.mock.calls.join("")).toContain("students could guess this salt");
 });
 
 test.each([

@@ -8,6 +8,7 @@ import { readGradesFile } from "../grade/folder/grades-file";
 import { kitIdentity } from "../run/kit-identity";
 import { sampled } from "../dev/sample.fixture";
 import { isOlder } from "./older.fixture";
+import { SALT } from "../grade/salt.fixture";
 
 /** Leaves out the column `reason`, because a message may be reworded. */
 function rowsOf(file: string): object[] {
@@ -28,7 +29,7 @@ sampled(test, VERSIONS.length - 1).each(VERSIONS)(
     const copy = folderWith({});
     cpSync(stored, copy, { recursive: true });
     const out = join(copy, "graded");
-    const { code, stdout } = await raftlab(["grade", submissions, "--out", out, "--salt", "a secret", "--jobs", "1"]);
+    const { code, stdout } = await raftlab(["grade", submissions, "--out", out, "--salt", SALT, "--jobs", "1"]);
     expect({ code, stdout }).toEqual({ code: 2, stdout: expect.stringContaining("2 submissions graded") as string });
     for (const name of ["grades.csv", "ledger.csv"])
       expect(rowsOf(join(out, name))).toMatchObject(rowsOf(join(stored, "graded", name)));

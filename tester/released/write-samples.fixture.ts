@@ -8,13 +8,13 @@ import { dirname, join, resolve } from "node:path";
 import type { Command } from "commander";
 import { buildSync } from "esbuild";
 import { toyRaft } from "../run/toy.fixture";
+import { SALT } from "../grade/salt.fixture";
 
 const [kit, out] = process.argv.slice(2).map((path) => resolve(path));
 
 /** Stored files name their inputs by absolute paths, so every release works in the same neutral folder. */
 const WORK = "/tmp/raft-class";
 const NAMES = "../names.json";
-const SALT = "a secret";
 const FAILURE = "2a/initial-election/1";
 const AUDITS = {
   pairs: "2c/vote-outlives-crash/1+q4.7.stale-deposal.lost-compaction",

@@ -11,7 +11,7 @@ import { loadRoster } from "../../grade/roster/roster-options";
 import { isNoTeam, teamKey } from "../../grade/roster/table/person";
 import type { UnreadColumn } from "../../grade/roster/table/times";
 import { findOrCreateSalt } from "../../grade/course-salt";
-import { loadSalt } from "../../grade/salt";
+import { deriveSaltKey } from "../../grade/salt";
 import { studentKey, type Student } from "../../grade/student";
 import { dialects as all } from "../../protocols/protocols";
 import type { Dialect } from "../../protocols/raft/dialects/dialect";
@@ -45,10 +45,11 @@ function withoutSign(text: string): string {
   return text.replace(/^\+/, "").replace(/^-+$/, "none");
 }
 
-export function dialects({ roster: file, salt, among }: DialectsOptions): number {
+export function dialects({ roster: file, salt: typed, among }: DialectsOptions): number {
   const chosen = among === undefined ? all : among.split(",").map((name) => dialectNamed(name.trim()));
-  const { key } = loadSalt(findOrCreateSalt(salt, printer), printer);
-  if (key === undefined) throw new UsageError("The salt picks the dialects, so it can't be none.");
+  const salt = findOrCreateSalt(typed, printer);
+  if (salt === undefined) throw new UsageError("The salt picks the dialects, so it can't be none.");
+  const key = deriveSaltKey(salt);
   const roster = loadRoster(file, {}, printer)!;
   const { students } = roster;
   const copiedColumns = [...teamColumnsOf(roster), ...roster.unreadTimes];

@@ -5,7 +5,7 @@
 import { Roster } from "../../grade/roster/roster";
 import { loadRoster } from "../../grade/roster/roster-options";
 import { findOrCreateSalt } from "../../grade/course-salt";
-import { loadSalt } from "../../grade/salt";
+import { deriveSaltKey } from "../../grade/salt";
 import { studentKey, type Student } from "../../grade/student";
 import { defaultProtocol } from "../../course/registry";
 import { chooseJobs } from "../../run/jobs";
@@ -44,15 +44,15 @@ export async function hunt(out: string, options: HuntOptions): Promise<number> {
   if (defaultProtocol() !== "raft")
     throw new UsageError(`A hunt supports only standard Raft, but raftlab.config.ts sets ${defaultProtocol()}.`);
   const students = studentsFrom(options);
-  const { key } = loadSalt(findOrCreateSalt(options.salt, printer), printer);
-  if (key === undefined) throw new UsageError("The salt picks the programs, so it can't be none.");
+  const salt = findOrCreateSalt(options.salt, printer);
+  if (salt === undefined) throw new UsageError("The salt picks the programs, so it can't be none.");
   // Picking the programs takes a while, so check the folder first.
   checkFolderIsUsable(out, options);
   const request: HuntRequest = {
     out,
     lab,
     students,
-    key: key.toString("hex"),
+    key: deriveSaltKey(salt).toString("hex"),
     jobs: chooseJobs(options.jobs),
     force: options.force ?? false,
   };

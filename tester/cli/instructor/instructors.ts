@@ -71,7 +71,7 @@ See docs/instructors/dialects-and-hunts.md.`;
 
 const SALT: Flag = [
   "--salt <text>",
-  "secret that generates the hidden seeds, or none for the seeds that students know (default: $RAFTLAB_SALT, or the course's salt.txt)",
+  "secret from raftlab salt that generates the hidden seeds, or none for the seeds that students know (default: $RAFTLAB_SALT, or the course's salt.txt)",
 ];
 
 function addMutantsCommand(raftlab: Command): void {

@@ -6,7 +6,7 @@ import { counted } from "../../base/text/counted";
 import { readUserText } from "../../base/user-path";
 import { UsageError } from "../../base/usage-error";
 import { planInEachScope, publicSeedCountOf, planLabs, type GradingPlan, planPreview } from "../plan";
-import { fingerprintOf, loadSalt } from "../salt";
+import { deriveSaltKey, fingerprintOf } from "../salt";
 import { chooseScenarios } from "../../course/choose-tests";
 import { labPart, protocolOfLab, runsOnAnyReplica } from "../../course/registry";
 import { isOnOtherReplica } from "../candidate/for-labs";
@@ -29,11 +29,11 @@ export interface PlanOptions extends Rules, Pick<Choices, "replica" | "hiddenTes
 export function buildPlanFromOptions(options: PlanOptions, listener: Listener): GradingPlan {
   const { labs = [], salt, seeds = "grade", runAll = false, hiddenTests = "visible" } = options;
   const scenarios = chooseScenarios(labs);
-  const { key, phrase } = loadSalt(salt, listener);
+  const key = salt === undefined ? undefined : deriveSaltKey(salt);
   const count = seeds === "grade" ? undefined : seeds;
   // The platform is to hide results from students for now, and there are hidden seeds or hidden tests to hide.
   const hidesResults = hiddenTests !== "visible" && (key !== undefined || scenarios.some(({ isHidden }) => isHidden));
-  const labPlans = planInEachScope(() => planLabs(chooseScenarios(labs), { key, phrase, count }, partRulesOf(options)));
+  const labPlans = planInEachScope(() => planLabs(chooseScenarios(labs), { key, count }, partRulesOf(options)));
   const plan: GradingPlan = { labs: labPlans, runsAll: runAll, salt: key && fingerprintOf(key) };
   noteMissingPublicSeeds(plan, listener);
   // Students should still see something, so Gradescope shows a preview: runs of public seeds that earn no points.

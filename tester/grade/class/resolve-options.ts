@@ -7,7 +7,7 @@ import { labsIn } from "../../course/choose-tests";
 import type { ConfinementChoice } from "../../run/sandbox/choose-confinement";
 import type { SubstituteReplica } from "../../submission/substitute-file";
 import { readEarlierGrading, type EarlierGrading } from "../folder/graded-folder";
-import { checkSeeds, chooseSalt } from "../folder/folder-salt";
+import { chooseSalt } from "../folder/folder-salt";
 import { readGradesFile } from "../folder/grades-file";
 import { refreshInheritedAdjustments, inheritOptions } from "../folder/inheritance";
 import { AssignmentCheck, checkSameAssignment, isOtherAssignment, partsOf } from "../folder/one-assignment";
@@ -126,7 +126,6 @@ function completeOptions(typed: GradeOptions, listed: Assignment | undefined, li
   const seedSource = { ...earlier, folder: earlier === past ? typed.out : typed.compare! };
   const salt = chooseSalt(requested, seedSource, listener);
   const tests = buildPlanFromOptions({ ...requested, labs: hunt?.labs ?? requested.labs, salt }, warning(listener));
-  checkSeeds(tests, requested, seedSource, listener);
   savedOptions.check(tests);
   const { options } = savedOptions;
   noteUnusedCredit(typed.credit, options, warning(listener));

@@ -5,15 +5,12 @@
 import { UsageError } from "../../base/usage-error";
 import { adoptSalt, findOrCreateSalt, findSalt, NO_SALT, requireSalt, saltFile, type Salt } from "../course-salt";
 import { warning, type Listener } from "../listener";
-import type { GradingPlan } from "../plan";
 import { fingerprintOfSalt } from "../salt";
 import type { EarlierGrading } from "./graded-folder";
-import { areHiddenSeedsUnknown, hasOtherHiddenSeeds } from "./upgrade/inferred-options";
-import { UNKNOWN_SALT } from "./memory-file";
 import type { TypedOptions } from "./saved-options";
 
 /** The grading whose seeds a command keeps. */
-interface SeedSource extends Pick<EarlierGrading, "before" | "memory"> {
+interface SeedSource extends Pick<EarlierGrading, "memory"> {
   folder: string;
 }
 
@@ -24,19 +21,19 @@ const CHANGE = "add --forget salt to regrade the whole class with the course's s
 /** Returns the salt for a grading, or undefined for the public seeds. @throws UsageError */
 export function chooseSalt(options: SaltOptions, earlier: SeedSource, listener: Listener): string | undefined {
   const { salt: typed, forget = [], only, shard } = options;
-  const { folder, before, memory } = earlier;
+  const { folder, memory } = earlier;
   // A new salt can't apply to only a part of the class, so with --only, it must be asked for twice.
   if (memory === undefined || forget.includes("salt") || (typed !== undefined && only === undefined))
     return shard === undefined ? findOrCreateSalt(typed, listener) : requireSalt(typed, "A shard");
   if (memory.salt === undefined && typed === undefined) {
-    const isUnknown = before !== undefined && areHiddenSeedsUnknown(before);
-    if (isUnknown) listener.note("The old grades don't record whether they had a salt. If so, pass it with --salt.");
+    if (process.env.RAFTLAB_SALT !== NO_SALT)
+      warning(listener).note(`${folder} keeps its public seeds, which students know. To hide them, add --forget salt.`);
     return undefined;
   }
   const found = findSalt(typed);
   const objection = saltObjection(memory.salt, found);
   if (objection !== undefined) throw new UsageError(`${folder} ${objection}`);
-  if (typed === undefined && memory.salt !== UNKNOWN_SALT) adoptSalt(found!.text!);
+  if (typed === undefined) adoptSalt(found!.text!);
   return found!.text;
 }
 
@@ -47,21 +44,6 @@ function saltObjection(remembered: string | undefined, found: Salt | undefined):
       ? undefined
       : `was graded with hidden seeds, but the salt is missing: copy it to ${saltFile()} or set RAFTLAB_SALT, or ${CHANGE}`;
   if (remembered === undefined) return `was graded without a salt, so --salt can't be combined with --only.`;
-  if (remembered === UNKNOWN_SALT || remembered === fingerprintOfSalt(found.text)) return undefined;
+  if (remembered === fingerprintOfSalt(found.text)) return undefined;
   return `was graded with a different salt from the one in ${found.source}: use the original salt, or ${CHANGE}`;
-}
-
-/**
- * Checks the planned seeds against a folder that had a salt but didn't record which, and warns of public seeds that
- * nobody has requested in this command.
- *
- * @throws UsageError
- */
-export function checkSeeds(plan: GradingPlan, options: SaltOptions, earlier: SeedSource, listener: Listener): void {
-  const { folder, before, memory } = earlier;
-  if (memory === undefined || options.salt !== undefined || options.forget?.includes("salt")) return;
-  if (memory.salt === UNKNOWN_SALT && (before === undefined || hasOtherHiddenSeeds(before, plan)))
-    throw new UsageError(`${folder} was graded with a different salt: use the original salt, or ${CHANGE}`);
-  if (memory.salt === undefined && process.env.RAFTLAB_SALT !== NO_SALT)
-    warning(listener).note(`${folder} keeps its public seeds, which students know. To hide them, add --forget salt.`);
 }

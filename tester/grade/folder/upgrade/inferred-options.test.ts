@@ -1,9 +1,8 @@
 import { FAILED_TEST, gradeOf, labWith, provenanceWith, testWith, THREW_TEST } from "../../grade.fixture";
-import type { GradingPlan } from "../../plan";
 import type { GradesFile } from "../../result";
 import { UNKNOWN_SALT, type RememberedOptions } from "../memory-file";
 import { folderWith } from "../files.fixture";
-import { hasOtherHiddenSeeds, inferSavedOptions, areHiddenSeedsUnknown } from "./inferred-options";
+import { inferSavedOptions } from "./inferred-options";
 import { makeSubmissionNameMatcher } from "../outputs";
 import { findOutputsByName } from "./older-layout";
 
@@ -42,17 +41,6 @@ test("without provenance, test names, credit, --run-all and hidden seeds are inf
   });
 });
 
-test("a failed hidden seed distinguishes the original salt from a different one", () => {
-  const file: GradesFile = { format: FORMAT, grades: [gradeOf("ada", [labWith([THREW_TEST])])] };
-  const planWith = (name: string, seed: number): GradingPlan => ({
-    labs: [{ lab: "2a", credit: "all", tests: [{ lab: "2a", name, title: "", points: 1, seeds: [seed] }] }],
-    runsAll: false,
-  });
-  expect(hasOtherHiddenSeeds(file, planWith("lone-server", 3_000_000_000))).toBe(false);
-  expect(hasOtherHiddenSeeds(file, planWith("lone-server", 4_000_000_000))).toBe(true);
-  expect(hasOtherHiddenSeeds(file, planWith("re-election", 4_000_000_000))).toBe(false);
-});
-
 test("the use of hidden seeds can't be inferred if the class passed everything", () => {
   const file: GradesFile = {
     format: FORMAT,
@@ -60,8 +48,6 @@ test("the use of hidden seeds can't be inferred if the class passed everything",
   };
   expect(memoryOf(file).choices.seeds).toBeUndefined();
   expect(memoryOf(file).salt).toBeUndefined();
-  expect(areHiddenSeedsUnknown(file)).toBe(true);
-  expect(areHiddenSeedsUnknown({ ...file, provenance: provenanceWith([]) })).toBe(false);
 });
 
 test("output files and their formats are recognized by name, even for a student who has left", () => {

@@ -6,10 +6,9 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fullName } from "../../../course/choose-tests";
 import { isLab, scenariosOf } from "../../../course/registry";
-import { parseToken } from "../../../course/token";
 import { FORMAT_NAMES } from "../../formats/formats";
 import { failedOnHiddenSeed } from "../../hidden";
-import { failedPrerequisitesOf, type GradingPlan } from "../../plan";
+import { failedPrerequisitesOf } from "../../plan";
 import type { Provenance } from "../../provenance";
 import { type Grade, type GradesFile, type TestGrade, testsOf } from "../../result";
 import { parseChoices, pickChoices, type Choices, optionsWithTrait } from "../../options";
@@ -109,32 +108,4 @@ function inferOutputOptions(folder: string, outputs: readonly string[]): Choices
     ...parseChoices({ hiddenTests: /^ *"visibility": "(hidden|after_due_date|after_published)"/m.exec(text)?.[1] }),
     anonymous: within("anonymous").length > 0 || undefined,
   });
-}
-
-/**
- * True if the grades don't show whether any seed was hidden. The oldest grades record no salt, and list only failed
- * seeds.
- */
-export function areHiddenSeedsUnknown({ grades, provenance }: GradesFile): boolean {
-  const tests = grades.flatMap(testsOf);
-  return (
-    provenance === undefined && tests.some(({ seedsPlanned }) => seedsPlanned > 1) && !tests.some(failedOnHiddenSeed)
-  );
-}
-
-/**
- * Returns whether the salt must have changed, because the plan has none of the hidden seeds that the old grades failed
- * on. A test is ignored if it now has fewer seeds than it ran before, since that alone could explain the missing seed.
- */
-export function hasOtherHiddenSeeds({ grades }: GradesFile, plan: GradingPlan): boolean {
-  const planned = testsOf(plan);
-  const matches = grades
-    .flatMap(testsOf)
-    .filter(failedOnHiddenSeed)
-    .flatMap(({ failure, seedsRun }) => {
-      const run = parseToken(failure!.token);
-      const test = planned.find(({ lab, name }) => lab === run?.lab && name === run.scenario);
-      return test === undefined || test.seeds.length < seedsRun ? [] : [test.seeds.includes(run!.seed)];
-    });
-  return matches.length > 0 && !matches.includes(true);
 }
