@@ -110,8 +110,10 @@ export interface CourseSettings {
   /** The URL of the course's playground, or "" if it has none. */
   playground: string;
   /**
-   * The lab parts whose solution students get on purpose, such as `["2a"]`. A single test, such as `"2c/figure-8"`, may
-   * be named too, if that solution happens to pass it.
+   * The lab parts whose solution students get on purpose, such as `["2a"]`, once a later part is released. A single
+   * test, such as `"2c/figure-8"`, may be named too, if that solution happens to pass it.
    */
   givenAway?: readonly string[];
+  /** Your starter files and the site's added files, each with its hash. `handout` and `site` print this line. */
+  approvedFiles?: readonly string[];
 }

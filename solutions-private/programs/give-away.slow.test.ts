@@ -105,10 +105,22 @@ test("Lab 2A's solution goes out only if the course gives it away", async () => 
 
 test("a handout's folder is checked for what git would take, committed or not", async () => {
   const folder = folderWith({ ".gitignore": "tried/\n", "tried/raft.ts": RAFT, "node_modules/a/raft.ts": RAFT });
-  await expect(checkOutputFolder(folder, STARTER, { via: "git" })).rejects.toThrow(/tried.raft\.ts has no todo/);
-  folderWith({ "starter/raft-log.ts": "export class RaftLog {}\n" }, commit(folder));
-  await expect(checkOutputFolder(folder, STARTER, { via: "git" })).resolves.toBeUndefined();
-  await expect(checkOutputFolder(folder, STARTER, { via: "web" })).rejects.toThrow(/tried.raft\.ts has no todo/);
+  const check = (via: "git" | "web") =>
+    checkOutputFolder(folder, STARTER, { release: { root: kitRoot(), labs: ["2a"] }, via });
+  await expect(check("git")).rejects.toThrow(/tried.raft\.ts has no todo/);
+  commit(folder);
+  await expect(check("git")).resolves.toBeUndefined();
+  await expect(check("web")).rejects.toThrow(/tried.raft\.ts has no todo/);
+  folderWith({ "starter/raft-log.ts": "export class RaftLog {}\n" }, folder);
+  await expect(check("git")).rejects.toThrow(/raft-log\.ts has these new lines/);
   commit(folderWith({ "starter/raft.ts": fill("starter/raft.ts", "2a") }, folder));
-  await expect(checkOutputFolder(folder, STARTER, { via: "git" })).rejects.toThrow("has no todo() left for lab 2a,");
+  await expect(check("git")).rejects.toThrow("has no todo() left for lab 2a,");
+});
+
+test("a starter file that git ignores is checked once its lab part is released", async () => {
+  const folder = commit(
+    folderWith({ ".gitignore": "starter/\n", "starter/server.ts": fill("starter/server.ts", "3a") }),
+  );
+  const checked = checkOutputFolder(folder, STARTER, { release: { root: kitRoot(), labs: ["3a"] }, via: "git" });
+  await expect(checked).rejects.toThrow("has no todo() left for lab 3a");
 });

@@ -5,7 +5,6 @@
  *
  * Nothing here overrides a choice: a file that git tracks stays tracked, and so does one that a `!` line names.
  */
-import { spawnSync } from "node:child_process";
 import { appendFileSync, existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import { closeToOthers } from "./close-to-others";
@@ -14,6 +13,7 @@ import { courseFolder, HANDOUT_PACKAGE, kitRoot, projectRoot, SETTINGS_FILE } fr
 import { ignoreMachineErrors } from "./machine-error";
 import { makeFolder } from "./make-folder";
 import { BUILT } from "./outputs";
+import { escapeForGit, git } from "./platform/git";
 import { isWithin, realPath } from "./real-path";
 import { UsageError } from "./usage-error";
 import { writeWholeFile } from "./whole-file";
@@ -92,11 +92,16 @@ export function keepOutOfGit(path: string): void {
     if (isWithin(real, projectRoot()) || isWithin(join(projectRoot(), "starter"), real)) return;
     const course = courseFolder();
     if (course !== undefined && isWithin(course, real)) ignoreInCourse(realPath(course), real);
-    const repository = findAbove(dirname(real), ".git");
-    if (repository === undefined || !isExposed(repository, real)) return;
-    const excludeFile = git(repository, "rev-parse", "--git-path", "info/exclude").output;
-    addLines(resolve(repository, excludeFile), [patternFor(repository, real)]);
+    excludeFromRepository(real);
   });
+}
+
+/** Keeps a path out of the repository around it, if there is one. @param real has no symlinks */
+export function excludeFromRepository(real: string): void {
+  const repository = findAbove(dirname(real), ".git");
+  if (repository === undefined || !isExposed(repository, real)) return;
+  const excludeFile = git(repository, "rev-parse", "--git-path", "info/exclude").output;
+  addLines(resolve(repository, excludeFile), [patternFor(repository, real)]);
 }
 
 /** The course itself, and its folders that hold no student's work. */
@@ -172,8 +177,7 @@ function ignoreInCourse(course: string, path: string): void {
 
 /** Returns the .gitignore line that matches exactly this path. */
 function patternFor(root: string, path: string): string {
-  const names = relative(root, path).split(sep);
-  return names.map((name) => `/${name.replace(/[\\*?[]| $/g, "\\$&").replace(/[\r\n]/g, "?")}`).join("");
+  return `/${escapeForGit(relative(root, path).replaceAll(sep, "/"))}`;
 }
 
 /** Appends the lines that the file lacks, and returns whether there were any. */
@@ -210,9 +214,4 @@ function isExposed(repository: string, path: string): boolean {
 
 function listInGit(repository: string, path: string, ...options: string[]): string {
   return git(repository, "--literal-pathspecs", "ls-files", ...options, "--", relative(repository, path)).output;
-}
-
-function git(cwd: string, ...args: string[]): { code: number | null; output: string } {
-  const { status, stdout } = spawnSync("git", args, { cwd, encoding: "utf8" });
-  return { code: status, output: status === null ? "" : stdout.trim() };
 }

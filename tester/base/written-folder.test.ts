@@ -136,7 +136,7 @@ describe("a file that the user modified", () => {
 
 test("a write-once file is never replaced or removed, and emptied folders are deleted", () => {
   const folder = join(scratch, "once");
-  const options = { force: true, isGivenOnce: (path: string) => path.startsWith("starter/") };
+  const options = { force: true, mayReplace: (path: string) => !path.startsWith("starter/") };
   updateFolder(folder, contentsOf({ "starter/a.ts": "1", "starter/b.ts": "1", "old/deep/c.ts": "1" }), options);
   const { kept } = updateFolder(folder, contentsOf({ "starter/a.ts": "2", "starter/c.ts": "2" }), options);
   expect(kept).toEqual([{ path: "starter/a.ts", beside: "starter/a.ts.new" }, { path: "starter/b.ts" }]);

@@ -104,6 +104,13 @@ export interface UserChangedFile {
 }
 
 /**
+ * Decides whether a file that differs from its new version is replaced or removed.
+ *
+ * @param isAsWritten whether it is as the previous run wrote it
+ */
+export type ReplacementRule = (path: string, bytes: Buffer, isAsWritten: boolean) => boolean;
+
+/**
  * One update of a folder. It compares the current files with the previous run's checksums and with the new contents.
  */
 class Update {
@@ -112,7 +119,7 @@ class Update {
   constructor(
     private readonly folder: string,
     private readonly contents: FolderContents,
-    private readonly isGivenOnce: (path: string) => boolean = () => false,
+    private readonly mayReplace: ReplacementRule = (_path, _bytes, isAsWritten) => isAsWritten,
   ) {
     this.previousSums = readPreviousChecksums(folder, contents);
   }
@@ -176,8 +183,8 @@ class Update {
     if (!found.isFile()) return false;
     const bytes = readFileSync(file);
     if (this.contents.get(path)?.equals(bytes)) return true;
-    // The file is as the previous run wrote it. It may be replaced, unless it is one that the user gets only once.
-    return sha256([bytes]) === this.previousSums.get(path) && !(place === path && this.isGivenOnce(path));
+    const isAsWritten = sha256([bytes]) === this.previousSums.get(path);
+    return place === path ? this.mayReplace(path, bytes, isAsWritten) : isAsWritten;
   }
 
   private putInPlace(path: string, place = path): void {
@@ -197,18 +204,17 @@ function writeFile(file: string, bytes: Buffer): void {
 /**
  * Writes `contents` and their {@link SUMS} into `folder`. With `force`, the folder doesn't have to be empty: files from
  * an earlier run are replaced, and all others are kept. A file that the user has changed is kept, and its new version
- * is written next to it. A file that `isGivenOnce` selects is kept even if it is unchanged here, as the user may have
- * edited it in a clone. The caller holds {@link lockOutput}.
+ * is written next to it. `mayReplace` can decide otherwise. The caller holds {@link lockOutput}.
  *
  * @returns the changed files, and one SHA-256 hash for all of `contents`
  */
 export function updateFolder(
   folder: string,
   contents: FolderContents,
-  options: { force?: boolean; isGivenOnce?: (path: string) => boolean },
+  options: { force?: boolean; mayReplace?: ReplacementRule },
 ): { hash: string; kept: UserChangedFile[] } {
   checkFolderIsUsable(folder, options);
-  const kept = writeUserPath(folder, () => new Update(folder, contents, options.isGivenOnce).write());
+  const kept = writeUserPath(folder, () => new Update(folder, contents, options.mayReplace).write());
   return { hash: sha256([formatChecksums(contents)]), kept };
 }
 

@@ -19,3 +19,11 @@ test("a folder that holds grades isn't written", () => {
   const folder = folderWith({ "lab/grading.json": "{}" });
   expect(() => writeSite(folder, SITE, [])).toThrow(/look private: lab\. Move/);
 });
+
+test.each(["notes.txt", "tester/notes.txt", "kit.json.packed"])("a stray or edited %s stops the next site", (path) => {
+  const folder = folderWith({ CNAME: "raft.example.edu", ".nojekyll": "" });
+  writeSite(folder, SITE, []);
+  expect(() => writeSite(folderWith({ [path]: "the answer" }, folder), SITE, [])).toThrow(
+    new RegExp(`1 \\| the answer\\n.*\\nexport const approvedFiles = \\["${path} \\w+"\\];$`),
+  );
+});

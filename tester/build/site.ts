@@ -25,6 +25,7 @@ import type { FolderContents } from "../base/written-folder";
 import { bundleInMemory } from "./bundling";
 import { buildRelease, chooseReleasedLabs, describeParts, type Release } from "./course-sources/release";
 import { checkOutputFolder, checkRelease } from "./give-away/check-release";
+import { describeGivenAway } from "./give-away/given-away";
 import { collectReadings, describeUnstatedRules, listStarter } from "./handout/readings";
 import { describeUndeclared, findUndeclared } from "./handout/undeclared";
 import { renderHandbook, renderHandbookPages, renderEmbeddedPage, type HandbookPage } from "./handbook";
@@ -200,9 +201,10 @@ export async function buildSite(
   ]);
   const contents = new Map([...files].map(([path, data]) => [path, Buffer.from(data)]));
   const others = undeclared.filter((path) => !helpers.includes(path));
-  if (existsSync(folder)) await checkOutputFolder(folder, contents, { via: "web", kept: others });
+  if (existsSync(folder)) await checkOutputFolder(folder, contents, { release, via: "web", kept: others });
   const notes = [
     ...describeParts(release.labs, before),
+    ...describeGivenAway(release),
     ...writeSite(folder, contents, others),
     ...describeUndeclared(helpers, helpers, "starter/"),
     ...describeUnstatedRules(release, readings),

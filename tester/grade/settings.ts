@@ -28,6 +28,7 @@ export interface Settings {
   /** The URL of the course's playground, or `""` if it has none. */
   playground: string;
   givenAway?: readonly string[] | undefined;
+  approvedFiles?: readonly string[] | undefined;
 }
 
 const positiveInt = z.number().int().positive();
@@ -73,6 +74,7 @@ const settingsSchema = z.object({
   }),
   continuations: z.boolean().optional(),
   givenAway: z.array(z.string()).optional(),
+  approvedFiles: z.array(z.string()).optional(),
   playground: z.union([
     z.literal(""),
     z.url({ protocol: /^https?$/, error: "must be a URL that starts with https://" }),

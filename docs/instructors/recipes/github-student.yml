@@ -1,4 +1,5 @@
-# Tests each push to a student's repository. Put it into the handout as .github/workflows/test.yml, before students copy it.
+# Tests each push to a student's repository. Put it into the handout as .github/workflows/test.yml,
+# with git add --force, before students copy it.
 name: test
 
 on: [push, workflow_dispatch]

@@ -13,6 +13,7 @@ const TYPES: Readonly<Record<keyof Settings, string>> = {
   grading: "Grading",
   playground: "string",
   givenAway: "readonly string[]",
+  approvedFiles: "readonly string[]",
 };
 
 export const SETTING_NAMES = Object.keys(TYPES) as readonly (keyof Settings)[];

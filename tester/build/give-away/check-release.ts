@@ -1,21 +1,22 @@
 /** Stops a handout, a site or a public bundle that would give students a solution. */
-import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync } from "node:fs";
 import { join, posix } from "node:path";
 import { isFile } from "../../base/disk";
 import { SETTINGS_FILE } from "../../base/kit-root";
 import { BUILT } from "../../base/outputs";
+import { listUntracked } from "../../base/platform/git";
 import { readFiles } from "../../base/read-text";
 import { few } from "../../base/text/few";
 import { UsageError } from "../../base/usage-error";
 import { readWrittenFiles, type FolderContents } from "../../base/written-folder";
-import { courseSettings } from "../../grade/settings";
 import { LAB_LIST } from "../course-sources/lab-list";
 import type { Release } from "../course-sources/release";
 import { isStudentFile } from "../handout/starter";
 import { collectImportClosure } from "../sources";
+import { checkIsApproved } from "./approval";
 import { findSolution, type Publication, type Solution } from "./find-solution";
-import { isOurStarter } from "./our-starter";
+import { listGivenAway, type ReleasedParts } from "./given-away";
+import { findOurVersion, isOurStarter } from "./our-starter";
 
 const NAMED_MAX = 5;
 
@@ -26,7 +27,7 @@ function describeSolution(solution: Solution, folder: string): string {
   const file = join(folder, solution.path);
   const remedy = isStudentFile(solution.path) ? "Restore the starter." : "Remove it, or the link to it.";
   const otherwise = (what: string): string =>
-    `To give it away on purpose, add ${what} to givenAway in ${SETTINGS_FILE}.`;
+    `To give it away on purpose, name ${what} in givenAway in ${SETTINGS_FILE}. That covers a part only once a later part is released.`;
   switch (solution.kind) {
     case "syntax error":
       return `${file} has a syntax error, so it can't be checked for a solution. Fix it, or remove it.`;
@@ -37,9 +38,14 @@ function describeSolution(solution: Solution, folder: string): string {
   }
 }
 
-async function check(publication: Omit<Publication, "given">, folder = ""): Promise<void> {
-  const solution = await findSolution({ ...publication, given: courseSettings().givenAway ?? [] });
+/** A solution is reported first, so that nobody is asked to approve one. */
+async function check(release: ReleasedParts, publication: Omit<Publication, "given">, folder = ""): Promise<void> {
+  const solution = await findSolution({ ...publication, given: listGivenAway(release) });
   if (solution !== undefined) throw new UsageError(`Nothing was written. ${describeSolution(solution, folder)}`);
+  const changed = [...publication.files].filter(
+    ([path, bytes]) => isStudentFile(path) && !publication.isKnown(path, bytes),
+  );
+  checkIsApproved(folder, new Map(changed), findOurVersion);
 }
 
 /**
@@ -48,10 +54,11 @@ async function check(publication: Omit<Publication, "given">, folder = ""): Prom
  * @param files those that students can read; whatever the public tests import is added, as their tester has it
  * @throws UsageError
  */
-export function checkRelease({ root, texts }: Release, files: FolderContents = new Map()): Promise<void> {
+export function checkRelease(release: Release, files: FolderContents = new Map()): Promise<void> {
+  const { root, texts } = release;
   const imported = [...collectImportClosure(root, [LAB_LIST], texts, ["labs/", "starter/"])];
   const own = [...readFiles(root, imported), ...files].filter(([path]) => !NOT_THE_COURSES.test(path));
-  return check({ files: new Map(own), isKnown: (_, bytes) => isOurStarter(bytes) });
+  return check(release, { files: new Map(own), isKnown: (_, bytes) => isOurStarter(bytes) });
 }
 
 function listAll(root: string, folder = ""): string[] {
@@ -65,12 +72,11 @@ function listAll(root: string, folder = ""): string[] {
 /** Returns the files that the folder's own repository ignores. */
 function listIgnored(folder: string): Set<string> {
   if (!existsSync(join(folder, ".git"))) return new Set();
-  const args = ["ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--", ":!node_modules", ":!tester"];
-  const { status, stdout } = spawnSync("git", args, { cwd: folder, encoding: "utf8" });
-  return new Set(status === 0 ? stdout.split("\0") : []);
+  return new Set(listUntracked(folder, "--ignored", "--", ":!node_modules", ":!tester"));
 }
 
 interface Output {
+  release: ReleasedParts;
   /** A web server also serves the files that git ignores. */
   via: "git" | "web";
   /** The files of an earlier release that stay, although the new one lacks them. */
@@ -84,15 +90,19 @@ interface Output {
  * @param contents the new files, which have been checked
  * @throws UsageError
  */
-export function checkOutputFolder(folder: string, contents: FolderContents, { via, kept = [] }: Output): Promise<void> {
+export function checkOutputFolder(folder: string, contents: FolderContents, output: Output): Promise<void> {
+  const { release, via, kept = [] } = output;
   const ignored = via === "git" ? listIgnored(folder) : new Set();
-  const paths = listAll(folder).filter((path) => !ignored.has(path) && isFile(join(folder, path)));
+  // Git ignores the files of a later lab part only until this release lists them.
+  const goesOut = (path: string): boolean => contents.has(path) || !ignored.has(path);
+  const paths = listAll(folder).filter((path) => goesOut(path) && isFile(join(folder, path)));
   const written = readWrittenFiles(folder, paths);
   const staying = readFiles(
     folder,
     paths.filter((path) => isStudentFile(path) || kept.includes(path) || !written.has(path)),
   );
   return check(
+    release,
     {
       files: new Map([...contents, ...staying]),
       isKnown: (path, bytes) => contents.get(path)?.equals(bytes) === true || isOurStarter(bytes),

@@ -6,6 +6,7 @@ import { basename } from "node:path";
 import { HANDOUT_PACKAGE } from "../../base/kit-root";
 import { readText } from "../../base/read-text";
 import { LAUNCHER } from "../lab-scripts";
+import { listPatterns } from "./repository";
 
 const FOLDER = "tester/build/handout/installer";
 
@@ -32,16 +33,11 @@ const SCRIPTS = [
   ...[...UPDATER, "install", "jest-preset", "lock", "stop", "unpack"].map((name) => `${FOLDER}/${name}.cjs`),
 ];
 
-/** Makes git ignore the unpacked files. */
+/** Makes git ignore the unpacked files. It outranks the list in repository.ts, so it names each file too. */
 const IGNORED = [
   "*",
-  "!*/",
-  "!/.gitattributes",
-  "!/.gitignore",
-  "!/package.json",
-  "!/release.txt",
-  "!/*.cjs",
-  `!/${LAUNCHER}`,
+  ...listPatterns([".gitattributes", ".gitignore", "package.json", "release.txt", LAUNCHER]),
+  ...listPatterns(SCRIPTS.map((path) => basename(path))),
   "",
 ].join("\n");
 

@@ -130,6 +130,9 @@ test("an edit to the starter, and a page of the course's own", async () => {
   const page = "# Ours\n\nThere is a leader within 9 s. Run `make watch-2a` tests. [Next](../2b/README.md)\n";
   folderWith({ "labs/2a/README.md": page }, course);
   const out = folderWith({});
+  const { stderr } = await raftlab("handout", out, "--labs", "2a");
+  expect(stderr.match(/\d \| .*/g)).toEqual([expect.stringContaining("// Our own hint.")]);
+  appendFileSync(join(course, "raftlab.config.ts"), `\n${stderr.trim().split("\n").at(-1)}`);
   expect(await raftlab("handout", out, "--labs", "2a")).toMatchObject({ code: 0 });
   expect(readText(out, "starter/raft.ts")).toContain("// Our own hint.");
   expect(readText(out, "labs/2a/README.md")).toBe(page);

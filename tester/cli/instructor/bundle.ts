@@ -16,6 +16,7 @@ import { BUNDLED_NODE } from "../../build/gradescope/node";
 import { buildClassroom50Files } from "../../build/classroom50/bundle";
 import { droppedOptions, isBundle } from "../../build/earlier-bundle";
 import { buildGradescopeBundle, createZip } from "../../build/gradescope/bundle";
+import { describeGivenAway } from "../../build/give-away/given-away";
 import { buildPrairieLearnFiles } from "../../build/prairielearn/bundle";
 import { buildRelease } from "../../build/course-sources/release";
 import { EXIT } from "../../run/outcome";
@@ -140,7 +141,7 @@ async function bundleForPrairieLearn(zip: string, options: BundleFlags): Promise
   ];
   await writeBundle(zip, createZip(await buildPrairieLearnFiles(buildRelease(kitRoot(), labs), args)), options);
   say(line`${shownLine(zip)}: labs ${shown(labs.join(", "))}, with no hidden seeds.`);
-  say(PUBLIC_SEEDS);
+  for (const each of [...describeGivenAway({ root: kitRoot(), labs }), PUBLIC_SEEDS]) say(each);
   say(line`Unzip it, run docker build in image/, and publish the image, such as on Docker Hub or GHCR.`);
   say(line`Copy serverFilesCourse/ into your course, and keep it private: it has any hidden tests.`);
   say(line`The question is info.json and question.html. Enter your image's name in info.json.`);
@@ -180,7 +181,7 @@ async function bundleForClassroom50(zip: string, options: BundleFlags): Promise<
   const args = buildGraderArgs(publicOptions, PLATFORMS.classroom50);
   await writeBundle(zip, createZip(await buildClassroom50Files(buildRelease(kitRoot(), labs), args)), options);
   say(line`${shownLine(zip)}: labs ${shown(labs.join(", "))}, with no hidden seeds or hidden tests.`);
-  say(PUBLIC_SEEDS);
+  for (const each of [...describeGivenAway({ root: kitRoot(), labs }), PUBLIC_SEEDS]) say(each);
   if (hidden > 0) say(line`Left out: ${counted(hidden, "hidden test")}, so scores differ from those of raftlab grade.`);
   if (options.sandbox === "strict") say(line`The container must be allowed to run bubblewrap, or nobody gets a grade.`);
   say(line`Unzip it, and run docker build in that folder.`);

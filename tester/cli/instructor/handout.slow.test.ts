@@ -34,7 +34,9 @@ beforeAll(async () => {
   if (printed.code !== 0) throw new Error(printed.stderr);
   ({ stdout } = printed);
   const all = readdirSync(out, { recursive: true, encoding: "utf8" });
-  paths = all.map((path) => path.replaceAll("\\", "/")).filter((path) => statSync(join(out, path)).isFile());
+  paths = all
+    .map((path) => path.replaceAll("\\", "/"))
+    .filter((path) => !path.startsWith(".git/") && statSync(join(out, path)).isFile());
 });
 
 function readHandoutFile(path: string): string {

@@ -5,16 +5,22 @@ import { counted } from "../../base/text/counted";
 import { joinShown, line, shownLine, type Shown } from "../../base/text/shown";
 import { kitRoot } from "../../base/kit-root";
 import { sumBy } from "../../base/sum";
+import { writeUserPath } from "../../base/user-path";
 import {
   checkFolderIsUsable,
   lockOutput,
   readWrittenFiles,
+  SUMS,
   updateFolder,
+  type ReplacementRule,
   type UserChangedFile,
 } from "../../base/written-folder";
 import { listFiles } from "../../build/course-sources/list-files";
 import { buildHandout } from "../../build/handout/contents";
 import { checkOutputFolder } from "../../build/give-away/check-release";
+import { describeGivenAway, listGivenAwayFiles } from "../../build/give-away/given-away";
+import { isOurStarter } from "../../build/give-away/our-starter";
+import { limitGitTo } from "../../build/handout/repository";
 import { describeUnstatedRules, findMissingParts } from "../../build/handout/readings";
 import { checkNothingIsPrivate } from "../../build/handout/private-contents";
 import { describeUndeclared, findUndeclared } from "../../build/handout/undeclared";
@@ -68,6 +74,17 @@ function describeRelease(release: Release, requested: readonly string[]): Shown[
   ];
 }
 
+/** A starter file never changes, because students have edited it in their clones. One that is given away does. */
+function keepStarterExcept(givenAway: readonly string[]): ReplacementRule {
+  return (path, bytes, isAsWritten) =>
+    isStudentFile(path) ? givenAway.includes(path) && (isAsWritten || isOurStarter(bytes)) : isAsWritten;
+}
+
+/** Returns the files that git may take. An edited one isn't the command's, but a starter file has been approved. */
+function listForGit(paths: Iterable<string>, unreplaced: readonly UserChangedFile[]): string[] {
+  return [...paths, SUMS].filter((path) => isStudentFile(path) || !unreplaced.some((file) => file.path === path));
+}
+
 export async function handout(out: string, options: HandoutOptions): Promise<number> {
   // Lock it first, because the new handout depends on the lab parts that the folder has.
   const unlock = lockOutput(out);
@@ -91,16 +108,20 @@ async function writeHandout(out: string, options: HandoutOptions): Promise<void>
   const staying = readWrittenFiles(out, undeclared);
   if (process.stderr.isTTY) sayToStderr(line`Building the students' tester ...`);
   const built = await buildHandout(release, choice);
-  await checkOutputFolder(out, built, { via: "git", kept: undeclared });
+  await checkOutputFolder(out, built, { release, via: "git", kept: undeclared });
   const contents = new Map([...staying, ...built]);
-  const { hash, kept } = updateFolder(out, contents, { force, isGivenOnce: isStudentFile });
+  const mayReplace = keepStarterExcept(listGivenAwayFiles(release, built));
+  const { hash, kept } = updateFolder(out, contents, { force, mayReplace });
+  const aboutGit = writeUserPath(out, () => limitGitTo(out, listForGit(contents.keys(), kept)));
   const size = Math.round(sumBy([...contents.values()], ({ length }) => length) / 1_024);
   say(line`${shownLine(out)}: ${contents.size} files, ${size} KiB. Students start there with: make watch`);
   for (const each of [
     ...describeParts(release.labs, before),
+    ...describeGivenAway(release),
     ...describeRelease(release, asked),
     ...describeUnstatedRules(release, contents),
     ...describeUndeclared(undeclared, [...staying.keys()], out),
+    ...aboutGit,
     ...describeUnreplacedFiles(out, kept),
     ...describeUnusedSources(out, contents, kept),
   ])

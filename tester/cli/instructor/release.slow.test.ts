@@ -2,14 +2,16 @@
  * Adds a hidden test, a public test and a lab part to a copy of the kit, releases handouts in steps, and grades a
  * class.
  */
-import { cpSync, existsSync, readFileSync, symlinkSync } from "node:fs";
+import { appendFileSync, cpSync, existsSync, readFileSync, symlinkSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { parseTar } from "nanotar";
 import { kitRoot } from "../../base/kit-root";
 import { builtPath } from "../../base/outputs";
+import { buildOutputs } from "../../build/bundling";
 import { folderWith } from "../../build/course-sources/course.fixture";
 import { listFiles } from "../../build/course-sources/list-files";
+import { type } from "../../build/handout/desk.fixture";
 import { FORMAT_NAMES } from "../../grade/formats/formats";
 import { toyRaft } from "../../run/toy.fixture";
 import { runNode } from "../command.fixture";
@@ -18,6 +20,11 @@ import { CANARY, kitText, kit, raftlab, leaksIn } from "./release.fixture";
 function deadLinks(page: string): string[] {
   const links = readFileSync(page, "utf8").match(/(?<=\]\()(?!https?:)[^)#\s]+/g) ?? [];
   return links.map((link) => join(dirname(page), link)).filter((path) => !existsSync(path));
+}
+
+async function addSetting(text: string): Promise<void> {
+  appendFileSync(join(kit, "raftlab.config.ts"), `${text}\n`);
+  await buildOutputs(kit, ["settings.js"]);
 }
 
 test("a later handout adds what its parts need, and neither step has the hidden test", async () => {
@@ -31,6 +38,9 @@ test("a later handout adds what its parts need, and neither step has the hidden 
   expect(readFileSync(join(out, "labs/2a/README.md"), "utf8")).not.toContain("../2b/");
 
   folderWith({ "starter/raft.ts": `// A new remark.\n${kitText("starter/raft.ts")}` }, kit);
+  const refusal = await raftlab("handout", out, "--labs", "3a,px-1");
+  expect(refusal).toMatchObject({ code: 1, stderr: expect.stringContaining("1 | // A new remark.\n") });
+  await addSetting(refusal.stderr.trim().split("\n").at(-1)!);
   const second = await raftlab("handout", out, "--labs", "3a,px-1");
   expect(second.stderr).toBe("");
   expect(second.stdout).toContain(
@@ -42,6 +52,11 @@ test("a later handout adds what its parts need, and neither step has the hidden 
   const wanted = ["starter/server.ts", "starter/px/client.ts", "labs/2b/scenarios", "labs/3a/lab.ts"];
   expect([...wanted, "starter/vr", "labs/2b/lab.ts"].filter(has)).toEqual(wanted);
   expect(leaksIn(out)).toEqual([]);
+
+  await addSetting('export const givenAway = ["2a"];');
+  expect((await raftlab("handout", out, "--force")).stdout).toContain("allows: the solution of 2a.\n");
+  expect(readFileSync(join(out, "starter/raft.ts"), "utf8")).toMatch(/^\/\/ A new remark/);
+  expect(type(folderWith({ "labs/2a/hidden/tried.ts": "" }, out), "git add -An")).not.toMatch(/hidden\/|\.new/);
 });
 
 test("a packed handout has only the released parts, with the same points as in grading", async () => {

@@ -14,7 +14,7 @@ interface Conditions {
 }
 
 /** The settings that don't affect a run or its verdict. */
-const IRRELEVANT_SETTINGS = ["givenAway", "grading", "playground", "tests"];
+const IRRELEVANT_SETTINGS = ["approvedFiles", "givenAway", "grading", "playground", "tests"];
 
 const UNRECORDED =
   "An older version of raftlab graded this folder, and didn't record its kit or settings. To get the graded run, use that version.";
