@@ -103,3 +103,15 @@ testIf(process.platform === "linux", "it needs Linux's modes").each([
   const modes = [lockMode, ...[folder, page, notes].map((path) => statSync(path).mode)];
   expect(modes.map((each) => each & 0o777)).toEqual(expected);
 });
+
+testIf(process.platform === "linux", "it needs Linux's modes")(
+  "the next holder shares what a killed one wrote",
+  async () => {
+    const page = join(file, "../ada.html");
+    chmodSync(join(file, ".."), 0o2770);
+    for (const path of [file, page]) writeFileSync(path, "", { mode: 0o600 });
+    await delay(20);
+    FolderLock.take(file).release();
+    expect(statSync(page).mode & 0o777).toBe(0o660);
+  },
+);

@@ -40,7 +40,8 @@ export class FolderLock {
     /** A warning if locking isn't available, in which case nothing prevents a second command from using the folder. */
     readonly notice?: string,
   ) {
-    this.takenMs = fstatSync(descriptor).ctimeMs;
+    // A killed command leaves its lock file behind, so this also covers what it wrote.
+    this.takenMs = fstatSync(descriptor).birthtimeMs;
     shareWithGroup(dirname(file), this.takenMs);
   }
 

@@ -21,7 +21,7 @@ test("a folder that holds grades isn't written", () => {
 });
 
 test.each(["notes.txt", "tester/notes.txt", "kit.json.packed"])("a stray or edited %s stops the next site", (path) => {
-  const folder = folderWith({ CNAME: "raft.example.edu", ".nojekyll": "" });
+  const folder = folderWith({ CNAME: "raft.example.edu", ".nojekyll": "", "labs/.DS_Store": "Bud1" });
   writeSite(folder, SITE, []);
   expect(() => writeSite(folderWith({ [path]: "the answer" }, folder), SITE, [])).toThrow(
     new RegExp(`1 \\| the answer\\n.*\\nexport const approvedFiles = \\["${path} \\w+"\\];$`),

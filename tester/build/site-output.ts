@@ -36,7 +36,8 @@ function readServedFiles(site: string, folder = ""): [path: string, bytes: Buffe
   return readdirSync(join(site, folder), { withFileTypes: true }).flatMap((entry): [string, Buffer][] => {
     const path = posix.join(folder, entry.name);
     const file = join(site, path);
-    if (NOT_STRAY.includes(path)) return [];
+    // Finder writes this file into any folder that it shows.
+    if (NOT_STRAY.includes(path) || entry.name === ".DS_Store") return [];
     if (entry.isDirectory()) return readServedFiles(site, path);
     if (isFile(file)) return [[path, readFileSync(file)]];
     return entry.isSymbolicLink() ? [[path, Buffer.from(`a link to ${readlinkSync(file)}`)]] : [];

@@ -169,8 +169,13 @@ function findDifferences(one: Provenance, other: Provenance): [what: string, fir
   return listed.map(([what, valueOf]) => [what, valueOf(one), valueOf(other)]);
 }
 
+/** The settings of handouts and the site, which no grade depends on. */
+export const RELEASE_SETTINGS = ["approvedFiles", "givenAway", "playground"];
+
 function hashOfSettings(settings: unknown): string {
-  return settings === undefined ? "none" : sha256([JSON.stringify(settings)]).slice(0, 12);
+  if (settings === undefined) return "none";
+  const graded = Object.entries(settings ?? {}).filter(([name]) => !RELEASE_SETTINGS.includes(name));
+  return sha256([JSON.stringify(Object.fromEntries(graded))]).slice(0, 12);
 }
 
 type SubmissionList = Provenance["submissions"];

@@ -14,12 +14,13 @@ import { selectImported } from "./programs";
 
 export type ReleasedParts = Pick<Release, "root" | "labs">;
 
-/** Whether a released part builds on `part`, or comes after it on the same protocol. */
+/** Whether a released part builds on `part`, or has a higher number on the same protocol. */
 function hasLaterPart(release: ReleasedParts, part: string): boolean {
   return release.labs.some((lab) => {
     const protocol = protocolIn(release, lab);
     const buildsOnIt = lab !== part && withDependencies([lab], protocol).includes(part);
-    return buildsOnIt || (lab > part && protocol === protocolOfLab(part));
+    const hasHigherNumber = lab > part && parseInt(lab) >= parseInt(part);
+    return buildsOnIt || (hasHigherNumber && protocol === protocolOfLab(part));
   });
 }
 

@@ -3,6 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
+import { git } from "../../base/platform/git";
 import { ToyFolders, toyRaft } from "../../run/toy.fixture";
 import { raftlab } from "../command.fixture";
 import { findGaps } from "../../submission/gaps";
@@ -32,6 +33,17 @@ test("the starter can be graded in every lab part, and its stubs are listed with
   expect(stdout).toContain(
     "Ignored files:\n  px/ (a folder that nothing imports from)\n  tsconfig.json (not a .ts file)\n",
   );
+});
+
+test("names a file that git ignores, as it does in a copy of the instructor's handout folder", async () => {
+  const folder = folders.add(`import "./log";\n${toyRaft("")}`);
+  writeFileSync(join(folder, "log.ts"), "export {};");
+  git(folder, "init");
+  git(folder, "add", "raft.ts");
+  const check = async () => (await raftlab(["submit-check", "2a", "--impl", folder])).stdout;
+  expect(await check()).not.toContain("git ignores");
+  writeFileSync(join(folder, ".git/info/exclude"), "/**");
+  expect(await check()).toContain("git ignores these files. To submit them, use git add --force:\n  log.ts\n");
 });
 
 test("a second version of a file gets a warning, because the grader would hold the grade", async () => {

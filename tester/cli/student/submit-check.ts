@@ -4,6 +4,7 @@
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { git, listUntracked } from "../../base/platform/git";
 import { counted } from "../../base/text/counted";
 import { few } from "../../base/text/few";
 import { line, padded, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
@@ -64,6 +65,13 @@ function filesText(submission: Submission): Shown[] {
   ];
 }
 
+/** Names the accepted files that a push would leave out, in a folder that git otherwise tracks. */
+function describeIgnoredByGit({ files }: Submission, impl: string): Shown[] {
+  const ignored = git(impl, "ls-files").output === "" ? [] : listUntracked(impl, "--ignored");
+  const names = files.flatMap(({ name }) => (ignored.includes(name) ? shownLine(name) : []));
+  return section(line`git ignores these files. To submit them, use git add --force:`, names);
+}
+
 /** Formats a problem as one line, with a clickable path unless the file is in a zip. */
 function problemLine(problem: Problem, impl: string): Shown {
   const isThere = problem.file !== undefined && existsSync(join(impl, problem.file));
@@ -91,6 +99,7 @@ function formatReport({ submission, parts, warnings }: AcceptanceReport, impl: s
   const warningLines = section(line`Warnings:`, warnings.map(lineOf));
   return paragraph([
     ...filesText(submission),
+    ...describeIgnoredByGit(submission, impl),
     ...errors,
     ...warningLines,
     ...parts.flatMap((part) => partText(part, impl, paint)),

@@ -45,5 +45,5 @@ function saltObjection(remembered: string | undefined, found: Salt | undefined):
       : `was graded with hidden seeds, but the salt is missing: copy it to ${saltFile()} or set RAFTLAB_SALT, or ${CHANGE}`;
   if (remembered === undefined) return `was graded without a salt, so --salt can't be combined with --only.`;
   if (remembered === fingerprintOfSalt(found.text)) return undefined;
-  return `was graded with a different salt from the one in ${found.source}: use the original salt, or ${CHANGE}`;
+  return `was graded with a different salt from the one in ${found.source}: use the original salt if raftlab generated it, or ${CHANGE}`;
 }

@@ -44,3 +44,9 @@ test("the settings are named as a reason only within one version, whose defaults
   expect(reasonsWith("next")).toContain("a different version of raftlab");
   expect(reasonsWith("next")).not.toContain("settings");
 });
+
+test("approving a starter file is no reason to regrade", () => {
+  const withSettings = (settings: object) => ({ ...PROVENANCE, settings });
+  const before = { ...BEFORE, provenance: withSettings({ bound: 2 }) };
+  expect(reasonsToRegrade(before, withSettings({ bound: 2, approvedFiles: ["raft.ts 1f"] }), {})).toEqual([]);
+});

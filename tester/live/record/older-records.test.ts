@@ -39,6 +39,8 @@ test("an immediate stands for an old record's timer of 1 ms, and for no other", 
 test("an old program whose timers were objects still clears one with using", async () => {
   const program = await programOf({ "raft.ts": raftWith("", "{ let held = setTimeout(Object); console.log(held); }") });
   const script = program.script.replace("let held", "using held").replace(/,\w+\);\}$/, ",true$&");
-  const effects = await new LoneServer(upgradeProgram({ ...program, script })).boot();
+  const upgraded = upgradeProgram({ ...program, script });
+  expect(upgraded.script.slice(-20)).toBe(program.script.slice(-20));
+  const effects = await new LoneServer(upgraded).boot();
   expect([ofKind(effects, "disarm"), ofKind(effects, "throw")]).toEqual([[[1]], []]);
 });

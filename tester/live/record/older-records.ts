@@ -37,7 +37,8 @@ const HAD_OBJECT_HANDLES = /,true,(true|false)\);\}$/;
 
 /** A program of version 0.2 has no `service`. This adds it, also to the script's final call. */
 export function upgradeProgram(program: Program): Program {
-  if (HAD_OBJECT_HANDLES.test(program.script)) return { ...program, script: withBoxedHandles(program.script) };
+  if (HAD_OBJECT_HANDLES.test(program.script))
+    return { ...program, script: withBoxedHandles(program.script.replace(HAD_OBJECT_HANDLES, ",$1);}")) };
   const service = program.service ?? roleInterface(program.role);
   if (service === "raft" || program.service !== undefined) return program;
   return { ...program, service, script: program.script.replace(/\);\}$/, () => `,${JSON.stringify(service)});}`) };

@@ -2,6 +2,7 @@
  * Compares the kit, the settings and the tool versions that a grading recorded with those on this machine, to warn that
  * a replay may differ from the graded run.
  */
+import { RELEASE_SETTINGS } from "../../../grade/provenance";
 import { isDeepStrictEqual } from "node:util";
 import { SETTINGS_FILE } from "../../../base/kit-root";
 import { shortHash } from "../../../grade/candidate/submission";
@@ -14,7 +15,7 @@ interface Conditions {
 }
 
 /** The settings that don't affect a run or its verdict. */
-const IRRELEVANT_SETTINGS = ["approvedFiles", "givenAway", "grading", "playground", "tests"];
+const IRRELEVANT_SETTINGS = [...RELEASE_SETTINGS, "grading", "tests"];
 
 const UNRECORDED =
   "An older version of raftlab graded this folder, and didn't record its kit or settings. To get the graded run, use that version.";
