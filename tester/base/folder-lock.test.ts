@@ -1,4 +1,13 @@
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import fs, {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { hostname, tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
@@ -112,6 +121,26 @@ testIf(process.platform === "linux", "it needs Linux's modes")(
     for (const path of [file, page]) writeFileSync(path, "", { mode: 0o600 });
     await delay(20);
     FolderLock.take(file).release();
+    expect(statSync(page).mode & 0o777).toBe(0o660);
+  },
+);
+
+testIf(process.platform === "linux", "it needs Linux's modes")(
+  "a TA shares what she writes in another's folder",
+  () => {
+    const folder = join(file, "..");
+    const page = join(folder, "ada.html");
+    chmodSync(folder, 0o2770);
+    const chmod = fs.chmodSync;
+    const spy = jest.spyOn(fs, "chmodSync").mockImplementation((path, mode) => {
+      if (path === folder)
+        throw Object.assign(new Error("not the owner"), { code: "EPERM", syscall: "chmod", errno: -1 });
+      chmod(path, mode);
+    });
+    const lock = FolderLock.take(file);
+    writeFileSync(page, "", { mode: 0o600 });
+    lock.release();
+    spy.mockRestore();
     expect(statSync(page).mode & 0o777).toBe(0o660);
   },
 );

@@ -14,9 +14,10 @@ export function shareWithGroup(folder: string, sinceMs: number): void {
   const share = (path: string): void =>
     ignoreMachineErrors(() => {
       const own = lstatSync(path);
+      // Only its owner may change a folder's mode, so its contents come first.
+      if (own.isDirectory()) for (const name of readdirSync(path)) share(join(path, name));
       if (own.ctimeMs >= sinceMs && own.gid === top.gid && !own.isSymbolicLink())
         chmodSync(path, own.mode | ((own.mode >> 3) & top.mode & GROUP));
-      if (own.isDirectory()) for (const name of readdirSync(path)) share(join(path, name));
     });
   share(folder);
 }

@@ -78,6 +78,9 @@ describe("a course", () => {
     expect(existsSync(saltFile())).toBe(false);
     put(mockRoot, { "salt.txt": OTHER });
     expect(courseSalt).toThrow("salt.txt doesn't hold this course's salt");
+    rmSync(saltFile());
+    put(mockRoot, { "salt.txt": "none" });
+    expect(courseSalt).toThrow("salt.txt doesn't hold this course's salt");
     process.env.RAFTLAB_SALT = OTHER;
     expect(courseSalt).toThrow("RAFTLAB_SALT doesn't hold this course's salt");
     process.env.RAFTLAB_SALT = salt;

@@ -66,7 +66,7 @@ function saltFrom(source: string, text: string): Salt {
   const remedy =
     basename(source) === SALT_FILE
       ? `Restore it. Or move it away, delete any ${RECORD_FILE}, and run npx raftlab salt --save.`
-      : `Pass the text of ${SALT_FILE}, or make a salt with npx raftlab salt.`;
+      : `Pass the text of ${SALT_FILE}, not its name, or make a salt with npx raftlab salt.`;
   throw new UsageError(
     `${source} doesn't hold a salt that raftlab generated. ${remedy} To change a graded folder's salt, regrade it with --forget salt.`,
   );
@@ -153,9 +153,9 @@ function findCourseSalt(typed: string | undefined, onNone: () => Salt): string |
       `This copy of the course lacks its secret salt, which git leaves out. Copy ${SALT_FILE} from the course on ${recorded.machine} to ${saltFile()}, or set RAFTLAB_SALT. If it is lost, delete ${RECORD_FILE}, and run npx raftlab salt --save.`,
     );
   const { text, source } = found ?? onNone();
-  if (text === undefined) return undefined;
-  const { fingerprint, machine } = adoptSalt(text) ?? {};
-  if (fingerprint === undefined || fingerprint === fingerprintOfSalt(text)) return text;
+  if (text === undefined && source !== saltFile()) return undefined;
+  const { fingerprint, machine } = (text === undefined ? recorded : adoptSalt(text)) ?? {};
+  if (fingerprint === undefined || fingerprint === fingerprintOfSalt(text ?? NO_SALT)) return text;
   const advice = source === saltFile() ? "Restore" : "Unset the variable, or set it to";
   throw new UsageError(
     `${source} doesn't hold this course's salt. ${advice} the ${SALT_FILE} of the course on ${machine}. To change the course's salt, put the new one into ${SALT_FILE} and delete ${RECORD_FILE}.`,

@@ -47,7 +47,7 @@ export function checkIsApproved(
   const rows = [
     "Nothing was written, because students would get files that you haven't approved.",
     ...waiting.flatMap(([path, bytes]) => describeFile(join(folder, path), bytes, originalOf(path))),
-    `If they give away a solution or a secret, undo them. Otherwise, ${place} this line:`,
+    `If they give away a solution or a secret, remove them. Otherwise, ${place} this line:`,
     `export const approvedFiles = [${entries.map((entry) => JSON.stringify(entry)).join(", ")}];`,
   ];
   throw new UsageError(rows.join("\n"));

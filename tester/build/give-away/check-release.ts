@@ -9,6 +9,7 @@ import { readFiles } from "../../base/read-text";
 import { few } from "../../base/text/few";
 import { UsageError } from "../../base/usage-error";
 import { readWrittenFiles, type FolderContents } from "../../base/written-folder";
+import { isSecret } from "../course-sources/lab-files";
 import { LAB_LIST } from "../course-sources/lab-list";
 import type { Release } from "../course-sources/release";
 import { isStudentFile } from "../handout/starter";
@@ -27,7 +28,7 @@ function describeSolution(solution: Solution, folder: string): string {
   const file = join(folder, solution.path);
   const remedy = isStudentFile(solution.path) ? "Restore the starter." : "Remove it, or the link to it.";
   const otherwise = (what: string): string =>
-    `To give it away on purpose, name ${what} in givenAway in ${SETTINGS_FILE}. That covers a part only once a later part is released.`;
+    `To give it away on purpose, release a later part, with ${what} in givenAway in ${SETTINGS_FILE}.`;
   switch (solution.kind) {
     case "syntax error":
       return `${file} has a syntax error, so it can't be checked for a solution. Fix it, or remove it.`;
@@ -96,6 +97,9 @@ export function checkOutputFolder(folder: string, contents: FolderContents, outp
   // Git ignores the files of a later lab part only until this release lists them.
   const goesOut = (path: string): boolean => contents.has(path) || !ignored.has(path);
   const paths = listAll(folder).filter((path) => goesOut(path) && isFile(join(folder, path)));
+  const secrets = few(paths.filter(isSecret), NAMED_MAX).join(", ");
+  if (secrets !== "")
+    throw new UsageError(`Nothing was written, because students would get ${secrets}. Move it out of ${folder}.`);
   const written = readWrittenFiles(folder, paths);
   const staying = readFiles(
     folder,

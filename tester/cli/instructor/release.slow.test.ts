@@ -37,6 +37,11 @@ test("a later handout adds what its parts need, and neither step has the hidden 
   expect(listFiles(out, "labs").filter((path) => !/^labs\/(2a\/|shared\/|[^/]+$)/.test(path))).toEqual([]);
   expect(readFileSync(join(out, "labs/2a/README.md"), "utf8")).not.toContain("../2b/");
 
+  folderWith({ "labs/2a/hidden/copied.ts": "export {};" }, out);
+  type(out, "git add --force labs/2a/hidden");
+  expect((await raftlab("handout", out, "--force")).stderr).toContain("students would get labs/2a/hidden/copied.ts.");
+  type(out, "git rm -rf labs/2a/hidden");
+
   folderWith({ "starter/raft.ts": `// A new remark.\n${kitText("starter/raft.ts")}` }, kit);
   const refusal = await raftlab("handout", out, "--labs", "3a,px-1");
   expect(refusal).toMatchObject({ code: 1, stderr: expect.stringContaining("1 | // A new remark.\n") });

@@ -97,9 +97,11 @@ export function setInterval(callback: Callback, delayMs?: number, ...args: unkno
 
 /** Clears a timeout, an interval or an immediate. As in Node, an invalid handle is ignored. */
 export function clearTimer(handle?: unknown): void {
-  const timer = typeof handle === "number" ? node.handles[handle] : undefined;
+  // `Object.assign(handle, …)` returns the number in a box.
+  const id = handle instanceof NumberBuiltin ? valueOf(handle) : handle;
+  const timer = typeof id === "number" ? node.handles[id] : undefined;
   if (timer === undefined) return;
-  node.handles[handle as number] = undefined;
+  node.handles[id as number] = undefined;
   if (timer !== "forgotten") disarm(timer);
 }
 

@@ -43,6 +43,7 @@ const HANDLE_STEP = fc.constantFrom(
   "see(t.unref() === t, t.hasRef())",
   "see(t.ref().hasRef())",
   "clearTimeout(t)",
+  "clearTimeout(Object.assign(t, { term: 1 }))",
   "t[Symbol.dispose]()",
   "{ using held = t; await delay(1) }",
   "{ using stack = new DisposableStack(); stack.use(t) }",
