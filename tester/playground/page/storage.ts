@@ -29,7 +29,7 @@ export class PageStorage extends EventTarget {
   private unseen: ReadonlySet<string> | undefined;
   /** Undefined if the values last only as long as the tab. */
   private otherTabs: BroadcastChannel | undefined;
-  private saving: Promise<void> | undefined;
+  private runningSave: Promise<void> | undefined;
   private isSaveDue = false;
 
   /** Reads what the browser has stored, and tests whether it stores more. */
@@ -75,7 +75,7 @@ export class PageStorage extends EventTarget {
   /** Offers the browser every value that it lacks. */
   save(): Promise<void> {
     this.isSaveDue = true;
-    return (this.saving ??= this.saveWhileDue());
+    return (this.runningSave ??= this.saveWhileDue());
   }
 
   private async saveWhileDue(): Promise<void> {
@@ -88,7 +88,7 @@ export class PageStorage extends EventTarget {
       const isWhole = !(this.hasRefused && batches.length > 0) && (await this.write(batches.flat()));
       this.hasRefused = !isWhole && !(await this.writeEach(batches));
     }
-    this.saving = undefined;
+    this.runningSave = undefined;
     this.dispatchEvent(new Event("settle"));
   }
 
