@@ -22,7 +22,7 @@ const NEVER_FOR_GO = new RegExp(
     "^tester/(build|dev|released|playground|live|history|realm)/",
     "^tester/cli/(instructor|live|own|library)/",
     "^tester/course/(added|course|lab-law|service)\\.ts",
-    "^tester/engine/runtime/(inside|node-modules)/",
+    "^tester/engine/runtime/(inside/|node-modules/|quickjs-from-async)",
     "^tester/grade/(class/|commands/|folder/|formats/gradebook|listener|options|provenance|settings)",
     "^tester/grade/pages/sections/",
     "^tester/protocols/raft/dialects/",

@@ -9,6 +9,7 @@ import {
   bare,
   ErrorBuiltin,
   follow,
+  inherits,
   install,
   mapGet,
   mapSet,
@@ -39,6 +40,7 @@ const KEPT_FOR_EACH_CALLBACK = 1_000;
 
 const DISPOSE: typeof Symbol.dispose = Symbol.dispose;
 const codeOf = uncurry<(callback: Callback) => string>(Function.prototype.toString);
+const NumberPrototype = Number.prototype;
 const valueOf = uncurry<(handle: unknown) => number>(Number.prototype.valueOf);
 
 function delayUsOf(delayMs: unknown): number {
@@ -98,7 +100,8 @@ export function setInterval(callback: Callback, delayMs?: number, ...args: unkno
 /** Clears a timeout, an interval or an immediate. As in Node, an invalid handle is ignored. */
 export function clearTimer(handle?: unknown): void {
   // `Object.assign(handle, …)` returns the number in a box.
-  const id = handle instanceof NumberBuiltin ? valueOf(handle) : handle;
+  const isBoxed = typeof handle === "object" && handle !== null && inherits(handle, NumberPrototype);
+  const id = isBoxed ? valueOf(handle) : handle;
   const timer = typeof id === "number" ? node.handles[id] : undefined;
   if (timer === undefined) return;
   node.handles[id as number] = undefined;
