@@ -36,11 +36,6 @@ export const raft: RaftRules = "raft";
  */
 export const scope: Scope = "auto";
 
-/**
- * If false, an audit only crashes or disconnects servers. It doesn't try a re-elected leader, old messages or an idle cluster.
- */
-export const continuations: boolean = true;
-
 /** Points and seed counts for individual tests: `"2a/re-election": { points: 7, grade: 100 }`. Each lab part has 100 points. */
 export const tests: Readonly<Record<string, TestSettings>> = {};
 

@@ -285,9 +285,11 @@ function withoutDefaultImpl(command: Command): object {
 /** Fills in a missing token, and by default the folder, from the last failure shown. A graded run has no default. */
 function defaultToLastFailure(command: Command): void {
   const typedOptions: Partial<SubmissionOptions> = withoutDefaultImpl(command);
-  if (command.processedArgs[0] || typedOptions.grades !== undefined) return;
-  const { token, impl } = load.lastShown().chooseFailure(undefined, typedOptions.impl);
+  if (typedOptions.grades !== undefined) return;
+  const typed = command.processedArgs[0] as string | undefined;
+  const { token, impl } = load.lastShown().chooseFailure(typed, typedOptions.impl);
   command.processedArgs[0] = token;
+  if (typed) return;
   command.setOptionValue("impl", impl);
   load.scope().chooseScope({ impl });
 }

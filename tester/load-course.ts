@@ -11,7 +11,7 @@ useCourse(() => {
   const kit = (): object => require("./kit") as object;
   const linkedParts = linkedCourse?.loadLabs(kit(), require("./course/added") as object);
   const parts = (linkedParts ?? require("../labs/labs")) as typeof import("../labs/labs");
-  const { continuations, grading, playground, raft, scope, tests } = settings;
-  return { parts, raft, scope, continuations, tests, grading, playground, kit };
+  const { grading, playground, raft, scope, tests } = settings;
+  return { parts, raft, scope, tests, grading, playground, kit };
 });
 /* oxlint-enable typescript/no-require-imports */

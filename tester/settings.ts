@@ -98,11 +98,6 @@ export interface CourseSettings {
   bounds: Partial<Bounds>;
   raft: RaftRules;
   scope?: Scope;
-  /**
-   * If false, an audit (an extra run that replays a passing run and then injects faults) only crashes or disconnects
-   * servers.
-   */
-  continuations?: boolean;
   tests: Readonly<Record<string, TestSettings>>;
   grading: Partial<Pick<Grading, "labs" | "credit" | "safetyCap">> & {
     [Group in "pages" | "late"]?: Partial<Grading[Group]>;

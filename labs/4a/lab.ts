@@ -35,7 +35,7 @@ export default lab({
   isElective: true,
   isAudited: true,
   walks: { "random-faults": 5_000 },
-  requires: ["kill", "no-snapshot"],
+  requires: ["progress", "calm", "kill", "no-snapshot"],
   laws: [ownResults, noSubmitIsRefused, allReturn, nonLeadersReplyPromptly(SUBMIT), operationsEnd],
   dependsOn: ["2c"],
   gaps: ["starter/versioned/rsm.ts"],

@@ -28,7 +28,7 @@ export default lab({
   ...REPLICATED,
   title: "the replicated store",
   walks: { "random-faults": 15_000, "random-faults-asked-once": 15_000 },
-  requires: ["kill", "no-snapshot"],
+  requires: ["progress", "calm", "kill", "no-snapshot"],
   dependsOn: ["4a"],
   gaps: ["starter/versioned/replicated-store.ts", "starter/versioned/replicated-clerk.ts"],
   steps: [

@@ -24,7 +24,7 @@ export default lab({
   ...REPLICATED,
   title: "the replicated store with snapshots",
   walks: { "crashes-around-saves": 7_200, counter: 1_000 },
-  requires: ["kill", "short-log"],
+  requires: ["progress", "calm", "kill", "short-log"],
   dependsOn: ["4b", "2d"],
   gaps: ["starter/versioned/rsm.ts", "starter/versioned/replicated-store.ts"],
   steps: [

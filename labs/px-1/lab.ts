@@ -44,7 +44,7 @@ export default lab({
   isAudited: true,
   continuationRounds: 2,
   walks: { "random-faults": 10_000 },
-  requires: ["calm", "heartbeats", "kill"],
+  requires: ["progress", "calm", "heartbeats", "kill"],
   gaps: ["starter/px/replica.ts"],
   targetCpuMs: 60,
   teaches: {

@@ -33,7 +33,7 @@ export default lab({
   isAudited: true,
   continuationRounds: 2,
   walks: { "random-faults-with-snapshots": 8_000 },
-  requires: ["calm", "heartbeats", "kill", "short-log"],
+  requires: ["progress", "calm", "heartbeats", "kill", "short-log"],
   gaps: ["starter/px/replica.ts"],
   targetCpuMs: 60,
   teaches: { "saved-before-answered": 1, "forgotten-slots-are-in-a-snapshot": 5 },

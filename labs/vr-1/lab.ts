@@ -38,7 +38,7 @@ export default lab({
   isAudited: true,
   continuationRounds: 2,
   walks: { "random-faults": 10_000 },
-  requires: ["calm", "heartbeats", "kill"],
+  requires: ["progress", "calm", "heartbeats", "kill"],
   gaps: ["starter/vr/replica.ts"],
   targetCpuMs: 40,
   teaches: {

@@ -33,7 +33,7 @@ export default lab({
   isAudited: true,
   continuationRounds: 2,
   walks: { "random-faults-with-snapshots": 8_000 },
-  requires: ["calm", "heartbeats", "kill"],
+  requires: ["progress", "calm", "heartbeats", "kill"],
   gaps: ["starter/vr/replica.ts"],
   targetCpuMs: 60,
   teaches: {

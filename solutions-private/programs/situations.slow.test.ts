@@ -53,7 +53,7 @@ test.each(["2a/random-faults", "2d/random-faults", "3b/crashes-around-saves"])(
       expect(verdict).toBe("pass");
       hashes[token] = traceHash.slice(0, 12);
     }
-    // A change to these needs a new SITUATION_VERSION, once this one is released.
+    // A change to these needs a new GENERATOR_VERSION, once this one is released.
     expect(hashes).toMatchSnapshot();
   },
 );
@@ -73,8 +73,8 @@ test.each(["2d/random-faults", "3b/crashes-around-saves"])("a situation of %s pl
 });
 
 test.each([
-  ["state-size", KEEPS_LOG_FOR_ABSENT, "g3.1v14.lasting0000100"],
-  ["killed-is-silent", SNAPSHOT_OUTLIVES_KILL, "g3.1v14.lasting0000004"],
+  ["state-size", KEEPS_LOG_FOR_ABSENT, "g3.1v15.lasting0000100"],
+  ["killed-is-silent", SNAPSHOT_OUTLIVES_KILL, "g3.1v15.lasting0000004"],
 ])("a breach of %s costs points at once", async (law, change, edits) => {
   const outcome = await play(await load("2d", change), `2d/random-faults/1+${edits}`);
   expect(outcome).toMatchObject({ verdict: "fail", violation: { law, isBeyondLuck: true } });
@@ -100,7 +100,7 @@ test("the monitor fails a test whose own demands are met, unless the course dema
 
 test("a long situation shrinks to the mildest one that fails", async () => {
   const program = await load("2d", SNAPSHOT_OUTLIVES_KILL);
-  const outcome = await play(program, "2d/random-faults/1+g5.1v14.lasting1302104");
+  const outcome = await play(program, "2d/random-faults/1+g5.1v15.lasting1302104");
   const budgets = [new SearchBudget(80, { costOf: () => 1 })];
   const { counterexample } = await shrinkRun(outcome, { run: (request) => handleRequest(program, request), budgets });
   expect(counterexample?.list).toMatchObject({
@@ -110,6 +110,6 @@ test("a long situation shrinks to the mildest one that fails", async () => {
 });
 
 test("a token can't ask for a fault that the lab part doesn't announce", async () => {
-  const outcome = await play(await load("2b"), "2b/random-faults/1+g3.1v14.lasting0100000");
+  const outcome = await play(await load("2b"), "2b/random-faults/1+g3.1v15.lasting0100000");
   expect(outcome).toMatchObject({ verdict: "unknown", reason: expect.stringContaining("can't have that situation") });
 });

@@ -141,16 +141,6 @@ export const PROOFS: Readonly<Record<string, Proof>> = {
     },
   },
 
-  backlog: changed("2b", {
-    find: "      entries: this.entriesFrom(prevLogIndex + 1),",
-    replace: "      entries: this.lastLogIndex() - prevLogIndex > 512 ? [] : this.entriesFrom(prevLogIndex + 1),",
-  }),
-  "large-commands": changed("2b", {
-    find: "      entries: this.entriesFrom(prevLogIndex + 1),",
-    replace:
-      "      entries: this.entriesFrom(prevLogIndex + 1).filter((entry) => JSON.stringify(entry).length < 65_536),",
-  }),
-  flapping: mutant("2b", "lost-batches-use-up-the-window"),
   "many-clerks": changed(
     "3a",
     inServer(
@@ -168,6 +158,16 @@ export const PROOFS: Readonly<Record<string, Proof>> = {
 
 /** Wrong programs that need no story, because the walks of a grade catch them. Each is named after its faults. */
 export const WALK_PROOFS: Readonly<Record<string, Proof>> = {
+  backlog: changed("2b", {
+    find: "      entries: this.entriesFrom(prevLogIndex + 1),",
+    replace: "      entries: this.lastLogIndex() - prevLogIndex > 512 ? [] : this.entriesFrom(prevLogIndex + 1),",
+  }),
+  "large-commands": changed("2b", {
+    find: "      entries: this.entriesFrom(prevLogIndex + 1),",
+    replace:
+      "      entries: this.entriesFrom(prevLogIndex + 1).filter((entry) => JSON.stringify(entry).length < 65_536),",
+  }),
+  flapping: mutant("2b", "lost-batches-use-up-the-window"),
   "starved-server": changed("2b", {
     find: "    if (!this.matches(args.prevLogIndex, args.prevLogTerm)) {",
     replace: `    if (!this.matches(args.prevLogIndex, args.prevLogTerm)) {

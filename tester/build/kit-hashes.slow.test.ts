@@ -101,7 +101,6 @@ test.each([
   ["the charge of an extra run", "tester/extra-runs/suspicions.ts", /< REPEATS_MIN/, "<= REPEATS_MIN"],
   ["a type of the interface", "tester/api.ts", /: number;/, ": string;"],
   ["a bound", "raftlab.config.ts", /\bis: /, "is: 1 + "],
-  ["the setting continuations", "raftlab.config.ts", /continuations: boolean = true/, "continuations: boolean = false"],
   ["the scope", "raftlab.config.ts", /= "auto";/, '= "go-labs";'],
 ])("%s changes the hashes of all lab parts", async (_, path, from, to) => {
   edit(path, from, to);

@@ -7,7 +7,7 @@
  * - the code that a run, the compiler or the type check uses, in the modules from api.ts to load-course.ts
  * - the versions of the packages that this code imports, such as the type checker
  * - the types that a submission is checked against, and the kit's files in other languages
- * - the settings `bounds`, `raft`, `scope` and `continuations`
+ * - the settings `bounds`, `raft` and `scope`
  *
  * Comments, formatting, types and paths don't affect a hash, except for the file name of a test or law that a course
  * has added. So a lab part's hash without hidden tests is the same in the kit's checkout, a course's folder and a
@@ -96,7 +96,6 @@ interface VerdictSettings {
   bounds?: Partial<Bounds>;
   raft?: unknown;
   scope?: unknown;
-  continuations?: unknown;
   tests?: Record<string, TestSettings | undefined>;
 }
 
@@ -199,9 +198,9 @@ export async function hashKit(kit: string, parts: readonly LabFiles[] = findLabs
     loadSettings(kit),
     Promise.all(parts.map((part) => hasher.lab(part))),
   ]);
-  const { bounds = {}, raft, scope, continuations, tests } = settings;
+  const { bounds = {}, raft, scope, tests } = settings;
   const limits = Object.entries(bounds).map(([name, bound]) => `${name} ${bound?.is}`);
-  const engine = hashOf(code, limits.sort(), raft, scope, continuations);
+  const engine = hashOf(code, limits.sort(), raft, scope);
   const labs = Object.fromEntries(
     parts.map(({ lab }, i) => [
       lab,

@@ -7,6 +7,7 @@ import { currentCourse } from "../course/course";
 import { labsIn, type ListedScenario } from "../course/choose-tests";
 import { testsOutsideScope, useScope } from "../course/registry";
 import { walkEventsOf } from "../course/scenario";
+import { EVERYTHING } from "../course/scope";
 import { languageOfFiles } from "../submission/languages";
 import { readSubmittedFiles } from "./course-numbers";
 import type { SubmissionOptions } from "./submission";
@@ -36,12 +37,12 @@ function useScopeOf(impl: string, setting: string): void {
 
 /**
  * Returns the tests that go beyond the course, in the same lab parts as `tests`. A test with walks is among them,
- * because the scope leaves out its situations and its wider walks.
+ * because the scope leaves out its situations and the ends of its ranges.
  *
  * @throws UsageError if there are none
  */
 export function findTestsBeyondCourse(tests: readonly ListedScenario[]): ListedScenario[] {
-  const narrowed = tests.filter((test) => walkEventsOf(test) > 0 && !test.abilities!.hasLoads);
+  const narrowed = tests.filter((test) => walkEventsOf(test) > 0 && test.abilities!.scope !== EVERYTHING);
   const widened = narrowed.map((test) => ({ ...test, points: 0, beyond: BEYOND_EXTRA_RUNS }));
   const beyond = [...labsIn(tests).flatMap(testsOutsideScope), ...widened];
   if (beyond.length === 0) throw new UsageError("These lab parts have no tests that go beyond your course.");

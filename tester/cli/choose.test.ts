@@ -5,12 +5,12 @@ test.each(["2b/random-faults/1+g3.998109", "2b/walk-3/4", "2b/backup/1+q96.7.sta
   "%s still names its test, but a command that needs its run refuses it",
   (token) => {
     expect(chooseRun(token).scenario.lab).toBe("2b");
-    expect(() => chooseRepeatableRun(token)).toThrow("comes from version 0.6 or earlier");
+    expect(() => chooseRepeatableRun(token)).toThrow("version 0.6 can");
   },
 );
 
 test("a token of this version is accepted", () => {
-  expect(chooseRepeatableRun("2b/random-faults/1+g3.17v7").run.edits).toBe("g3.17v7");
+  expect(chooseRepeatableRun("2b/random-faults/1+g3.17v15").run.edits).toBe("g3.17v15");
 });
 
 test("a scenario that isn't listed can't be chosen as a test", () => {

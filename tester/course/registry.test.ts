@@ -88,7 +88,6 @@ test("looking up an unknown name finds nothing", () => {
 test.each([
   [{}, true],
   [{ scope: "go-labs" }, false],
-  [{ continuations: false }, false],
 ] as const)("with the settings %j, whether stalls cost points is %s", (settings, counts) => {
   const checkout = currentCourse();
   useCourse(() => ({ ...checkout, ...settings }));

@@ -12,7 +12,7 @@ import { currentCourse, type Course } from "./course";
 import { findExploreScenario } from "./explored";
 import { ownTest } from "./own-scenario";
 import { OLD_WALKS, type Scenario } from "./scenario";
-import type { LabScope } from "./scope";
+import { rulesOfScope, type LabScope } from "./scope";
 import { AUDITED_QUICK_SEEDS, endsAtGoals } from "./tiers";
 import { LAB_POINTS, partRulesOf, type PartRules } from "../score/rules";
 
@@ -144,13 +144,9 @@ export function allowsServers(lab: string, servers: number): boolean {
  * Returns everything that a scenario inherits from its lab part, the scope and the course. A run needs nothing else.
  */
 export function inheritedFields(lab: string, name: string, part = labPart(lab)) {
-  const { continuations, scope } = currentCourse();
-  // Whether a failure with stalls (delays of single threads) costs points. This uses the setting, not the active scope:
-  // with "auto", stalls count.
-  const stallsCount = continuations && scope !== "go-labs";
-  const hasLoads = currentScope() !== "go-labs";
-  const hasWideWalks = hasLoads && continuations;
-  const placement = { name, scope: scopeIn(lab), continuations, stallsCount, hasLoads, hasWideWalks };
+  // This uses the setting, not the active scope: with "auto", stalls count.
+  const stallsCount = currentCourse().scope !== "go-labs";
+  const placement = { name, overrides: scopeIn(lab), scope: rulesOfScope(currentScope()), stallsCount };
   return { ...fieldsFromPart(part, placement), lab, name, labProtocol: protocolOfLab(lab) };
 }
 

@@ -6,18 +6,29 @@
  * and its labs let a server take a request as proof that the previous one is done. `go-labs` demands what all editions
  * of MIT's labs do, and smaller differences belong to the skeleton.
  *
- * A scope in the token would let laws differ by course, but a scenario would then have two runs for each seed.
- * Reconsider that for a law that holds in only one course. The trace and the token would need the scope.
+ * A test's own run is the same under every scope, so its token needs none. A walk draws only its scope's faults.
  */
 import type { Scope } from "../settings";
 import { checkDefinition, checkNames, checkValue, COUNT, FLAG, isObject, NAME, optional, TITLE } from "./definition";
 import { isScenario, type ScenarioDefinition } from "./scenario";
+import type { ScopeRules } from "./traits";
 
 export const SCOPES = ["auto", "all", "go-labs"] as const satisfies Scope[];
 
-/**
- * A lab part's overrides for one scope. A scope decides which runs take place, but never changes what happens in a run.
- */
+export const EVERYTHING: ScopeRules = {
+  requirements: ["progress", "calm", "heartbeats", "kill", "short-log", "no-snapshot", "change"],
+  faults: ["outsiders", "starving", "bad luck", "lasting"],
+  hasRanges: true,
+};
+
+/** MIT's tests demand progress only where they wait for it. */
+const GO_LABS: ScopeRules = { requirements: ["short-log"], faults: [], hasRanges: false };
+
+export function rulesOfScope(name: string): ScopeRules {
+  return name === "go-labs" ? GO_LABS : EVERYTHING;
+}
+
+/** A lab part's overrides for one scope. They decide which runs take place. */
 export interface LabScope {
   /** The cluster sizes that random walks and shrunk runs may use. By default any size is allowed. */
   servers?: readonly number[];

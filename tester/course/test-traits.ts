@@ -6,6 +6,7 @@ import { baseProtocolOf } from "../protocols/base-protocol";
 import { protocolOf } from "../protocols/protocols";
 import type { Subject, TestTraits } from "./traits";
 import { faultsOf, type Scenario } from "./scenario";
+import { EVERYTHING } from "./scope";
 
 function forgetsLog(protocol: string): boolean {
   return protocolOf(protocol).differences?.forgets !== undefined;
@@ -18,7 +19,8 @@ function subjectOf({ service, abilities }: Pick<Scenario, "service" | "abilities
 
 export function traitsOf(test: Omit<Scenario, "lab" | "name" | "title" | "body">): TestTraits {
   const { service, groups, snapshotEvery, maxRaftState = -1 } = test;
-  const { mayStart, mayCrash, repeatsRequests, outlastsFaults, hasLoads, walk, race } = test.abilities ?? {};
+  const { mayStart, mayCrash, repeatsRequests, outlastsFaults, walk, race } = test.abilities ?? {};
+  const { scope = EVERYTHING, requires = [] } = test.abilities ?? {};
   const { labProtocol = "raft" } = test;
   const compacts = snapshotEvery !== undefined || maxRaftState >= 0;
   const restarts = faultsOf(test).includes("restart");
@@ -34,11 +36,11 @@ export function traitsOf(test: Omit<Scenario, "lab" | "name" | "title" | "body">
     repeatsRequests: repeatsRequests === true && !test.asksOnce,
     outlastsFaults: outlastsFaults === true,
     writes: mayStart === true || walk !== undefined,
-    hasLoads: hasLoads === true,
-    hasContinuations: (test.abilities?.continuationRounds ?? 0) > 0,
+    hasRanges: scope.hasRanges,
     snapshotEvery,
     maxRaftState,
-    requires: test.abilities?.requires ?? [],
+    requires: requires.filter((name) => scope.requirements.includes(name)),
+    scope,
     service,
     walk,
     race,

@@ -1,5 +1,7 @@
 /** What a test's settings allow a story to do in an extra run of that test. */
 import type { ServiceInterface } from "../engine/runtime/entries";
+import type { DimensionName } from "../engine/trace/dimensions";
+import type { Situation } from "../engine/trace/situations";
 import type { Json } from "../engine/trace/json-value";
 
 /** The name of an operation, followed by its arguments: `["put", "x", "1"]`. */
@@ -31,8 +33,35 @@ export type Race = (key: string) => Record<"read" | "write", OperationCall>;
  */
 export type Subject = "elections" | "log" | "service" | "groups";
 
-/** @internal The requirements that hold only in a lab part that states them (requirements/list.ts). */
-export type OptionalRequirement = "calm" | "heartbeats" | "kill" | "short-log" | "no-snapshot" | "change";
+/** @internal What a README may require after any faults. `progress` is a leader, agreement and answers in time. */
+export type RequirementName = "progress" | "calm" | "heartbeats" | "kill" | "short-log" | "no-snapshot" | "change";
+
+/**
+ * @internal The faults that not every scope allows: servers outside the majority that keep running, a server that gets
+ * all messages but commands, unlucky random numbers, and the lasting faults of situations.
+ */
+export type ScopedFault = "outsiders" | "starving" | "bad luck" | "lasting";
+
+/** @internal What a scope demands. A script's own waits count under every scope. */
+export interface ScopeRules {
+  /** The requirements that count wherever their premise holds, if the lab part states them. */
+  requirements: readonly RequirementName[];
+  faults: readonly ScopedFault[];
+  /** Whether extra runs go to the ends of the README's ranges. */
+  hasRanges: boolean;
+}
+
+/** @internal The generated runs of a grade, on the one seed that gets more of them than a student's usual command. */
+export interface GradePlan {
+  /** The factor by which the budget of the walks grows. */
+  walks: number;
+  /** The dimensions in which one walk goes to the end of the range. */
+  ends: readonly DimensionName[];
+  /** The number of situations with three or more servers. */
+  situations: number;
+  /** What is new in this lab part. Each situation then has at least one of these values. */
+  news?: Partial<Situation>;
+}
 
 interface Features {
   /** Whether the test replaces the service's server and clerk with others, such as a counter. */
@@ -53,10 +82,8 @@ interface Features {
   outlastsFaults: boolean;
   /** Whether a story can make up commands or writes. Otherwise, its clerks only read. */
   writes: boolean;
-  /** Whether the course's scope includes the heavy loads at the ends of the README's ranges. */
-  hasLoads: boolean;
-  /** Whether servers must catch up without a new command, and take a snapshot that is out of date. */
-  hasContinuations: boolean;
+  /** Whether the course's scope includes the ends of the README's ranges. */
+  hasRanges: boolean;
 }
 
 export type Feature = keyof Features;
@@ -68,8 +95,10 @@ export interface TestTraits extends Features {
   snapshotEvery: number | undefined;
   /** @internal It is -1 if there is no limit. */
   maxRaftState: number;
+  /** @internal What both the lab part and the scope require. */
+  requires: readonly RequirementName[];
   /** @internal */
-  requires: readonly OptionalRequirement[];
+  scope: ScopeRules;
   service: ServiceInterface | undefined;
   walk: Walk | undefined;
   race: Race | undefined;

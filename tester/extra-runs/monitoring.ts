@@ -1,14 +1,9 @@
-/**
- * Says which runs the monitor of progress judges (laws/progress/monitor.ts).
- *
- * A token of a walk, a situation or a counterexample decides by itself. A test and its audits are judged unless the
- * course demands less than the READMEs, as under the scope `go-labs`.
- */
+/** Says which runs the monitor of progress judges (laws/progress/monitor.ts). */
 import type { Scenario } from "../course/scenario";
+import { traitsOf } from "../course/test-traits";
 import type { Edit } from "../engine/trace/edit";
 import { situationOf } from "../engine/trace/steps";
 import type { Kind } from "./kind";
-import { MONITORED_VERSION } from "./versions";
 
 /** The edits whose faults the trace shows. The others delay a message or move a clock without an event. */
 const VISIBLE: readonly Edit["kind"][] = ["walk", "redraw", "powerCut", "isolation", "continuation"];
@@ -17,19 +12,19 @@ const VISIBLE: readonly Edit["kind"][] = ["walk", "redraw", "powerCut", "isolati
  * Whether the monitor knows what a test's servers owe. They must be one group with fixed voters, in a lab part that
  * lists its requirements. A test that judges a rate tolerates some misses.
  */
-export function canBeMonitored({ groups, service, changesVoters, judgesRate, abilities, walkable }: Scenario): boolean {
+export function canBeMonitored(test: Scenario): boolean {
+  const { groups, service, changesVoters, judgesRate, abilities, walkable } = test;
   const isOneGroup = groups === undefined && !service?.hasGroups && !service?.server.isPlain && !changesVoters;
-  return isOneGroup && !judgesRate && (walkable?.abilities ?? abilities)?.requires !== undefined;
+  const { requires } = traitsOf({ ...test, abilities: walkable?.abilities ?? abilities });
+  return isOneGroup && !judgesRate && requires.length > 0;
 }
 
 function isMonitored({ list, abilities, hasCloseDraws }: Scenario, edits: readonly Edit[]): boolean {
   // The limit for a leader assumes fair random numbers.
   if (hasCloseDraws) return false;
-  // The steps of a list hold messages back without an event.
-  if (list !== undefined) return situationOf(list) !== undefined;
-  if (!edits.every(({ kind }) => VISIBLE.includes(kind))) return false;
-  const walk = edits.findLast((edit) => edit.kind === "walk");
-  return walk === undefined ? abilities?.hasWideWalks === true : (walk.version ?? 0) >= MONITORED_VERSION;
+  // The steps of a list hold messages back without an event, so only its final check is judged.
+  if (list !== undefined) return list.steps.at(-1)?.kind === "check";
+  return abilities !== undefined && edits.every(({ kind }) => VISIBLE.includes(kind));
 }
 
 export const planMonitoring: Kind = (plan) => {

@@ -1,95 +1,56 @@
 /**
- * The versions of walks, and the stories that were retired. These generated runs may change from one version of the kit
- * to the next (docs/reference/stability.md), so this file tells which version can replay a token that this one can't.
+ * Generated runs may change from one release to the next (docs/reference/stability.md). The kit plays only its own, so
+ * this file tells which release can replay an older token.
  */
 import { OLD_WALKS } from "../course/scenario";
-import { filterEdits, type Edit, type EditOf } from "../engine/trace/edit";
-import type { TestTraits } from "../course/traits";
+import { filterEdits, type Edit } from "../engine/trace/edit";
 
-/** The minor version that last changed what any walk does. */
-export const WALK_VERSION = 13;
+/** The minor version that last changed what any walk or situation does. Their tokens end in it: `g3.17v15`. */
+export const GENERATOR_VERSION = 15;
 
-/** The walks of this version demand only progress, in one shape of network, and are all small. */
-const NARROW_VERSION = 7;
-
-/** The minor version that last changed what any situation does. Its token is that of a walk, with an ending. */
-export const SITUATION_VERSION = 14;
-
-/** The monitor of progress judges the walks of this version and later ones. */
-export const MONITORED_VERSION = 13;
-
-/** The versions whose walks this one can repeat. */
-const WALK_VERSIONS = [NARROW_VERSION, 8, 9, 11, WALK_VERSION];
-
-/** What a walk may do. One that lacks a feature makes none of its random draws, so its token keeps its run. */
-export interface WalkFeatures {
-  /** It draws among all requirements, shapes of the network, and sizes. */
-  isWide: boolean;
-  /** It may keep commands from a server. */
-  starves: boolean;
-  /** It may demand that a change of voters is accepted. */
-  demandsChanges: boolean;
-  /** It may look at servers that get no further work. */
-  rests: boolean;
-  /** It may make a server's random draws unlucky. */
-  hastens: boolean;
-}
-
-/** Returns the features of a walk, from the version in its token. */
-export function featuresOf({ version = 0 }: EditOf<"walk">, { requires }: TestTraits): WalkFeatures {
-  return {
-    isWide: version !== NARROW_VERSION,
-    starves: version >= 9,
-    demandsChanges: version === 11 || (version > 11 && requires.includes("change")),
-    rests: version >= 13,
-    hastens: version >= 13,
-  };
-}
-
-/** Returns the version of a test's new walks. Each walk's token ends in it: `g3.17v13`. */
-export function walkVersionOf({ hasWideWalks }: { hasWideWalks?: boolean | undefined }): number {
-  return hasWideWalks ? WALK_VERSION : NARROW_VERSION;
-}
-
-/** The stories that are gone, and the last version that played each. */
-export const RETIRED: ReadonlyMap<string, string> = new Map(
-  Object.entries({
-    "0.5": "old-messages returning-leader lost-growth lost-compaction lost-overtaking lost-reelection",
-    "0.6": `absent-follower absent-leader bad-link deposed-reader doubled-messages late-answers
+/** The last releases that play some older runs, oldest first, with their commits and the stories that ended there. */
+const RELEASES = [
+  {
+    version: "0.5",
+    commit: "22279ba5",
+    stories: "old-messages returning-leader lost-growth lost-compaction lost-overtaking lost-reelection",
+  },
+  {
+    version: "0.6",
+    commit: "80e2fd33",
+    stories: `absent-follower absent-leader bad-link deposed-reader doubled-messages late-answers
       lost-campaign lost-deposal lost-installation lost-messages lost-requests lost-restart partial-leaders random-faults
       stale-campaign stale-compaction stale-deposal stale-growth stale-installation stale-overtaking stale-reelection
       stale-restart snapshot-boundary`,
-  }).flatMap(([version, names]) => names.split(/\s+/).map((name) => [name, version])),
+  },
+  { version: "0.12", commit: "891ec89bb", stories: "" },
+  { version: "0.14", commit: "a5f4ff35c", stories: "backlog flapping large-commands" },
+];
+
+/** The stories that are gone, and the last version that played each. */
+export const RETIRED: ReadonlyMap<string, string> = new Map(
+  RELEASES.flatMap(({ version, stories }) => (stories.match(/\S+/g) ?? []).map((name) => [name, version])),
 );
 
 /** For a passing replay of an audit, whose token doesn't say which version made it. */
 export const OLD_AUDIT_TOKEN_NOTE =
   "If this token comes from raftlab 0.5 or earlier, it named a different run. Replay it with the version that made it.";
 
-/** The commits of the releases that still play those runs. */
-const COMMITS: Readonly<Partial<Record<string, string>>> = { "0.5": "22279ba5", "0.6": "80e2fd33" };
+/** Returns the last version that plays this edit, unless this one does. */
+function findLastVersionFor(edit: Edit): string[] {
+  if (edit.kind === "retired") return ["0.12"];
+  if (edit.kind === "continuation") return edit.names.flatMap((name) => RETIRED.get(name) ?? []);
+  if (edit.kind !== "walk" || edit.version === GENERATOR_VERSION) return [];
+  return [edit.version === undefined ? "0.6" : "0.14"];
+}
 
-/** Says which version can repeat this run, or returns undefined if this one can. */
+/** Says how to repeat a run that this version can't, and returns undefined for any other. */
 export function whyUnrepeatable(test: string, edits: readonly Edit[], token: string): string | undefined {
-  const [retired] = filterEdits(edits, "retired");
-  if (retired !== undefined)
-    return `This version of raftlab can't repeat this run, because an earlier shrinker wrote its edit "${retired.text}". Replay the token of the original failure, or use version 0.12.`;
-  const unsupportedWalks = filterEdits(edits, "walk").filter(({ version = 0, situation }) =>
-    situation ? version !== SITUATION_VERSION : !WALK_VERSIONS.includes(version),
-  );
-  const retiredStoryVersions = filterEdits(edits, "continuation").flatMap(({ names }) =>
-    names.flatMap((name) => RETIRED.get(name) ?? []),
-  );
-  const version = unsupportedWalks.at(0)?.version;
-  // A walk without a version in its token comes from 0.6 or earlier.
-  const lastAbleVersion =
-    retiredStoryVersions.sort().at(0) ?? (unsupportedWalks.length > 0 || OLD_WALKS.test(test) ? "0.6" : undefined);
-  if (lastAbleVersion === undefined) return undefined;
-  const origin = version === undefined ? `${lastAbleVersion} or earlier` : `0.${version}`;
-  const commit = version === undefined ? COMMITS[lastAbleVersion] : undefined;
-  const advice =
-    commit === undefined
-      ? "Replay it with that version."
-      : `In a new clone of raftlab, run: git checkout ${commit} && make replay TOKEN=${token} IMPL=FOLDER`;
-  return `This version of raftlab can't repeat this run, because its token comes from version ${origin}. ${advice}`;
+  if (filterEdits(edits, "walk").some(({ version = 0 }) => version > GENERATOR_VERSION))
+    return "This token comes from a newer version of raftlab. Update yours to repeat its run.";
+  const versions = [...edits.flatMap(findLastVersionFor), ...(OLD_WALKS.test(test) ? ["0.6"] : [])];
+  const release = RELEASES.find(({ version }) => versions.includes(version));
+  if (release === undefined) return undefined;
+  const command = `git checkout ${release.commit} && make replay TOKEN=${token} IMPL=FOLDER`;
+  return `This version of raftlab can't repeat this run, but version ${release.version} can. In a new clone of raftlab, run: ${command}`;
 }

@@ -27,7 +27,6 @@ test.each([
   ],
   [{ ...SETTINGS, raft: "raft-by-fours" }, /^raft: /],
   [{ ...SETTINGS, scope: "mit" }, /^scope: .*go-labs/],
-  [{ ...SETTINGS, continuations: "no" }, /^continuations: /],
   [{ ...SETTINGS, playground: "raft.example.edu" }, /^playground: .*https:/],
   [{ ...SETTINGS, bounds: { ...bounds, leaderWithinMs: { is: 0, because: "now" } } }, /^bounds\.leaderWithinMs\.is: /],
 ])("invalid settings are rejected with the location of the error", (settings, clause) => {

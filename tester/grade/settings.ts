@@ -22,7 +22,6 @@ export interface Settings {
   bounds: Bounds;
   raft: RaftRules;
   scope?: Scope | undefined;
-  continuations?: boolean | undefined;
   tests: Readonly<Record<string, TestSettings>>;
   grading: Grading;
   /** The URL of the course's playground, or `""` if it has none. */
@@ -72,7 +71,6 @@ const settingsSchema = z.object({
         .exactOptional(),
     }),
   }),
-  continuations: z.boolean().optional(),
   givenAway: z.array(z.string()).optional(),
   approvedFiles: z.array(z.string()).optional(),
   playground: z.union([

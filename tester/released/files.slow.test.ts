@@ -200,14 +200,14 @@ describe("version 0.4", () => {
     expect(readGradesFile(out).grades).toMatchObject(shards.flatMap((shard) => jsonOf(`${shard}/grades.json`).grades));
   });
 
-  test("a course keeps its scope and continuations, and its test still runs", async () => {
-    const course = folderWith(JSON.parse(readSample("0.4/course.json")) as Record<string, string>);
+  test("a course keeps its scope, and its test still runs", async () => {
+    const course = folderWith(upgradeCourse(JSON.parse(readSample("0.4/course.json")) as Record<string, string>));
     const settings = loadCourseSource(
       folderWith({ [SETTINGS_FILE]: generateCompleteSettings(kitRoot(), course) }),
       SETTINGS_FILE,
     );
     expect(objectionToShape(settings)).toBeUndefined();
-    expect(settings).toMatchObject({ scope: "go-labs", continuations: true });
+    expect(settings).toMatchObject({ scope: "go-labs" });
     const own = loadOwnTest("2a", "my-old", compileOwn(course, "labs/2a/scenarios/leader-away-twice.ts"));
     expect((await runOnce(await toy(), own, 3, "")).outcome.violation?.expected).toContain("leader");
   });

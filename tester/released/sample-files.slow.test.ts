@@ -122,7 +122,7 @@ describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals, wal
       SETTINGS_FILE,
     );
     expect(objectionToShape(settings)).toBeUndefined();
-    expect(settings).toMatchObject({ scope: "auto", continuations: true });
+    expect(settings).toMatchObject({ scope: "auto" });
     const own = loadOwnTest("2a", "my-old", compileOwn(course, "labs/2a/scenarios/leader-away-twice.ts"));
     const { outcome } = await runOnce(new LoadedProgram(await toyOf("bob")), own, 3, "");
     expect(outcome.violation?.expected).toContain("leader");
@@ -191,7 +191,7 @@ describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals, wal
     if (token.endsWith("+s2"))
       expect(await replay()).toMatchObject({
         verdict: "unknown",
-        reason: expect.stringContaining("the token of the original failure"),
+        reason: expect.stringContaining("version 0.12 can"),
       });
     else expect(await replay()).toMatchObject({ token, violation: { law } });
   });

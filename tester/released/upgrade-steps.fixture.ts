@@ -1,6 +1,6 @@
 /** Applies the changelog's steps to the files of a released course. */
 export function upgradeCourse(files: Readonly<Record<string, string>>): Record<string, string> {
   const upgrade = (text: string): string =>
-    text.replace("promises:", "faults:").replace(/^export const defaults\b.*\n/m, "");
+    text.replace("promises:", "faults:").replace(/^export const (defaults|continuations)\b.*\n/gm, "");
   return Object.fromEntries(Object.entries(files).map(([path, text]) => [path, upgrade(text)]));
 }

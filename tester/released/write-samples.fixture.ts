@@ -19,7 +19,7 @@ const FAILURE = "2a/initial-election/1";
 const AUDITS = {
   pairs: "2c/vote-outlives-crash/1+q4.7.stale-deposal.lost-compaction",
   stalls: "2c/vote-outlives-crash/1+q4.7.stalls.5-8",
-  walk: "2a/random-faults/1+g3.17v9.outage120",
+  walk: "2a/random-faults/1+g3.17v15.outage120",
 };
 
 const CAMPAIGN = `setTimeout(() => {

@@ -17,7 +17,6 @@ export default scenario(
     servers: 5,
     maxRaftState: MAX_RAFT_STATE,
     faults: ["disconnect", "crash within", "restart", "snapshot"],
-    restsAfterWalk: true,
   },
   async (context) => {
     const { cluster } = context;

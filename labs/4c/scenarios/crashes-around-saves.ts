@@ -12,7 +12,6 @@ export default scenario(
     servers: 3,
     maxRaftState: MAX_RAFT_STATE,
     faults: ["crash within", "crash", "restart", "snapshot"],
-    restsAfterWalk: true,
   },
   (context) =>
     trafficThenSnapshots(context, { clerks: 4, rounds: 10, keys: 2, thinkMs: 300 }, async (cluster) => {

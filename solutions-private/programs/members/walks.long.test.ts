@@ -45,7 +45,7 @@ test("a walk demands that a safe change is accepted, and so does its counterexam
   const program = await load({ ...REFERENCE, changes });
   const test = findScenario("6a", "random-changes")!;
   const outcomes = [];
-  for (const draw of [1, 2, 3, 4]) outcomes.push((await runOnce(program, test, 1, `g3.${draw}v11`)).outcome);
+  for (const draw of [1, 2, 3, 4]) outcomes.push((await runOnce(program, test, 1, `g3.${draw}v15`)).outcome);
   // The other walks fail only at their end, where the lab part makes a change of its own.
   const outcome = outcomes.find(({ violation }) => violation?.expected.includes("accept the voters"))!;
   expect(outcome.violation?.law).toBe("changes-are-made");

@@ -50,7 +50,10 @@ test("a stored list fails with other timeouts too, and applies in full after the
 });
 
 test("a failure on a secret seed shrinks to a few messages on a public one", async () => {
-  const { counterexample, isComplete } = await shrink(named("own-vote-not-saved"), "2c/random-faults/987654321+g3.4v7");
+  const { counterexample, isComplete } = await shrink(
+    named("own-vote-not-saved"),
+    "2c/random-faults/987654321+g3.4v15",
+  );
   expect(isComplete).toBe(true);
   expect(counterexample).toMatchObject({ isPublic: true, list: { servers: 3 } });
   expect(counterexample!.messages).toBeLessThanOrEqual(8);
@@ -96,7 +99,7 @@ test.each([
 });
 
 test.each([REFERENCE, named("ready-loop")])("a list that goes by the clock repeats a run of $name", async (program) => {
-  const { trace } = await play(program, "2c/servers-restart/1+g3.4v7");
+  const { trace } = await play(program, "2c/servers-restart/1+g3.4v15");
   const { steps } = recordSteps(trace.events, "clock");
   const copy = await play(
     program,
@@ -143,7 +146,7 @@ test.each([
   const scenario = findScenario(lab, "random-faults")!;
   const rng = randomnessOf(1).stream("edits");
   for (let seed = 1; seed <= shareOf(400, 100); seed++) {
-    const walk = await runOnce(loaded, scenario, seed, `g3.${seed}v7`, { skipsHash: true });
+    const walk = await runOnce(loaded, scenario, seed, `g3.${seed}v15`, { skipsHash: true });
     const edits = printStepListEdit(editedList(listOfRun(walk.trace.events, rng), rng));
     const { outcome, trace } = await runOnce(loaded, scenario, seed, edits, { skipsHash: true });
     expect(outcome.verdict === "pass" || outcome.token).toBe(true);

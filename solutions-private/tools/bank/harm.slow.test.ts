@@ -1,6 +1,7 @@
 /** Tests, with whole programs, that an audit or a walk costs points only for harm. */
 import { findScenario } from "../../../tester/course/registry";
 import { parseToken } from "../../../tester/course/token";
+import { rulesOfScope } from "../../../tester/course/scope";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import type { CheckKind, Law } from "../../../tester/laws/law";
 import { QUICK_FOLLOW_UPS, type FollowUpPlan, type RunRequest } from "../../../tester/run/child/child-messages";
@@ -61,9 +62,9 @@ const FLOODS_FOR_GOOD = after(
 const play = async (program: LoadedProgram, token: string, followUpPlan?: FollowUpPlan) =>
   (await handleRequest(program, { ...parseToken(token)!, trace: "never", isShared: true, followUpPlan })).outcome;
 
-const ELECTIONS = "2a/random-faults/1+g3.1v9";
-const COMMANDS = "2b/random-faults/1+g3.1v9";
-const OPERATIONS = "3a/random-faults/1+g3.1v9";
+const ELECTIONS = "2a/random-faults/1+g3.1v15";
+const COMMANDS = "2b/random-faults/1+g3.1v15";
+const OPERATIONS = "3a/random-faults/1+g3.1v15";
 const PROMISE = "start-keeps-its-promise";
 
 test.each<[string, Change[], string, string, string]>([
@@ -134,7 +135,11 @@ describe("a law that the first walks break", () => {
       return () => (broken.has(edits) ? { servers: [], what: "Broken.", expected: "", got: "" } : undefined);
     };
     const laws = [{ name: "rare", title: "Rarely true", source: "", kind, fold }];
-    const test = { ...usual, laws, abilities: { ...usual.abilities!, walkEvents: 3_000, hasWideWalks: false } };
+    const test = {
+      ...usual,
+      laws,
+      abilities: { ...usual.abilities!, walkEvents: 3_000, scope: rulesOfScope("go-labs") },
+    };
     const program = await load([]);
     const options = { ...plan, isShared: true };
     return (await runFollowUps(program, test, await runOnce(program, test, 1, "", options), options)).outcome;
@@ -176,7 +181,13 @@ describe("a flood in every walk", () => {
 
   /** Returns the outcome, and the edits of each run that began. */
   async function follow(change: Change, walkEvents: number, plan = QUICK_FOLLOW_UPS) {
-    const abilities = { ...usual.abilities!, walkEvents, isAudited: false, hasWideWalks: false, servers: [3, 4, 5] };
+    const abilities = {
+      ...usual.abilities!,
+      walkEvents,
+      isAudited: false,
+      scope: rulesOfScope("go-labs"),
+      servers: [3, 4, 5],
+    };
     const test = { ...usual, abilities };
     const begun: string[] = [];
     const options = { ...plan, begins: (edits: string) => void begun.push(edits) };

@@ -2,18 +2,16 @@
 import { walkEventsOf } from "../../../tester/course/scenario";
 import { findScenario, labPart, scenariosOf } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
-import { DEMANDS } from "../../../tester/laws/demands";
 import { handleRequest } from "../../../tester/extra-runs/handle-request";
 import { runOnce } from "../../../tester/run/run-once";
 import { SearchBudget } from "../../../tester/extra-runs/search/budget";
 import { shrinkRun } from "../../../tester/extra-runs/search/shrink/counterexample";
-import { REQUIREMENTS } from "../../../tester/extra-runs/walks/requirements/list";
 import { parseToken } from "../../../tester/course/token";
 import { allVariants, bankOf, REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import type { Change, Changed } from "../../programs/change";
 import { membersBank } from "../../programs/members/bank";
-import { PROOFS } from "../../programs/story-proofs";
+import { WALK_PROOFS } from "../../programs/story-proofs";
 import { printStepListEdit } from "../../../tester/engine/trace/edit";
 import { sampled } from "../../../tester/dev/sample.fixture";
 
@@ -30,24 +28,14 @@ async function walk(source: Changed, lab: string, ending: string, draws: number)
   return undefined;
 }
 
-test("ordinary walks demand every requirement, and the reference meets them", async () => {
-  const spies = Object.entries(REQUIREMENTS).map(([name, each]) => ({ name, spy: jest.spyOn(each, "demand") }));
-  expect(await walk(REFERENCE, "2a", "v8", 20)).toBeUndefined();
-  expect(await walk(REFERENCE, "2d", "v13", 6)).toBeUndefined();
-  expect(await walk(REFERENCE, "3a", "v8", 1)).toBeUndefined();
-  expect(await walk(REFERENCE, "3b", "v13", 4)).toBeUndefined();
-  expect(await walk(membersBank.variants[0], "6a", "v13", 3)).toBeUndefined();
-  expect(spies.filter(({ spy }) => spy.mock.calls.length === 0).map(({ name }) => name)).toEqual([]);
-  jest.restoreAllMocks();
-});
-
-test("every demand that isn't about safety is a requirement, unless it depends on a test's workload", () => {
-  const names: Record<string, string> = { traffic: "heartbeats", "state-size": "short-log", operation: "answer" };
-  const others = Object.entries(DEMANDS)
-    .filter(([name, { isSafety }]) => !isSafety && !((names[name] ?? name) in REQUIREMENTS))
-    .map(([name]) => name);
-  const inEveryRun = ["recovery", "end"];
-  expect(others.sort()).toEqual([...inEveryRun, "own", "snapshot-size", "longest-wait", "operation-speed"].sort());
+test.each([
+  ["2a", REFERENCE, 20],
+  ["2d", REFERENCE, 6],
+  ["3a", REFERENCE, 1],
+  ["3b", REFERENCE, 4],
+  ["6a", membersBank.variants[0], 3],
+])("the reference passes ordinary walks of %s", async (lab, source, draws) => {
+  expect(await walk(source, lab, "v15", draws)).toBeUndefined();
 });
 
 const REPLICATE = "  private async replicate(peer: number): Promise<void> {";
@@ -98,20 +86,20 @@ const REVIVED_BY_A_MESSAGE = changed({
 });
 
 sampled(test, 5).each([
-  ["v8.kilobytes100", "2b", /^same-command-same-index$/, PROOFS["large-commands"].program],
-  ["v8.absence120", "2b", /^(calm|same-term)$/, backsOffTo(9_000)],
-  ["v8.backlog600", "2b", /^agreement$/, PROOFS.backlog.program],
-  ["v8.losses48", "2b", /^(agreement|calm)$/, PROOFS.flapping.program],
-  ["v8", "3a", /^operation$/, WAITS_FOR_A_SILENT_SERVER],
+  ["v15.kilobytes100", "2b", /^same-command-same-index$/, WALK_PROOFS["large-commands"].program],
+  ["v15.absence120", "2b", /^(calm|same-term)$/, backsOffTo(9_000)],
+  ["v15.backlog600", "2b", /^agreement$/, WALK_PROOFS.backlog.program],
+  ["v15.losses48", "2b", /^(agreement|calm)$/, WALK_PROOFS.flapping.program],
+  ["v15", "3a", /^operation$/, WAITS_FOR_A_SILENT_SERVER],
 ])("a walk like %s in Lab %s ends with %s", async (ending, lab, law, source) => {
   expect((await walk(source, lab, ending, 30))?.outcome.violation?.law).toMatch(law);
 });
 
 sampled(test, 2).each([
-  ["v8.elections48", "2a", "traffic", "heartbeats", BEATS_EVER_FASTER],
-  ["v8", "2b", "killed-is-silent", "silence", REVIVED_BY_A_MESSAGE],
-  ["v8.delay60", "2b", "agreement", "slow-links", DROPS_SLOW_REPLIES],
-  ["v8.restarts48", "3b", "state-size", "short-log", SNAPSHOTS_ONLY_WHEN_OLD],
+  ["v15.elections48", "2a", "traffic", "heartbeats", BEATS_EVER_FASTER],
+  ["v15", "2b", "killed-is-silent", "silence", REVIVED_BY_A_MESSAGE],
+  ["v15.delay60", "2b", "agreement", "slow-links", DROPS_SLOW_REPLIES],
+  ["v15.restarts48", "3b", "state-size", "short-log", SNAPSHOTS_ONLY_WHEN_OLD],
 ])(
   "a walk like %s in Lab %s ends with %s, and its counterexample checks %s",
   async (ending, lab, law, demand, source) => {
@@ -124,31 +112,28 @@ sampled(test, 2).each([
 );
 
 test("calm allows for a back-off of 2 s", async () => {
-  expect(await walk(backsOffTo(2_000), "2b", "v8.absence20", 3)).toBeUndefined();
+  expect(await walk(backsOffTo(2_000), "2b", "v15.absence20", 3)).toBeUndefined();
 });
 
-test.each(["g3.1v7.delay9", "g2.1v8.delay9", "g3.1v8.restarts9"])("%s has no verdict in Lab 2B", async (edits) => {
+test.each(["g2.1v15.delay9", "g3.1v15.restarts9"])("%s has no verdict in Lab 2B", async (edits) => {
   const program = new LoadedProgram(await buildProgram(REFERENCE, "raft"));
   const { outcome } = await runOnce(program, findScenario("2b", "random-faults")!, 1, edits);
   expect(outcome).toMatchObject({ verdict: "unknown", reason: expect.stringContaining("This extra run can't have") });
 });
 
-test.each([
-  ["v7", true],
-  ["v8", false],
-])("a walk of %s repeats a server's calls to itself: %s", async (version, repeats) => {
+test("a walk never repeats a server's calls to itself", async () => {
   const source = allVariants.find(({ name }) => name === "calls-itself")!;
   const program = new LoadedProgram(await buildProgram(source, "raft"));
-  const { trace, outcome } = await runOnce(program, findScenario("2a", "random-faults")!, 1, `g1.73515${version}`);
-  expect(trace.events.some((event) => event.kind === "deliver" && event.copy > 0)).toBe(repeats);
+  const { trace, outcome } = await runOnce(program, findScenario("2a", "random-faults")!, 1, "g1.73515v15");
+  expect(trace.events.some((event) => event.kind === "deliver" && event.copy > 0)).toBe(false);
   expect(outcome.verdict).toBe("pass");
 });
 
 sampled(test, 4).each([
-  ["raft", "unhurried", "3a/random-faults/8108032+g3.825093v9.elections48"],
-  ["px", "reference", "3b/crashes-around-saves/1204494556030269+g3.370422v9.elections48"],
-  ["px", "batching", "3b/crashes-around-saves/2008633460138499+g3.25285v9.elections48"],
-  ["px", "one-message-at-a-time", "3b/crashes-around-saves/8108815+g3.738538v9.elections48"],
+  ["raft", "unhurried", "3a/random-faults/8108032+g3.825093v15.elections48"],
+  ["px", "reference", "3b/crashes-around-saves/1204494556030269+g3.370422v15.elections48"],
+  ["px", "batching", "3b/crashes-around-saves/2008633460138499+g3.25285v15.elections48"],
+  ["px", "one-message-at-a-time", "3b/crashes-around-saves/8108815+g3.738538v15.elections48"],
 ])("a walk allows for the entries that a service has proposed in vain: %s, %s", async (protocol, name, token) => {
   const { lab, scenario, seed, edits } = parseToken(token)!;
   const source = bankOf(protocol).variants.find((each) => each.name === name)!;
@@ -161,7 +146,7 @@ test("an audit that begins in the instant of a walk's kill demands nothing of a 
   const source = bankOf("vr").variants.find(({ name }) => name === "batches")!;
   const program = new LoadedProgram(await buildProgram(source, "raft"));
   const test = findScenario("vr-2", "random-faults-with-snapshots")!;
-  const { outcome } = await runOnce(program, test, 7844107027094763, "g3.301966v9,i2814.0-1");
+  const { outcome } = await runOnce(program, test, 7844107027094763, "g3.301966v15,i2814.0-1");
   expect([outcome.verdict, outcome.violation]).toEqual(["pass", undefined]);
 });
 
@@ -170,10 +155,10 @@ test("a killed server's replies reach nobody", async () => {
     find: "  appendEntries(args: AppendEntriesArgs): AppendEntriesReply {",
     replace: "  appendEntries(args: AppendEntriesArgs): AppendEntriesReply {\nif (this.killed) return null as never;",
   });
-  expect(await walk(source, "2b", "v8", 15)).toBeUndefined();
+  expect(await walk(source, "2b", "v15", 15)).toBeUndefined();
 });
 
-test("a list's final check counts as skipped if elections leave it nothing to count", async () => {
+test("a list's final check is judged by every requirement", async () => {
   const resigns = changed({
     find: "this.heartbeat(), HEARTBEAT_MS)",
     replace: "this.becomeFollower(this.currentTerm + 1), HEARTBEAT_MS)",
@@ -185,5 +170,5 @@ test("a list's final check counts as skipped if elections leave it nothing to co
     return (await runOnce(program, findScenario("2a", "random-faults")!, 1, edits)).outcome;
   };
   expect(await outcomeOf(REFERENCE)).toMatchObject({ verdict: "pass", skippedSteps: 0 });
-  expect(await outcomeOf(resigns)).toMatchObject({ verdict: "pass", skippedSteps: 1 });
+  expect(await outcomeOf(resigns)).toMatchObject({ verdict: "fail", violation: { law: "calm" } });
 });

@@ -145,8 +145,6 @@ test("a test reports the goals of its audits", async () => {
 });
 
 test.each([
-  ["flapping", "2b/basic-agreement"],
-  ["large-commands", "2b/basic-agreement"],
   ["late-refusal", "2b/basic-agreement"],
   ["staggered-followers", "2b/no-majority"],
   ["many-clerks", "3a/any-key-and-value"],
@@ -247,25 +245,6 @@ test("a token names only the continuations that began before the failure", async
   expect([names[0], names.includes("long-outage")]).toEqual(["caught-up", false]);
 });
 
-test("a test plays continuations unless the course switches them off", async () => {
-  const { program } = await passing(PROOFS["large-commands"].program, "2b/basic-agreement");
-  const run = {
-    lab: "2b",
-    scenario: testWith("large-commands"),
-    edits: "",
-    trace: "never",
-    followUpPlan: QUICK_FOLLOW_UPS,
-  } as const;
-  let seed = 1;
-  while ((await handleRequest(program, { ...run, seed })).outcome.verdict === "pass") expect(++seed).toBeLessThan(3);
-  const failed = await handleRequest(program, { ...run, seed });
-  expect(failed.outcome.edits).toMatch(/^q/);
-  const course = currentCourse();
-  useCourse(() => ({ ...course, continuations: false }));
-  const { outcome } = await handleRequest(program, { ...run, seed }).finally(() => useCourse(() => course));
-  expect(outcome.verdict).toBe("pass");
-});
-
 test("a program gets the same audits if it prints", async () => {
   const printing = changed(REFERENCE, {
     find: "  requestVote(args: RequestVoteArgs): RequestVoteReply {",
@@ -289,47 +268,6 @@ test("a program gets the same audits if it prints", async () => {
   const silent = await auditsOf(REFERENCE);
   expect(silent).not.toEqual([]);
   expect(await auditsOf(printing)).toEqual(silent);
-});
-
-test("a correct program that exceeds the budget for calls under a heavy load only gets a warning", async () => {
-  const wasteful = changed(REFERENCE, {
-    find: "    return { index: this.lastLogIndex(), term, isLeader: true };",
-    replace:
-      "    for (let i = 0; i < 60; i++) this.replicateToAll();\n    return { index: this.lastLogIndex(), term, isLeader: true };",
-  });
-  const { program } = await passing(wasteful, "2b/basic-agreement");
-  const run = {
-    lab: "2b",
-    scenario: testWith("backlog"),
-    seed: 1,
-    edits: "",
-    trace: "never",
-    followUpPlan: QUICK_FOLLOW_UPS,
-  } as const;
-  const { verdict, warnings } = (await handleRequest(program, run)).outcome;
-  expect([verdict, warnings?.[0].text]).toEqual(["pass", expect.stringContaining("many commands exceeded a limit")]);
-});
-
-test("a backlog stops growing for a program that sends its whole log", async () => {
-  const wasteful = changed(REFERENCE, {
-    find: "      leaderCommit: this.commitIndex,",
-    replace: '      leaderCommit: this.commitIndex,\n      whole: "x".repeat(200 * this.log.length),',
-  });
-  const { program } = await passing(wasteful, "2b/basic-agreement");
-  const test = findScenario("2b", "basic-agreement")!;
-  const played = await simulate(program, test, 1, "q150.7.backlog.silence", {});
-  expect([played.violation, played.isCutShort]).toEqual([undefined, false]);
-  expect(played.cluster.accepted).toBeLessThan(1_000);
-});
-
-test("a program that resends a backlog forever fails, although the load is heavy", async () => {
-  const endless = changed(REFERENCE, {
-    find: "      entries: this.entriesFrom(prevLogIndex + 1),",
-    replace: `      entries: this.lastLogIndex() - prevLogIndex > 512 ? [] : this.entriesFrom(prevLogIndex + 1),
-      pad: "x".repeat(this.lastLogIndex() > 1_000 && this.lastLogIndex() - prevLogIndex > 512 ? 500_000 : 0),`,
-  });
-  const program = new LoadedProgram(await buildProgram(endless, "raft"));
-  expect((await tryStory(program, "2b", storyNamed("backlog"), 1)).failure?.law).toBe("budget");
 });
 
 test("a run earns CPU time by the size of its requests", async () => {

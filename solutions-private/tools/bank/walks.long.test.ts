@@ -11,6 +11,7 @@ import type { Changed } from "../../programs/change";
 import { WALK_PROOFS } from "../../programs/story-proofs";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { searchByWalks } from "../../../tester/extra-runs/walks/walker";
+import { simulate } from "../../../tester/extra-runs/kinds";
 import { Suspicions } from "../../../tester/extra-runs/suspicions";
 import { walkEventsOf, type Scenario } from "../../../tester/course/scenario";
 
@@ -52,10 +53,10 @@ test.each(Object.keys(WALK_PROOFS))("the grader's walks catch a bug that needs f
   expect(failed?.outcome.verdict).toBe("fail");
 });
 
-test("the grader plays several times as many walks as a student", async () => {
+test("the grader plays more walks than a student", async () => {
   const student = await walk(REFERENCE, "2a");
   const grader = await walk(REFERENCE, "2a", "grade");
-  expect(grader.runs).toBeGreaterThan(3 * student.runs);
+  expect(grader.runs).toBeGreaterThan(student.runs + 8);
 });
 
 test("a walk demands a short log from a service that only gets reads", async () => {
@@ -86,7 +87,7 @@ test("each operation of a burst has its own deadline", async () => {
 test("a correct leader that backs up once for each command of a burst may exceed the budget for calls", async () => {
   const source = bankOf("raft").variants.find(({ name }) => name === "one-step-back")!;
   const program = new LoadedProgram(await buildProgram(source, "raft"));
-  const { outcome } = await runOnce(program, findScenario("2b", "random-faults")!, 108, "g3.199620v7");
+  const { outcome } = await runOnce(program, findScenario("2b", "random-faults")!, 108, "g3.199620v15");
   expect(outcome).toMatchObject({
     verdict: "pass",
     warnings: [{ text: expect.stringContaining("exceeded a limit"), token: outcome.token }],
@@ -123,5 +124,32 @@ test.each([1, 2, 7])("the walks catch a clerk that fails only with %i servers", 
   expect(failed?.outcome).toMatchObject({
     edits: expect.stringMatching(`^g${size}`),
     violation: { law: "operation" },
+  });
+});
+
+describe("under a backlog", () => {
+  async function playBacklog(find: string, replace: string) {
+    const program = new LoadedProgram(await buildProgram({ ...REFERENCE, changes: [{ find, replace }] }, "raft"));
+    return simulate(program, findScenario("2b", "random-faults")!, 1, "g3.1v15.backlog600");
+  }
+
+  test("a correct program that exceeds the budget for calls is only cut short", async () => {
+    const started = "    return { index: this.lastLogIndex(), term, isLeader: true };";
+    const played = await playBacklog(started, `for (let i = 0; i < 60; i++) this.replicateToAll();\n${started}`);
+    expect([played.violation, played.isCutShort]).toEqual([undefined, true]);
+  });
+
+  test("the load stops growing for a program that sends its whole log", async () => {
+    const field = "      leaderCommit: this.commitIndex,";
+    const played = await playBacklog(field, `${field} whole: "x".repeat(1_000 * this.log.length),`);
+    expect([played.violation, played.isCutShort]).toEqual([undefined, false]);
+    expect(played.cluster.accepted).toBeLessThan(600);
+  });
+
+  test("a program that resends forever fails", async () => {
+    const isFar = "this.lastLogIndex() - prevLogIndex > 512";
+    const entries = "this.entriesFrom(prevLogIndex + 1),";
+    const padded = `entries: ${isFar} ? [] : ${entries} pad: "x".repeat(this.lastLogIndex() > 600 && ${isFar} ? 500_000 : 0),`;
+    expect((await playBacklog(`entries: ${entries}`, padded)).failure?.law).toMatch(/^(budget|agreement)$/);
   });
 });

@@ -103,7 +103,7 @@ function publicTests(parts: readonly LabFiles[]): string[] {
  * points.
  */
 function buildStudentSettings(parts: readonly LabFiles[], settings: Settings): Settings {
-  const { bounds, raft, scope, continuations, tests, grading, playground } = settings;
+  const { bounds, raft, scope, tests, grading, playground } = settings;
   const labs = parts.map(({ lab }) => lab);
   const isReleased = (lab: string): boolean => labs.includes(lab);
   const publicSettings = publicTests(parts).flatMap((key) => (key in tests ? [[key, tests[key]] as const] : []));
@@ -117,7 +117,6 @@ function buildStudentSettings(parts: readonly LabFiles[], settings: Settings): S
     bounds,
     raft,
     scope,
-    continuations,
     tests: Object.fromEntries<TestSettings>([...publicSettings, ...reserved]),
     grading: { ...grading, labs: filterByKey(grading.labs, isReleased), late },
     playground,

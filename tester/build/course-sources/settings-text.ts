@@ -8,7 +8,6 @@ const TYPES: Readonly<Record<keyof Settings, string>> = {
   bounds: "Bounds",
   raft: "RaftRules",
   scope: "Scope",
-  continuations: "boolean",
   tests: "Record<string, TestSettings>",
   grading: "Grading",
   playground: "string",

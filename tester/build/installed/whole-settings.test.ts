@@ -42,7 +42,7 @@ test.each([
     "// gradng\r\nexport const gradng = {};",
     /^raftlab\.config\.ts:2: The export "gradng" is not a setting\. The settings are bounds, /,
   ],
-  [course6["raftlab.config.ts"], /^raftlab\.config\.ts:\d+: The export "defaults" is not a setting/],
+  [course6["raftlab.config.ts"], /^raftlab\.config\.ts:\d+: The export "continuations" is not a setting/],
   ["\n\nexport default {};", /^raftlab\.config\.ts:3: The export "default" is not a setting/],
   ["\nexport const raft = ;", /^raftlab\.config\.ts:2: Unexpected ";"\.$/],
   ["\n\n\nexport const raft = rules;", /^raftlab\.config\.ts:4: rules is not defined\.$/],

@@ -14,7 +14,8 @@ import type { RunName } from "../../course/run-name";
 import { parseToken, tokenOf } from "../../course/token";
 import { findSituation, findStepList } from "../../engine/trace/edit";
 import { checkEdits } from "../../extra-runs/audits/stories/library";
-import { failuresFolder, folderKeyOf, SAVED_TOKENS_SUFFIX } from "../saved-failure";
+import { whyTokenIsUnrepeatable } from "../older-token";
+import { failuresFolder, folderKeyOf, loadSavedFailure, SAVED_TOKENS_SUFFIX } from "../saved-failure";
 
 /** Each lab part keeps this many counterexamples, and as many other runs. */
 const RUNS_MAX = 8;
@@ -76,13 +77,29 @@ export function forgetRuns(impl: string, runs: readonly RunName[]): void {
   if (runs.length > 0) writeRuns(impl, readWithout(impl, runs.map(tokenOf)));
 }
 
+/**
+ * Replaces each run that only an older release can repeat with its stored counterexample. Forgets any other such run,
+ * and returns how to repeat it.
+ */
+export function replaceOlderRuns(impl: string): string[] {
+  const older = readRuns(impl).filter((run) => whyTokenIsUnrepeatable(tokenOf(run)) !== undefined);
+  forgetRuns(impl, older);
+  return older.map(tokenOf).flatMap((token) => {
+    const counterexample = loadSavedFailure(impl, token)?.smaller;
+    if (counterexample !== undefined) saveRun(impl, counterexample);
+    return counterexample === undefined ? whyTokenIsUnrepeatable(token)! : [];
+  });
+}
+
 /** Returns the saved runs of these tests. Counterexamples come first, because they are easier to read. */
 export function loadSavedRuns(impl: string, tests: readonly ListedScenario[], protocol: string): RunName[] {
   // The kit's own suites set this, because their commands share submissions and must not affect each other.
   if (process.env.RAFTLAB_SKIP_KEPT_RUNS === "1") return [];
   const names = new Set(tests.map(fullName));
   // Under a narrower scope, a situation is played only on request.
-  const withSituations = new Set(tests.filter((test) => test.beyond ?? test.abilities?.hasLoads).map(fullName));
+  const withSituations = new Set(
+    tests.filter((test) => test.beyond ?? test.abilities?.scope.faults.includes("lasting")).map(fullName),
+  );
   return readRuns(impl)
     .filter(({ lab, scenario, edits }) => !findSituation(edits) || withSituations.has(`${lab}/${scenario}`))
     .filter((run) => (run.protocol ?? protocolOfLab(run.lab)) === protocol && isSelected(run, names))

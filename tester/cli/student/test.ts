@@ -21,7 +21,7 @@ import { filterScenarios, labsIn, type ListedScenario } from "../../course/choos
 import { isInEdition } from "../../course/editions";
 import { chooseTests, isMine } from "../own/own-files";
 import { testMine } from "../own/test-mine";
-import { loadSavedRuns } from "../student-suite/saved-runs";
+import { loadSavedRuns, replaceOlderRuns } from "../student-suite/saved-runs";
 import { runForStudent, type StudentSuite } from "../student-suite/student-suite";
 import { chooseConfinement } from "../../run/sandbox/choose-confinement";
 import { interruptSignal } from "../interrupt";
@@ -106,7 +106,10 @@ function deriveRunOptions({ jobs, keepGoing = false, first, all, verbose, json, 
  */
 function loadEarlierFailures(options: TestOptions, tests: readonly ListedScenario[], protocol: string): RunName[] {
   const { impl, seed, seeds = "quick", json, grades } = options;
-  return seeds === "quick" && (seed ?? json ?? grades) === undefined ? loadSavedRuns(impl, tests, protocol) : [];
+  if (seeds !== "quick" || (seed ?? json ?? grades) !== undefined) return [];
+  for (const advice of replaceOlderRuns(impl))
+    sayToStderr(line`An earlier failure is no longer kept. ${shown(advice)}`);
+  return loadSavedRuns(impl, tests, protocol);
 }
 
 /** Returns the tests that the arguments and options select. @throws UsageError */

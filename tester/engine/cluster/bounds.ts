@@ -78,6 +78,9 @@ export const OVERTIME_FACTOR = 4;
 /** The longest delay between two retries that docs/students/limits.md allows. */
 export const BACK_OFF_MAX_MS = 2_000;
 
+/** The time for the elections that faults have caused, once the last call from before them has ended. */
+export const AFTERMATH_MS = BACK_OFF_MAX_MS + SETTLE_MS;
+
 /** The longest time that a real process may take to start, in ms. */
 export const REAL_BOOT_MS = 10_000;
 

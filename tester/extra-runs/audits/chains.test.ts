@@ -48,13 +48,6 @@ test("dropping a test spreads its points, and changes no test's audits", () => {
   ]);
 });
 
-test("a course without continuations plays only stalls", () => {
-  const changed = { ...course, continuations: false };
-  useCourse(() => changed);
-  expect(namesIn("2b")).toEqual([]);
-  expect(selectStallChains(findScenario("2b", "basic-agreement")!, 1)).toEqual([["stall-sweep", "silence"]]);
-});
-
 test("a service's handlers leave in its first part and with snapshots, and only the counter gets late snapshots", () => {
   const hostsOf = (story: string) =>
     ["2d", "3a", "3b", "4a", "4b", "4c", "5a", "5b"]
@@ -73,20 +66,15 @@ test("the seeds of a test without goals take turns", () => {
   expect(share.map((_, seed) => selectChains({ ...host, goals: [] }, seed))).toEqual(share.map((chain) => [chain]));
 });
 
-const RANGES = ["backlog", "flapping", "large-commands", "many-clerks", "slow-reads"];
+const RANGES = ["long-outage", "many-clerks", "slow-reads"];
 const rangesIn = (lab: string) => RANGES.filter((name) => namesIn(lab).includes(name));
 
 test("each lab part tests the ranges that apply to it, as far as the scope allows", () => {
   // Walks reach the other ends.
-  expect(["2a", "2b", "3a"].map(rangesIn)).toEqual([[], [], RANGES.filter((name) => name !== "flapping")]);
+  expect(["2a", "2b", "3a"].map(rangesIn)).toEqual([[], [], RANGES]);
   useCourse(() => withoutWalks);
-  expect(["2a", "2b", "2c", "3a"].map(rangesIn)).toEqual([
-    ["flapping"],
-    RANGES.slice(0, 3),
-    ["backlog", "large-commands"],
-    RANGES,
-  ]);
+  expect(rangesIn("2a")).toEqual(["long-outage"]);
   useCourse(() => course);
   useScope("go-labs");
-  expect(rangesIn("3a")).toEqual(["flapping", "slow-reads"]);
+  expect(rangesIn("3a")).toEqual(["long-outage", "slow-reads"]);
 });

@@ -8,7 +8,7 @@ import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Voters } from "../../engine/trace/voters";
 import { ClerkWorkload } from "./clerk-workload";
 import { EVENLY } from "./odds";
-import type { TestTraits } from "../../course/traits";
+import type { RequirementName, ScopedFault, TestTraits } from "../../course/traits";
 import { ELECTION_MS, HEARTBEAT_MS, ROUND_TRIP_MS, OPERATION_MS } from "./times";
 import { StallInjector } from "../audits/stories/stalls/stall-injector";
 import { CommandWorkload, type Workload } from "./workload";
@@ -112,6 +112,20 @@ export class ScriptContext {
     cluster.heal();
     for (const id of cluster.servers) cluster.resume(id);
     await this.wake(cluster.groups?.flatMap(({ isPlain, servers }) => (isPlain ? [] : servers)) ?? cluster.servers);
+  }
+
+  /** Lets the calls that faults have left hanging fail now, which spares a wait of seconds. */
+  failHangingCalls(): void {
+    this.cluster.simulatedHost.calls.failUnanswered(this.servers);
+  }
+
+  /** Whether the lab part and the scope require this. */
+  requires(name: RequirementName): boolean {
+    return this.traits.requires.includes(name);
+  }
+
+  allows(fault: ScopedFault): boolean {
+    return this.traits.scope.faults.includes(fault);
   }
 
   /** Resumes or restarts these servers. */

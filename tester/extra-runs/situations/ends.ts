@@ -1,11 +1,11 @@
 /** How a situation ends, once the minority is back. */
-import { BACK_OFF_MAX_MS, KILL_GRACE_MS, SETTLE_MS } from "../../engine/cluster/bounds";
-import { COUNTED_SECONDS } from "../../engine/cluster/idle-limits";
+import { BACK_OFF_MAX_MS, KILL_GRACE_MS } from "../../engine/cluster/bounds";
 import { CALL_DEADLINE_MS } from "../../engine/net/calls";
 import { reliable } from "../../engine/net/profile";
 import type { Situation } from "../../engine/trace/situations";
-import { EVENLY, HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId } from "../scripting/kit";
-import { failHangingCalls, takeAway } from "./faults";
+import { ELECTION_MS, EVENLY, HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId } from "../scripting/kit";
+import { letIdle } from "../walks/idle";
+import { takeAway } from "./faults";
 import { underLoad } from "./loads";
 import type { Stage } from "./stage";
 
@@ -14,17 +14,24 @@ type End = (stage: Stage, minority: readonly NodeId[]) => Promise<void>;
 /** More entries than lie between two snapshots. */
 const ENTRIES_MISSED = 12;
 
-/** The servers idle until their traffic has been counted. A service leaves that to the lab parts below it. */
 const rest: End = async (stage) => {
-  const { cluster, traits } = stage.context;
+  const { cluster } = stage.context;
   stage.step("the network is healthy, and the work stops");
   if (stage.situation.network !== "ordinary") cluster.become(reliable);
-  failHangingCalls(stage.context);
+  stage.context.failHangingCalls();
   await stage.commit(1, 0);
   await stage.rest();
-  if (traits.requires.includes("heartbeats"))
-    await cluster.sleep(BACK_OFF_MAX_MS + SETTLE_MS + COUNTED_SECONDS * 1_000 + HEARTBEAT_MS);
+  await letIdle(stage.context, 2 * ELECTION_MS);
 };
+
+/** The work goes on after a fault. A service first gets reads, while a new leader may not have applied its log. */
+async function goOn(stage: Stage): Promise<void> {
+  const { workload } = stage.context;
+  await workload.readInTrain?.(await stage.finish());
+  await underLoad(stage, async () => void (await stage.finish()));
+  await stage.commit(1);
+  await stage.rest();
+}
 
 /** As many servers as possible are cut off, so that those that returned are needed. Clerks still reach all. */
 function othersLeave(who: "followers" | "the leader too"): End {
@@ -37,9 +44,7 @@ function othersLeave(who: "followers" | "the leader too"): End {
     stage.step(`now the others must do without ${cluster.name(...leaving)}`);
     if (cluster.isLossy) cluster.become(reliable);
     context.split(context.except(...leaving));
-    await underLoad(stage, async () => void (await stage.finish()));
-    await stage.commit(1);
-    await stage.rest();
+    await goOn(stage);
   };
 }
 
@@ -48,9 +53,7 @@ const powerCut: End = async (stage) => {
   stage.step("all servers crash and restart");
   for (const id of servers) cluster.crash(id);
   await cluster.restart(...servers);
-  await underLoad(stage, async () => void (await stage.finish()));
-  await stage.commit(1);
-  await stage.rest();
+  await goOn(stage);
 };
 
 /**
@@ -65,7 +68,7 @@ const kill: End = async (stage, minority) => {
   await stage.finish();
   await stage.commit(context.traits.compacts ? ENTRIES_MISSED : 1, 0);
   for (let left = rng.int(1, 3); left > 0; left--) {
-    failHangingCalls(context);
+    context.failHangingCalls();
     await cluster.sleep(rng.pick([2 * ROUND_TRIP_MS, rng.int(1, 3 * HEARTBEAT_MS)]));
   }
   if (rng.chance(EVENLY)) await stage.write(1, 0);
@@ -73,7 +76,7 @@ const kill: End = async (stage, minority) => {
   cluster.disconnect(...servers);
   cluster.kill(...servers);
   await cluster.sleep(KILL_GRACE_MS + HEARTBEAT_MS);
-  failHangingCalls(context);
+  context.failHangingCalls();
   // A call that waits at a paused server fails only at its deadline.
   await cluster.sleep((situation.minority === "paused" ? CALL_DEADLINE_MS : 0) + BACK_OFF_MAX_MS + HEARTBEAT_MS);
 };

@@ -8,19 +8,23 @@ function planOf(name: string, seed: number, tier: "quick" | "grade" = "grade") {
   return situationsOf(findScenario(lab, test)!, seed, tier);
 }
 
-test.each([1, 2 ** 40])("with the seed %d, a service with snapshots meets every pair of values", (seed) => {
-  const rows = planOf("3b/crashes-around-saves", seed).map(({ servers, situation }) => ({ servers, ...situation }));
-  const met = new Set(
-    rows.flatMap((row) => Object.entries(row).flatMap((a) => Object.entries(row).map((b) => [a, b].join()))),
-  );
-  const values = Object.entries({ servers: [3, 4, 5, 7], ...ASPECTS }).flatMap(([name, all]) =>
-    all.map((each) => [name, each]),
-  );
-  const pairs = values.flatMap((a) => values.filter((b) => b[0] !== a[0]).map((b) => [a, b].join()));
-  expect(pairs.filter((pair) => !met.has(pair))).toEqual([]);
-  for (const servers of [1, 2])
-    for (const load of ASPECTS.load) expect(met).toContain(`servers,${servers},load,${load}`);
-  expect(rows.length).toBeLessThan(65);
+test.each([1, 2, 3, 2 ** 40])("with the seed %d, even a short plan has the telling combinations", (seed) => {
+  const has = (name: string, ...wanted: object[]) =>
+    expect(planOf(name, seed).map(({ servers, situation }) => ({ servers, ...situation }))).toEqual(
+      expect.arrayContaining(wanted.map((each) => expect.objectContaining(each))),
+    );
+  const fates = ASPECTS.minority.filter((each) => each !== "down");
+  has("2b/random-faults", ...fates.map((minority) => ({ servers: 5, minority, load: "steady" })));
+  has("2d/random-faults", ...ASPECTS.network.map((network) => ({ network, minority: "alone", snapshot: "large" })));
+  has("2d/random-faults", { past: "conflict", load: "idle", repair: "crashes at saves" });
+  has("3a/random-faults", { servers: 1, past: "backlog", end: "power cut" });
+  has("3b/crashes-around-saves", { network: "ordinary", load: "reads" });
+});
+
+test("each situation of Lab 2C has a crash, which is what that part adds", () => {
+  const situations = planOf("2c/random-faults", 1).map(({ situation }) => Object.values(situation!).join());
+  expect(situations.length).toBeGreaterThanOrEqual(10);
+  expect(situations.filter((text) => !/restarts|down|power cut|crashes/.test(text))).toEqual([]);
 });
 
 test("a lab part gets only the faults and the work that its README announces", () => {
@@ -46,7 +50,7 @@ test("lab parts whose voters change, or that have groups, have no situations", (
 });
 
 test("a token names its situation", () => {
-  const [edit] = parseEdits("g5.17v14.lasting4213014");
+  const [edit] = parseEdits("g5.17v15.lasting4213014");
   const situation = {
     past: "conflict",
     minority: "paused",
@@ -55,8 +59,10 @@ test("a token names its situation", () => {
     commands: "small",
     snapshot: "large",
     end: "kill",
+    repair: "undisturbed",
   };
-  expect(edit).toMatchObject({ servers: 5, draw: 17, version: 14, situation });
-  expect(printEdits([edit])).toBe("g5.17v14.lasting4213014");
-  expect(() => parseEdits("g5.17v14.lasting9213014")).toThrow("its situation is damaged");
+  expect(edit).toMatchObject({ servers: 5, draw: 17, version: 15, situation });
+  expect(printEdits([edit])).toBe("g5.17v15.lasting4213014");
+  expect(parseEdits("g5.17v15.lasting42130142")).toMatchObject([{ situation: { repair: "crashes at saves" } }]);
+  expect(() => parseEdits("g5.17v15.lasting9213014")).toThrow("its situation is damaged");
 });

@@ -8,12 +8,15 @@ const FATES: Readonly<Record<Situation["minority"], string>> = {
   apart: "cut off from the other servers",
   unheard: "able to hear the others, but not to reply",
   flapping: "cut off again and again",
+  shifting: "cut off in changing ways",
 };
 
 const NETWORKS: Readonly<Record<Situation["network"], string[]>> = {
   ordinary: [],
   lossy: ["one message in ten is lost"],
   slow: ["messages take up to 60 ms"],
+  "one is far": ["one server's messages take up to 60 ms"],
+  uneven: ["messages take 0.5 to 60 ms"],
 };
 
 const LOADS: Readonly<Record<Situation["load"], string>> = {

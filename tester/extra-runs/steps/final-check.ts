@@ -7,21 +7,23 @@
  * acquiring a lock. Nor has one needless election after a late message, since this check must allow for the elections
  * that the faults have set off.
  */
-import { LEADER_WITHIN_MS } from "../../engine/cluster/bounds";
+import { AFTERMATH_MS, LEADER_WITHIN_MS } from "../../engine/cluster/bounds";
+import { Demands } from "../../engine/cluster/demands";
 import { regroup } from "../../engine/faults/regroup";
 import type { NodeId } from "../../engine/trace/event";
 import { isSituationText } from "../../engine/trace/situations";
 import type { FinalDemand, StepOf } from "../../engine/trace/steps";
 import { demandPendingWork } from "../scripting/checks/silence";
 import type { ScriptContext } from "../scripting/script-context";
-import { ROUND_TRIP_MS } from "../scripting/times";
+import { HEARTBEAT_MS, ROUND_TRIP_MS } from "../scripting/times";
 import { mustProgress } from "../scripting/workload";
 import type { StepRules } from "./rules";
 import { reliable, withDelay } from "../../engine/net/profile";
 import { DIMENSIONS } from "../../engine/trace/dimensions";
-import { demandCalmAfterRecovery } from "../walks/requirements/idle";
-import { killAtOnce, killInTurn } from "../walks/requirements/kill";
-import { demand } from "../walks/requirements/list";
+import { demandChange } from "../walks/change";
+import { demandLeader, idleUnderLeader } from "../walks/check";
+import { idleAfterBurst, idleWhileCallsFail, letIdle } from "../walks/idle";
+import { killAtOnce, killInTurn } from "../walks/kill";
 import { USUALLY } from "../scripting/odds";
 
 type Check = StepOf<"check">;
@@ -88,31 +90,44 @@ async function demandNewWork({ workload }: ScriptContext): Promise<true> {
   return true;
 }
 
-/**
- * The demand of each kind of check. Each returns false if the test doesn't allow it. `isWide` means that the lab part's
- * walks have slow links and check all its requirements, so a list may too.
- */
+async function demandCalm(context: ScriptContext): Promise<boolean> {
+  const { cluster } = context;
+  if (cluster.hasService && !context.requires("calm")) return false;
+  context.failHangingCalls();
+  await cluster.sleep(AFTERMATH_MS);
+  await new Demands(cluster).calm(LEADER_WITHIN_MS);
+  return true;
+}
+
+/** The demand of each kind of check. Each returns false if the test doesn't allow it. */
 const FINAL_CHECKS: Record<FinalDemand, (context: ScriptContext, rules: StepRules) => Promise<boolean>> = {
   progress: demandAllWork,
   "new-work": demandNewWork,
-  heartbeats: async (context, { isWide }) => isWide && demand("heartbeats", context),
-  "short-log": async (context, { isWide }) => isWide && (await demandAllWork(context)) && demand("short-log", context),
-  rest: async (context, { isWide }) => isWide && demand("rest", context),
-  retries: async (context, { isWide }) => isWide && (await demand("leader", context)) && demand("retries", context),
-  burst: async (context, { isWide }) => isWide && (await demandAllWork(context)) && demand("burst", context),
-  change: async (context) => (await demand("leader", context)) && demand("change", context),
-  async "slow-links"(context, { isWide }) {
-    if (!isWide) return false;
+  calm: demandCalm,
+  // A leader isn't idle while it repairs a log, which may take a new command.
+  heartbeats: async (context) =>
+    context.requires("heartbeats") &&
+    ((await idleUnderLeader(context)) || ((await demandNewWork(context)) && letIdle(context, HEARTBEAT_MS))),
+  rest: async (context) => context.requires("heartbeats") && letIdle(context, HEARTBEAT_MS),
+  async retries(context) {
+    if (!context.requires("heartbeats")) return false;
+    await demandNewWork(context);
+    return idleWhileCallsFail(context);
+  },
+  "short-log": async (context) =>
+    context.requires("short-log") && (await demandAllWork(context)) && letIdle(context, 0),
+  burst: async (context) => context.requires("short-log") && (await demandAllWork(context)) && idleAfterBurst(context),
+  async change(context) {
+    await demandLeader(context);
+    return context.voters.mayChange && demandChange(context);
+  },
+  async "slow-links"(context, { hasSlowLinks }) {
+    if (!hasSlowLinks) return false;
     context.cluster.become(withDelay(reliable, DIMENSIONS.delay.end));
     return demandAllWork(context);
   },
-  async calm(context) {
-    if (context.cluster.hasService) return false;
-    await demandCalmAfterRecovery(context, LEADER_WITHIN_MS);
-    return true;
-  },
-  async silence(context, { mayKill, isWide, requires }) {
-    if (!mayKill && !(isWide && requires.includes("kill"))) return false;
+  async silence(context, { mayKill }) {
+    if (!mayKill && !context.requires("kill")) return false;
     await context.workload.demandAnswers?.();
     const followers = context.except(await context.waitForLeader());
     // Only a leader is sure to send the killed servers something.

@@ -17,7 +17,7 @@ import { isWalkable, walkDimensionsOf, WITH_CLERKS, withPlannedWalk } from "../w
 import type { Situation } from "../../engine/trace/situations";
 import { situationOf } from "../../engine/trace/steps";
 import type { RunOptions } from "../../run/run-options";
-import { SITUATION_VERSION } from "../versions";
+import { GENERATOR_VERSION } from "../versions";
 import { SERVERS_MAX } from "../../engine/trace/edit";
 
 /**
@@ -39,8 +39,7 @@ function rulesOf(test: Scenario): StepRules {
     mayStart: service === undefined && (abilities?.mayStart === true || !hasWalks),
     mayPause: hasWalks === true || abilities?.isAudited === true || faults.includes("pause"),
     mayKill: faults.includes("kill"),
-    // Whether the test's walks may be large in some dimension, such as the delay of messages.
-    isWide: walkDimensionsOf({ ...test, abilities }).length > 0,
+    hasSlowLinks: walkDimensionsOf({ ...test, abilities }).includes("delay"),
   };
 }
 
@@ -80,7 +79,7 @@ function planListedSituation(
   options: RunOptions,
 ): ExtraPlan {
   const { list } = playback;
-  const walk = { kind: "walk", servers: list.servers, draw: 1, version: SITUATION_VERSION, situation } as const;
+  const walk = { kind: "walk", servers: list.servers, draw: 1, version: GENERATOR_VERSION, situation } as const;
   const planned = withPlannedWalk(plan, walk, options);
   playback.begin(list.steps[0]);
   return { ...planned, scenario: { ...planned.scenario, list }, playback };

@@ -140,13 +140,9 @@ export class Player {
         return this.snapshot(step);
       case "slow":
         // Once for each boot, because a longer lag could look like a deadlock.
-        return (
-          rules.hasContinuations &&
-          cluster.server(node).slowUntilUs === 0 &&
-          this.giveInput(node, () => cluster.slowDown(node, SLOW_MS))
-        );
+        return cluster.server(node).slowUntilUs === 0 && this.giveInput(node, () => cluster.slowDown(node, SLOW_MS));
       case "hasty":
-        if (!rules.isWide || rules.subject !== "log") return false;
+        if (!rules.scope.faults.includes("bad luck") || rules.subject !== "log") return false;
         cluster.hasten(node);
         return true;
       case "stall":
@@ -220,16 +216,12 @@ export class Player {
     });
   }
 
-  /**
-   * Gives a server a snapshot that lacks its last `behind` applied entries. Without `hasContinuations`, the course
-   * requires no out-of-date snapshot, so it always covers all of them.
-   */
+  /** Gives a server a snapshot that lacks its last `behind` applied entries. */
   private snapshot({ node, behind }: StepOf<"snapshot">): Promise<boolean> | boolean {
     const { cluster, rules } = this;
-    const { commands, restored } = cluster.server(node);
-    const index = [...commands.keys()].at(rules.hasContinuations ? -1 - behind : -1);
+    const index = [...cluster.server(node).commands.keys()].at(-1 - behind);
     if (rules.snapshotEvery === undefined || index === undefined) return false;
-    return (rules.hasContinuations || index > restored) && this.giveInput(node, () => cluster.snapshotAt(node, index));
+    return this.giveInput(node, () => cluster.snapshotAt(node, index));
   }
 
   private crash(step: NodeStep, id: NodeId): boolean {
@@ -271,6 +263,7 @@ export class Player {
     await restoreMajority(context, step, this.pausable);
     this.stalls?.end();
     if (rules.survivesCrashes) await cluster.restart(...nodes);
+    cluster.progress?.begin();
     context.workload.adopt?.(this.clients.of("clerks"));
     return playback.untilStuck(cluster, makeFinalDemand(context, step, rules));
   }

@@ -8,6 +8,5 @@ export interface StepRules extends TestTraits {
   mayStart: boolean;
   mayPause: boolean;
   mayKill: boolean;
-  /** Whether the walks of the lab part have slow links, and demand all that it `requires`. */
-  isWide: boolean;
+  hasSlowLinks: boolean;
 }

@@ -28,14 +28,10 @@ export class LateMessages {
   /** The nodes whose messages may be held, or undefined for all. */
   private readonly nodes: readonly NodeId[] | undefined;
 
-  /**
-   * @param among the nodes whose messages may be late, or undefined for all
-   * @param sparesLoopback whether a server's calls to itself arrive only once, as under the network's random faults
-   */
+  /** @param among the nodes whose messages may be late, or undefined for all */
   constructor(
     private readonly context: ScriptContext,
     among: readonly NodeId[] | undefined,
-    private readonly sparesLoopback: boolean,
   ) {
     this.sent = context.cluster.capture({ from: among, to: among }).seen;
     // A clerk may wait seconds for a held message, and the servers' heartbeats make that expensive.
@@ -97,7 +93,8 @@ export class LateMessages {
   private distinctRequests(): Message[] {
     for (const each of this.sent.slice(this.scannedCount)) {
       const { part, from, to, text } = each;
-      if (part === "request" && (from !== to || !this.sparesLoopback)) this.distinct.set(`${to} ${text}`, each);
+      // As under the network's random faults, a server's calls to itself arrive only once.
+      if (part === "request" && from !== to) this.distinct.set(`${to} ${text}`, each);
     }
     this.scannedCount = this.sent.length;
     return [...this.distinct.values()];

@@ -2,9 +2,8 @@ import { walkEventsOf } from "../../course/scenario";
 import { everyTestOf, findScenario, inScope, labNames, labPart } from "../../course/registry";
 import { parseEdits } from "../../engine/trace/edit";
 import { Edits } from "../../engine/trace/edits";
-import { drawWalk } from "./walker";
+import { drawWalk, situationsOf } from "./walker";
 import { withWalk } from "./plan";
-import { currentCourse, useCourse } from "../../course/course";
 import { randomnessOf } from "../../engine/sim/random";
 import { DIMENSIONS } from "../../engine/trace/dimensions";
 
@@ -39,13 +38,7 @@ test("walks are drawn in every dimension, from small sizes up to the end of its 
   }
 });
 
-test("the scope go-labs and a course without continuations play narrow walks", () => {
-  const newWalks = () => drawnIn("2c").filter(({ version, extent }) => version !== 7 || extent);
-  expect(inScope("go-labs", newWalks)).toEqual([]);
-  const course = currentCourse();
-  const narrow = { ...course, continuations: false };
-  useCourse(() => narrow);
-  const drawn = newWalks();
-  useCourse(() => course);
-  expect(drawn).toEqual([]);
+test("the scope go-labs plays no large walk and no situation", () => {
+  expect(inScope("go-labs", () => drawnIn("2c").filter(({ extent }) => extent))).toEqual([]);
+  expect(inScope("go-labs", () => situationsOf(findScenario("2c", "random-faults")!, 1, "grade"))).toEqual([]);
 });

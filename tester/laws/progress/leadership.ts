@@ -1,6 +1,7 @@
 /** The requirements on elections: a leader in time, no needless election, and one term. */
 import { ELECTION_GRACE_MS, SETTLE_MS } from "../../engine/cluster/bounds";
 import { electionsNeeded, leaderLimitMs } from "../../engine/cluster/time-limits";
+import type { NodeId } from "../../engine/trace/event";
 import type { Period, Reign } from "./premise";
 import { NEVER, type Breach, type MonitoredRun, type Requirement } from "./requirement";
 
@@ -60,6 +61,11 @@ export class NoNeedlessElection implements Requirement {
     return this.deposed !== undefined;
   }
 
+  hasDoubts(sinceUs: number): boolean {
+    const { period, reign } = this.run.premise;
+    return period!.quality.isOrdinary && (reign?.sinceUs ?? NEVER) > sinceUs;
+  }
+
   private mayBeLuck({ sinceUs }: Reign): boolean {
     return this.run.nowUs < sinceUs + ELECTION_GRACE_MS * 1_000 && ++this.unlucky <= UNLUCKY_MAX;
   }
@@ -85,10 +91,19 @@ export class SameTerm implements Requirement {
     return dueUs > this.lookedAtUs ? dueUs : NEVER;
   }
 
+  hasDoubts(): boolean {
+    return this.run.premise.period!.quality.isOrdinary && this.findOutdated().length > 0;
+  }
+
+  private findOutdated(): NodeId[] {
+    const { premise, standing } = this.run;
+    return premise.period!.members.filter((id) => standing.servers[id].term < (premise.reign?.term ?? 0));
+  }
+
   judge(): Breach | undefined {
-    const { premise, standing, nowUs } = this.run;
+    const { premise, nowUs } = this.run;
     const { leader, term, sinceUs } = premise.reign!;
-    const servers = premise.period!.members.filter((id) => standing.servers[id].term < term);
+    const servers = this.findOutdated();
     this.lookedAtUs = nowUs;
     if (servers.length === 0) return undefined;
     return { demand: "same-term", leader, term, servers, sinceUs, isBeyondLuck: false };

@@ -2,7 +2,9 @@
 import { SLOW_LINKS_PATIENCE } from "../../engine/cluster/bounds";
 import type { Conditions } from "../../engine/cluster/time-limits";
 import { slow, unreliable, type NetworkProfile } from "../../engine/net/profile";
+import { ALL_PPM } from "../../engine/sim/random";
 import { DIMENSIONS } from "../../engine/trace/dimensions";
+import type { NodeId } from "../../engine/trace/event";
 
 export interface LinkQuality extends Conditions {
   /** Whether messages are neither lost nor slow, so that nothing is a reason for an election. */
@@ -11,6 +13,8 @@ export interface LinkQuality extends Conditions {
   duplicates: boolean;
   /** The longest delay of a message. */
   delayMs: number;
+  /** The nodes to which some link loses every message. The other figures leave these links out. */
+  deadEnds: readonly NodeId[];
 }
 
 function profilesIn(profile: NetworkProfile): NetworkProfile[] {
@@ -20,7 +24,10 @@ function profilesIn(profile: NetworkProfile): NetworkProfile[] {
 
 /** Judges a network by its worst link. Returns undefined if no limit holds on it. */
 export function qualityOf(profile: NetworkProfile): LinkQuality | undefined {
-  const profiles = profilesIn(profile);
+  const { live = [], dead = [] } = Object.groupBy(Object.entries(profile.links ?? {}), ([, { losePpm }]) =>
+    losePpm === ALL_PPM ? "dead" : "live",
+  );
+  const profiles = profilesIn({ ...profile, links: Object.fromEntries(live) });
   const worst = (field: "maxUs" | "losePpm" | "longPpm" | "duplicatePpm"): number =>
     Math.max(...profiles.map((each) => each[field]));
   const isLossy = worst("losePpm") > 0;
@@ -33,5 +40,6 @@ export function qualityOf(profile: NetworkProfile): LinkQuality | undefined {
     isOrdinary: !isLossy && !isSlow,
     duplicates: worst("duplicatePpm") > 0,
     delayMs: Math.ceil(worst("maxUs") / 1_000),
+    deadEnds: dead.map(([link]) => Number(link.split(">")[1])),
   };
 }

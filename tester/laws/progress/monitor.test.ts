@@ -14,6 +14,7 @@ const ALL = [0, 1, 2];
 function breachIn(events: readonly TimedEventData[], endMs: number, setting: Partial<ProgressSetting> = {}) {
   const trace = new Trace();
   const defaults = { servers: 3, majority: new Majority(3), differences: {}, network: reliable, requires: [] };
+  setting = { ...setting, requires: ["progress", ...(setting.requires ?? [])] };
   const monitor = new ProgressMonitor({ ...defaults, sizeOf: (_, text) => text.length, ...setting }, trace.events);
   const boots = ALL.map((server): TimedEventData => ({ kind: "boot", server, incarnation: 1, atMs: 0 }));
   let nowMs = 0;
@@ -223,4 +224,53 @@ describe("idle traffic", () => {
     expect(breachWith(20, "{}", away)).toBeUndefined();
     expect(breachWith(10, "{}", away)).toMatchObject({ demand: "traffic", isBeyondLuck: undefined });
   });
+});
+
+describe("a short look at idle servers", () => {
+  /** Returns whether these events, in a look of one second, raise doubts. */
+  function raisesDoubts(events: readonly TimedEventData[], setting: Partial<ProgressSetting> = {}) {
+    const trace = new Trace();
+    const requires = ["progress", "calm", "heartbeats", "short-log"];
+    const defaults = { servers: 3, majority: new Majority(3), differences: {}, network: reliable, requires };
+    const sizeOf = (_: number, text: string) => text.length;
+    const monitor = new ProgressMonitor({ ...defaults, snapshotEvery: 10, sizeOf, ...setting }, trace.events);
+    const boots = ALL.map((server): TimedEventData => ({ kind: "boot", server, incarnation: 1 }));
+    for (const event of [...boots, ...IN_STEP]) monitor.see(trace.record(1_000, event));
+    const hasDoubts = monitor.watchDoubts(1_000);
+    for (const event of events) monitor.see(trace.record(2_000, event));
+    return hasDoubts();
+  }
+  const sends = (to: number, count: number, args = "{}") =>
+    Array.from({ length: count }, (_, call): TimedEventData => ({
+      kind: "send",
+      server: 0,
+      to,
+      call,
+      method: "x",
+      args,
+    }));
+  const beats = [...sends(1, 10), ...sends(2, 10)];
+  const longLog: TimedEventData = { kind: "save", server: 1, state: "x".repeat(9_000), sizeBytes: 9_000 };
+
+  test.each<[string, TimedEventData[], boolean]>([
+    ["heartbeats", beats, false],
+    ["no heartbeat for one follower", sends(1, 10), true],
+    ["too many requests", [...beats, ...sends(2, 22)], true],
+    ["copies of an applied command", [...beats, ...sends(2, 2, '["c 1"]')], true],
+    ["an election", [...beats, ...elect(0, 2)], true],
+    ["a long log", [...beats, longLog], true],
+  ])("%s", (_, events, expected) => {
+    expect(raisesDoubts(events)).toBe(expected);
+  });
+
+  test("has the same doubts if a requirement isn't checked, so that the run stays the same", () => {
+    expect(raisesDoubts([...beats, longLog], { without: ["state-size"] })).toBe(true);
+    expect(raisesDoubts([...beats, longLog], { requires: ["progress"] })).toBe(false);
+  });
+});
+
+test("a link that loses everything excuses the servers only if it leads to a healthy one", () => {
+  const dead = become({ ...reliable, links: { "0>2": { ...reliable, losePpm: 1_000_000 } } });
+  expect(breachIn([dead], 60_000)).toBeUndefined();
+  expect(breachIn([fault({ verb: "disconnect", nodes: [2] }), dead], 60_000)).toMatchObject({ demand: "leader" });
 });

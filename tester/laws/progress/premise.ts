@@ -3,16 +3,13 @@
  * leads them, and which of them have recovered from the faults. It reads only faults and their effects, so it is the
  * same for any script.
  */
-import { BACK_OFF_MAX_MS, SETTLE_MS } from "../../engine/cluster/bounds";
+import { AFTERMATH_MS } from "../../engine/cluster/bounds";
 import { healthyMajority } from "../../engine/cluster/healthy-majority";
 import { Links } from "../../engine/net/links";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { qualityOf, type LinkQuality } from "./link-quality";
 import type { ProgressSetting } from "./setting";
 import type { Standing } from "./standing";
-
-/** The time for the elections that faults have caused, once the last call from before them has ended. */
-const AFTERMATH_US = (BACK_OFF_MAX_MS + SETTLE_MS) * 1_000;
 
 /** A time in which the same servers are a healthy majority, and no fault strikes them. */
 export interface Period {
@@ -62,6 +59,20 @@ export class Premise {
     return this.setting.majority.isMadeBy(this.quality?.isLossy ? servers.slice(1) : servers);
   }
 
+  /** Whether each healthy server is in step, or has applied the leader's last command, so that their logs agree. */
+  get needsNoRepair(): boolean {
+    const { period, reign, inStep } = this;
+    if (period === undefined || reign === undefined) return false;
+    if (inStep.length === period.healthy.length) return true;
+    const last = this.doubtfulUpTo === 0 ? this.commandOf(reign, "last") : undefined;
+    return last !== undefined && period.healthy.every((id) => this.standing.servers[id].lastEntry >= last.index);
+  }
+
+  /** Treats all servers as just struck by a fault. */
+  restart(nowUs: number): void {
+    this.followPeriod(nowUs, "all are struck");
+  }
+
   seeSend(event: EventOf<"send">): void {
     this.openCalls.set(event.call, event);
     this.lastCall = event.call;
@@ -70,7 +81,9 @@ export class Premise {
   /** Notes the end of a call. Returns whether that changes a premise. */
   seeEndOfCall({ call, atUs }: EventOf<"return" | "noreply">): boolean {
     this.openCalls.delete(call);
-    return call <= this.doubtfulUpTo && this.clearDoubts(atUs);
+    if (call > this.doubtfulUpTo || !this.clearDoubts(atUs)) return false;
+    this.followSteps();
+    return true;
   }
 
   /** Notes any other event, after `standing` has. */
@@ -110,6 +123,7 @@ export class Premise {
     const { servers } = this.standing;
     const healthy = quality && healthyMajority(servers, this.links, setting.majority, "may listen");
     if (quality === undefined || healthy === undefined) return undefined;
+    if (quality.deadEnds.some((id) => healthy.includes(id) || id >= servers.length)) return undefined;
     const isAble = (id: NodeId): boolean => setting.differences.forgets === undefined || !servers[id].isRecovering;
     const members = healthy.every(isAble) ? healthy : healthy.filter(isAble);
     return this.isEnough(members) ? { sinceUs, healthy, members, quality } : undefined;
@@ -140,7 +154,7 @@ export class Premise {
       if (healthy.includes(server) && healthy.includes(to)) return false;
     }
     this.doubtfulUpTo = 0;
-    this.quietFromUs = nowUs + AFTERMATH_US;
+    this.quietFromUs = nowUs + AFTERMATH_MS * 1_000;
     return true;
   }
 

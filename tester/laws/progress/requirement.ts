@@ -43,6 +43,8 @@ export interface Requirement {
   review(): number;
   /** Returns the breach, or undefined if the requirement was met after all. */
   judge(): Breach | undefined;
+  /** Whether servers that have idled for `forMs` since then would miss the requirement, if they went on like this. */
+  hasDoubts?(sinceUs: number, forMs: number): boolean;
   /** Whether the latest change was itself a breach. */
   readonly isDueAtOnce?: boolean;
   /** When the oldest thing that the servers have yet to do became due. Undefined if they owe nothing. */

@@ -10,8 +10,10 @@ export interface ProgressSetting {
   differences: Differences;
   /** The network at the start. */
   network: NetworkProfile;
-  /** What the lab part's README requires, besides a leader, agreement and answers. */
+  /** What the lab part and the scope require. */
   requires: readonly string[];
+  /** Whether nothing is judged until `begin`. */
+  waitsForBegin?: boolean | undefined;
   /** The operations that never wait for another client. Undefined if the servers run no service. */
   plainOperations?: readonly string[] | undefined;
   snapshotEvery?: number | undefined;

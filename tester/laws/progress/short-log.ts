@@ -16,28 +16,29 @@ export class ShortLog implements Requirement {
 
   review(): number {
     const { setting, standing, premise } = this.run;
-    const { period, inStep } = premise;
-    if (period === undefined || inStep.length < period.healthy.length || standing.openOperations.size > 0) return NEVER;
+    const { period } = premise;
+    if (period === undefined || !premise.needsNoRepair || standing.openOperations.size > 0) return NEVER;
     this.idleSinceUs = Math.max(standing.busyAtUs, period.sinceUs);
     const dueUs = this.idleSinceUs + (setting.snapshotEvery === undefined ? SERVICE_IDLE_MS : SETTLE_MS) * 1_000;
     return dueUs > this.lookedAtUs ? Math.max(dueUs, this.run.nowUs) : NEVER;
   }
 
+  hasDoubts(): boolean {
+    const { members } = this.run.premise.period!;
+    const { most } = this.limitFor(members);
+    return members.some((id) => this.sizeOf(id) > most);
+  }
+
   judge(): Breach | undefined {
-    const { setting, standing, premise, nowUs } = this.run;
-    const applied = standing.leastApplied(premise.inStep);
+    const { standing, premise, nowUs } = this.run;
+    const { healthy } = premise.period!;
     this.lookedAtUs = nowUs;
-    if (applied < Math.max(standing.highestApplied, premise.commandOf(premise.reign!, "last")?.index ?? 0))
-      return undefined;
-    const { snapshotEvery, differences } = setting;
-    const { most, why } =
-      snapshotEvery === undefined
-        ? this.serviceLimit()
-        : logLimitAt(applied, standing.accepted, snapshotEvery, differences);
-    const sizeOf = (id: NodeId): number => setting.sizeOf(id, standing.servers[id].savedState);
-    const servers = premise.inStep.filter((id) => this.hadItsSnapshot(id) && sizeOf(id) > most);
+    const newest = Math.max(standing.highestApplied, premise.commandOf(premise.reign!, "last")?.index ?? 0);
+    if (standing.leastApplied(healthy) < newest) return undefined;
+    const { most, why } = this.limitFor(healthy);
+    const servers = healthy.filter((id) => this.hadItsSnapshot(id) && this.sizeOf(id) > most);
     if (servers.length === 0) return undefined;
-    const sizes = servers.map(sizeOf);
+    const sizes = servers.map((id) => this.sizeOf(id));
     return {
       demand: "state-size",
       sizes,
@@ -47,6 +48,16 @@ export class ShortLog implements Requirement {
       sinceUs: this.idleSinceUs,
       isBeyondLuck: true,
     };
+  }
+
+  private sizeOf(id: NodeId): number {
+    return this.run.setting.sizeOf(id, this.run.standing.servers[id].savedState);
+  }
+
+  private limitFor(servers: readonly NodeId[]): IdleLimit {
+    const { setting, standing } = this.run;
+    if (setting.snapshotEvery === undefined) return this.serviceLimit();
+    return logLimitAt(standing.leastApplied(servers), standing.accepted, setting.snapshotEvery, setting.differences);
   }
 
   /** If the tester takes the snapshots, a server that was paused may have missed the one that was due. */

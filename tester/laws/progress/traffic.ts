@@ -27,14 +27,48 @@ interface Count {
   applied: number;
 }
 
+interface Link {
+  from: NodeId;
+  to: NodeId;
+  sent: readonly EventOf<"send">[];
+  isAnswered: boolean;
+  needsHeartbeats: boolean;
+}
+
+/** Returns the most requests on an idle link. If they go unanswered, each heartbeat may be repeated once. */
+function mostOf(seconds: number, isAnswered: boolean): number {
+  return (isAnswered ? 1 : 2) * heartbeatLimit(seconds).most;
+}
+
 /** Once the faults are over and no log needs repair, the requests on each link stay within the limits. */
 export class Traffic implements Requirement {
   private count: Count | undefined;
+  /** The requests during a script's short look. */
+  private looked: EventOf<"send">[] | undefined;
 
   constructor(private readonly run: MonitoredRun) {}
 
   seeSend(event: EventOf<"send">): void {
     if (this.count !== undefined && event.atUs >= this.count.sinceUs) this.count.requests.push(event);
+    this.looked?.push(event);
+  }
+
+  beginLook(): void {
+    this.looked = [];
+  }
+
+  endLook(): void {
+    this.looked = undefined;
+  }
+
+  hasDoubts(_: number, forMs: number): boolean {
+    const { quality } = this.run.premise.period!;
+    const seconds = forMs / 1_000;
+    const isOff = ({ sent, isAnswered, needsHeartbeats }: Link): boolean =>
+      (needsHeartbeats && sent.length < Math.min(1, Math.floor(seconds))) ||
+      sent.length > mostOf(seconds, isAnswered) ||
+      (isAnswered && this.countCopies(sent) > (COPIES_MAX * seconds) / COUNTED_SECONDS);
+    return quality.isOrdinary && this.linksOf(this.looked!).some(isOff);
   }
 
   review(): number {
@@ -51,28 +85,34 @@ export class Traffic implements Requirement {
 
   private holdsIn({ quality, healthy, members }: Period): boolean {
     const { premise, standing } = this.run;
-    const needsRepair = members !== healthy || (standing.accepted.length > 0 && premise.inStep.length < healthy.length);
+    const needsRepair = members !== healthy || (standing.accepted.length > 0 && !premise.needsNoRepair);
     return quality.isOrdinary && !quality.duplicates && !needsRepair && premise.quietFromUs < Infinity;
   }
 
   judge(): Breach | undefined {
     const count = this.count!;
     this.count = undefined;
-    for (const from of count.period.members)
-      for (const { id: to } of this.run.standing.servers) {
-        const breach = from === to ? undefined : this.judgeLink(count, from, to);
-        if (breach !== undefined) return breach;
-      }
+    for (const link of this.linksOf(count.requests)) {
+      const breach = this.judgeLink(count, link);
+      if (breach !== undefined) return breach;
+    }
     return undefined;
   }
 
-  private judgeLink(
-    { period, reign, sinceUs, requests, applied }: Count,
-    from: NodeId,
-    to: NodeId,
-  ): Breach | undefined {
-    const sent = requests.filter((each) => each.server === from && each.to === to);
-    const isAnswered = period.members.includes(to);
+  /** Sorts requests by the links that leave the members. */
+  private linksOf(requests: readonly EventOf<"send">[]): Link[] {
+    const { premise, standing } = this.run;
+    const { members } = premise.period!;
+    const linkOf = (from: NodeId, to: NodeId): Link => {
+      const isAnswered = members.includes(to);
+      const sent = requests.filter((each) => each.server === from && each.to === to);
+      return { from, to, sent, isAnswered, needsHeartbeats: isAnswered && from === premise.reign?.leader };
+    };
+    return members.flatMap((from) => standing.servers.flatMap(({ id }) => (id === from ? [] : [linkOf(from, id)])));
+  }
+
+  private judgeLink({ reign, sinceUs, applied }: Count, link: Link): Breach | undefined {
+    const { from, to, sent, isAnswered, needsHeartbeats } = link;
     const broken = (rule: TrafficRule, limit: number, count = sent.length): Breach => {
       // How soon a call to an absent server fails is random.
       return {
@@ -86,13 +126,13 @@ export class Traffic implements Requirement {
         isBeyondLuck: isAnswered,
       };
     };
-    const least = isAnswered && from === reign.leader ? COUNTED_SECONDS - 1 : 0;
+    const least = needsHeartbeats ? COUNTED_SECONDS - 1 : 0;
     if (sent.length < least) return broken({ name: "least" }, least);
     const recent = this.countCommandsFrom(sinceUs - (isAnswered ? SETTLE_MS : RETRIES_MS) * 1_000);
     const commands = Math.max(recent, (this.run.premise.commandOf(reign, "last")?.index ?? 0) - applied);
     const isIdle = isAnswered && this.wasIdle(sinceUs, commands);
     if (!isIdle && this.mayNeedMore(commands)) return undefined;
-    const most = (isAnswered ? 1 : 2) * heartbeatLimit(COUNTED_SECONDS).most + REQUESTS_A_COMMAND * commands;
+    const most = mostOf(COUNTED_SECONDS, isAnswered) + REQUESTS_A_COMMAND * commands;
     if (sent.length > most) return broken({ name: isAnswered ? "most" : "retries", commands }, most);
     const copies = isIdle ? this.countCopies(sent) : 0;
     return copies > COPIES_MAX ? broken({ name: "copies" }, COPIES_MAX, copies) : undefined;
@@ -118,9 +158,9 @@ export class Traffic implements Requirement {
   /** Counts the requests that carry the last command, if all have applied it. Only a string can't appear by chance. */
   private countCopies(sent: readonly EventOf<"send">[]): number {
     const { setting, standing, premise } = this.run;
-    const last = premise.commandOf(premise.reign!, "last");
-    if (setting.mayResend || !last?.command.startsWith('"') || standing.leastApplied(premise.inStep) < last.index)
-      return 0;
+    const last = premise.reign && premise.commandOf(premise.reign, "last");
+    if (setting.mayResend || !last?.command.startsWith('"')) return 0;
+    if (standing.leastApplied(premise.period!.members) < last.index) return 0;
     return sent.filter(({ args }) => args.includes(last.command)).length;
   }
 }

@@ -26,11 +26,18 @@ import { showName } from "../../../submission/file-name";
 import { chooseRun } from "../../choose";
 import { chooseScope } from "../../choose-scope";
 import { readSubmittedFiles } from "../../course-numbers";
+import { orItsCounterexample } from "../../older-token";
 import { say, sayToStderr } from "../../say";
 import type { SubmissionOptions } from "../../submission";
 import { findGradedCopy, findUngradedCopy } from "./copy";
 import { describeDifferences } from "./differences";
-import { describeDisagreement, isCounterexample, describeRecordedResults, type TestName } from "./verdicts";
+import {
+  describeDisagreement,
+  findCounterexample,
+  isCounterexample,
+  describeRecordedResults,
+  type TestName,
+} from "./verdicts";
 
 const RECORDS_MAX = 8;
 
@@ -65,6 +72,10 @@ export async function useGradedRun(command: Command): Promise<void> {
   printMessages([warning]);
   if (grade === undefined) return;
 
+  if (command.registeredArguments[0].name() === "token") {
+    const token = String(command.processedArgs[0]);
+    command.processedArgs[0] = orItsCounterexample(token, () => findCounterexample(grade, token));
+  }
   const tests = testsNamedBy(command);
   const labs = labsIn(tests.length > 0 ? tests : grade.labs);
   printMessages(await describeChangedConditions(provenance, impl, labs));

@@ -39,6 +39,11 @@ export function isCounterexample(grade: Grade, token: unknown): boolean {
   return testsOf(grade).some(({ failure }) => failure?.counterexample && failure.counterexample.token === token);
 }
 
+/** Returns the token of the counterexample that the grade has for a failed run. */
+export function findCounterexample(grade: Grade, token: string): string | undefined {
+  return testsOf(grade).find(({ failure }) => failure?.token === token)?.failure?.counterexample?.token;
+}
+
 /** Whether the grade says anything about this test: either its result, or why its whole lab part wasn't graded. */
 function hasRecordedResult(grade: Grade, name: TestName): boolean {
   const isLabUngraded = grade.labs.some(({ lab, status }) => lab === name.lab && status !== "graded");

@@ -9,6 +9,7 @@ import { UsageError } from "../../../base/usage-error";
 import { writeWholeFile } from "../../../base/whole-file";
 import { parseToken } from "../../../course/token";
 import { DEFAULT_IMPL } from "../../../report/run-commands";
+import { orSavedCounterexample } from "../../older-token";
 import type { SubmissionOptions } from "../../submission";
 
 /** The options of a command whose default submission is that of the last failure. */
@@ -53,7 +54,7 @@ export function chooseFailure(
   impl: string | undefined,
   project = projectRoot(),
 ): ShownFailure {
-  if (token) return { token, impl: impl ?? DEFAULT_IMPL };
-  const last = loadLastShown(project);
-  return { ...last, impl: impl ?? last.impl };
+  const failure = token ? { token, impl: DEFAULT_IMPL } : loadLastShown(project);
+  const folder = impl ?? failure.impl;
+  return { token: orSavedCounterexample(failure.token, folder), impl: folder };
 }

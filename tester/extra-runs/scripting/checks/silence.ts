@@ -60,11 +60,12 @@ function mayHaveApplied({ cluster }: ScriptContext, id: NodeId, index: number): 
 
 /** Requires the leader to finish the work that it has, without a new command. */
 export async function demandPendingWork(context: ScriptContext): Promise<void> {
-  const { cluster, traits } = context;
+  const { cluster, servers, traits } = context;
+  if (mustProgress(cluster, servers) === undefined) return;
   if (traits.subject === "log") {
     const demands = new Demands(cluster);
     const leader = await demands.leader();
     await demands.appliedWhileLeading(leader, cluster.taken.filter(({ server }) => server === leader).at(-1));
   }
-  if (traits.hasContinuations) await demandCatchingUp(context);
+  await demandCatchingUp(context);
 }

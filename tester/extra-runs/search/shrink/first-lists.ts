@@ -7,7 +7,7 @@ import { Links } from "../../../engine/net/links";
 import type { DemandName, EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
 import { filterSteps, type Step, type StepOf } from "../../../engine/trace/steps";
 import type { Violation } from "../../../laws/violation";
-import { CHANGES_ARE_MADE } from "../../walks/requirements/change";
+import { CHANGES_ARE_MADE } from "../../walks/change";
 import { recordSteps, type Pacing, type Recording } from "./recorder";
 import { formatSituation } from "../../../engine/trace/situations";
 import { findSituation, findStepList, filterEdits, parseEdits } from "../../../engine/trace/edit";

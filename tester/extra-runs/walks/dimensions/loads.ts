@@ -1,14 +1,27 @@
 /** Makes a walk large in its amount of work: a long log, a long backlog, large commands, or many clerks that wait. */
 import { ALL_PPM } from "../../../engine/sim/random";
 import { ELECTION_MS, EVENLY, HEARTBEAT_MS, type NodeId, type ScriptContext } from "../../scripting/kit";
-import { burst, BURST, VOLUME_MAX } from "../../audits/stories/ranges/backlog";
+import { demandPendingWork } from "../../scripting/checks/silence";
 import { checkAll, checkMajority } from "../check";
 import type { WalkState } from "../moves";
 import { interruptCatchingUp } from "../catching-up";
-import { demand } from "../requirements/list";
 
 /** How often a follower needs a large snapshot. */
 const TRANSFERS = 4;
+
+/** Saving or sending the whole log at each change takes quadratic time, so the commands stop at this many bytes. */
+const VOLUME_MAX = 150_000_000;
+
+export const BURST = 100;
+
+/** Loses the leader's requests during the burst. It then has to send as many entries at once as it can. */
+async function burst({ cluster, workload }: ScriptContext, leader: NodeId, count: number): Promise<void> {
+  const lost = cluster.hold({ from: leader });
+  for (let i = 0; i < count && cluster.volume < VOLUME_MAX; i++) await workload.offer(leader, 1);
+  await cluster.sleep(1);
+  lost.drop();
+  await cluster.sleep(HEARTBEAT_MS);
+}
 
 /** Gives a leader commands in bursts of up to `atOnce`, or operations one by one. */
 async function growLog(context: ScriptContext, leader: NodeId, count: number, atOnce: number): Promise<void> {
@@ -75,7 +88,7 @@ export async function playLargeCommands(walk: WalkState, leader: NodeId, kilobyt
     if (traits.survivesCrashes && left % 2 === 0) cluster.crash(absent);
     late.drop();
     await context.endFaults();
-    await demand("old-work", context);
+    await demandPendingWork(context);
   }
   await checkAll(walk, context.majorityWith([absent]));
 }

@@ -2,10 +2,24 @@
  * Makes a walk large by repetition: one fault and a little work, again and again. Whatever a program leaks in each
  * round adds up.
  */
-import { EVENLY, HEARTBEAT_MS, type NodeId } from "../../scripting/kit";
-import { interruptLink } from "../../audits/stories/ranges/flapping";
+import { EVENLY, HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type ScriptContext } from "../../scripting/kit";
 import { checkAll } from "../check";
 import type { WalkState } from "../moves";
+
+/** Loses the messages in one direction, too briefly to cause an election. Then the follower gets through again. */
+async function interruptLink(context: ScriptContext, leader: NodeId, follower: NodeId): Promise<void> {
+  const { cluster, rng } = context;
+  const [from, to] = rng.chance(EVENLY) ? [leader, follower] : [follower, leader];
+  const lost = cluster.hold({ from, to });
+  await context.workload.offer(leader, rng.int(1, 2));
+  await cluster.untilOver(() => lost.caught.length > 0, HEARTBEAT_MS);
+  await cluster.sleep(ROUND_TRIP_MS);
+  lost.drop();
+  const answers = cluster.capture({ from: follower, to: leader });
+  await cluster.untilOver(() => answers.seen.length > 0, 2 * HEARTBEAT_MS);
+  answers.close();
+  await cluster.sleep(ROUND_TRIP_MS);
+}
 
 export async function repeatLosses(walk: WalkState, leader: NodeId, rounds: number): Promise<void> {
   const { context } = walk;

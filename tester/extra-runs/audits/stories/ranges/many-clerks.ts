@@ -12,7 +12,7 @@ export const manyClerks: Story = {
   name: "many-clerks",
   summary: `started ${CLERKS} clerks, while an earlier one was waiting to retry`,
   family: "heavy loads",
-  needs: ["hasLoads", "outlastsFaults"],
+  needs: ["hasRanges", "outlastsFaults"],
   goals: [
     goal("many clerks get an answer", (run) => new Set(run.all("ok").map(({ server }) => server)).size >= CLERKS),
   ],

@@ -4,8 +4,8 @@
  * A killed server hears from live ones for at most 150 ms, because many correct programs go on handling requests, and
  * may save. The replicas' laws end at the kill.
  */
-import { KILL_GRACE_MS } from "../../../engine/cluster/bounds";
-import { HEARTBEAT_MS, type NodeId, type ScriptContext } from "../../scripting/kit";
+import { KILL_GRACE_MS } from "../../engine/cluster/bounds";
+import { HEARTBEAT_MS, type NodeId, type ScriptContext } from "../scripting/kit";
 
 const WATCHED_MS = 3 * KILL_GRACE_MS;
 

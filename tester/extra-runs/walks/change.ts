@@ -2,12 +2,12 @@
  * A check within a walk. It requires a healthy cluster to accept a safe change of voters, whatever became of the
  * earlier ones.
  */
-import { CHANGE_WITHIN_MS } from "../../../engine/cluster/bounds";
-import { Demands } from "../../../engine/cluster/demands";
-import { regroup } from "../../../engine/faults/regroup";
-import { Majority } from "../../../engine/trace/majority";
-import type { NodeId, ScriptContext } from "../../scripting/kit";
-import { mustProgress } from "../../scripting/workload";
+import { CHANGE_WITHIN_MS } from "../../engine/cluster/bounds";
+import { Demands } from "../../engine/cluster/demands";
+import { regroup } from "../../engine/faults/regroup";
+import { Majority } from "../../engine/trace/majority";
+import type { NodeId, ScriptContext } from "../scripting/kit";
+import { mustProgress } from "../scripting/workload";
 
 /** The id of the law with which a lab part reports this requirement. */
 export const CHANGES_ARE_MADE = "changes-are-made";
@@ -50,6 +50,7 @@ async function keepOffering(
 /** Returns false if no change is safe, or if no leader stays long enough to be blamed. */
 export async function demandChange(context: ScriptContext): Promise<boolean> {
   const { cluster, servers, voters, past } = context;
+  if (mustProgress(cluster, servers) === undefined || cluster.network.profile.isSlow) return false;
   const demands = new Demands(cluster);
   const terms = servers.map((id) => cluster.server(id).term);
   // Agreeing on a command decides any open change. If the leader keeps its term throughout, it has then committed an
