@@ -75,6 +75,12 @@ test("it omits lines and files that came with the starter", async () => {
   expect((await afterText(`/** This file is given. */ ${raftWith(MEMBERS, AT_2A)}`, steps)).printed).toBeUndefined();
 });
 
+test("it doesn't list the guard of a killed server", async () => {
+  const guarded = raftWith("tick() {\n  if (this.isKilled) return;\n}", AT_2A);
+  const { printed } = await afterText(guarded, { labs: ["2a"], unrun: ["block 14"] });
+  expect(printed).toBe("The tests ran 1 of your 2 branches.");
+});
+
 test("it lists nothing while a later lab part is written and has not run", async () => {
   expect((await after("", { labs: ["2a"] })).printed).toBe(
     "The tests ran 4 of your 9 branches. Lab 2D's tests cover more.",

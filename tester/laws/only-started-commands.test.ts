@@ -1,14 +1,20 @@
-import { apply, violationIn, start, wordsOf } from "./made-trace.fixture";
+import { apply, violationIn, start, started, wordsOf } from "./made-trace.fixture";
 
 test("reports a command that was never passed to start", () => {
-  expect(wordsOf(violationIn([start(0, '{"a":1}'), apply(1, 1, '{"a":2}')]))).toEqual({
+  expect(wordsOf(violationIn([start(0, '{"a":1}'), started(0, 1, 1), apply(1, 1, '{"a":2}')]))).toEqual({
     law: "only-started-commands",
     servers: [1],
     what: "At index 1, S1 applies a command that was never passed to start().",
     expected: "a command that was passed to start",
     got: '{"a":2}',
   });
-  expect(violationIn([start(0, "1"), apply(1, 1, "null")])).toMatchObject({ law: "only-started-commands" });
+});
+
+test("says that a no-op isn't allowed, if no start() returned the entry's index", () => {
+  expect(violationIn([start(0, "1"), started(0, 2, 1), apply(1, 1, "null")])).toMatchObject({
+    law: "only-started-commands",
+    expected: "a command that was passed to start (this lab allows no no-op)",
+  });
 });
 
 test("accepts a command that was started on another server, regardless of key order", () => {

@@ -13,7 +13,7 @@ export const onlyStartedCommands: Law = {
   title: "Only commands that were started are applied",
   source: "Raft §5.3",
   kind: "wrong result",
-  watches: ["start", "apply"],
+  watches: ["start", "started", "apply"],
   fold: createFold([]),
 };
 
@@ -26,14 +26,18 @@ function createFold(allowed: readonly JsonText[]): Law["fold"] {
   return (run) => {
     if (run.role !== "raft") return () => undefined;
     const started = new Set(allowed);
+    const promised = new Set<number>();
     return (event) => {
       if (event.kind === "start") started.add(canonical(event.command));
+      if (event.kind === "started" && event.isLeader) promised.add(event.index);
       if (event.kind !== "apply" || started.has(canonical(event.command))) return undefined;
       const { server, index } = event;
+      // The paper's §8 prescribes a no-op, so a student may have added one on purpose.
+      const mayBeNoOp = allowed.length === 0 && index > 0 && !promised.has(index);
       return {
         servers: [server],
         what: `At index ${index}, ${nameIn(run, server)} applies a command that was never passed to start().`,
-        expected: "a command that was passed to start",
+        expected: `a command that was passed to start${mayBeNoOp ? " (this lab allows no no-op)" : ""}`,
         method: "start",
         got: brief(event.command),
       };

@@ -9,6 +9,8 @@ import type { SourceBranch } from "./source-branches";
 const LISTED_MAX = 5;
 
 const STUB = /\btodo\(/;
+/** The labs ask for these guards, but a test rarely kills a server at the moment that reaches one. */
+const KILL_GUARD = /\bif \(.*(killed|dead\b|stopped)/i;
 const NOT_MEANT_TO_RUN = /\bthrow\b|\bconsole\./;
 
 /** The minimum number of characters to quote from a line, however long the file's path is. */
@@ -62,6 +64,7 @@ function findUnrunBlocks(branches: readonly SourceBranch[], { textAt, hasRunAllP
     const { kind, count } = outermost;
     // List only blocks and whole functions. A function that never ran may serve a lab part whose tests haven't run.
     if (count > 0 || !(kind === "block" || (kind === "function" && hasRunAllParts))) continue;
+    if (KILL_GUARD.test(textAt(outermost.file, outermost.line))) continue;
     // A stub belongs to a lab part that the student may not have yet.
     if (branch.lines.some((number) => STUB.test(textAt(branch.file, number)))) continue;
     const relevantLines = branch.lines.filter((number) => isWorthListing(textAt(branch.file, number)));
