@@ -19,7 +19,7 @@ export function whyTokenIsUnrepeatable(token: string): string | undefined {
 /** Returns the token, or else the counterexample that was stored with it, and says so. */
 export function orItsCounterexample(token: string, findStored: () => string | undefined): string {
   const stored = whyTokenIsUnrepeatable(token) && findStored();
-  if (!stored) return token;
+  if (!stored || whyTokenIsUnrepeatable(stored)) return token;
   sayToStderr(line`This run comes from an older raftlab, so its stored counterexample is played.`);
   return stored;
 }

@@ -12,7 +12,6 @@ export interface Course {
   raft: RaftRules;
   /** Limits what the tests require. */
   scope: Scope;
-  /** If false, audits only crash or disconnect servers, and walks demand only progress. */
   /** Read the rules with `courseRules`. */
   grading: ChosenRules;
   /** Overrides of a test's points and seeds, keyed by `lab/test`. */

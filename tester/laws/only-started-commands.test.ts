@@ -1,7 +1,9 @@
-import { apply, violationIn, start, started, wordsOf } from "./made-trace.fixture";
+import { apply, violationIn, start, started, state, wordsOf } from "./made-trace.fixture";
 
 test("reports a command that was never passed to start", () => {
-  expect(wordsOf(violationIn([start(0, '{"a":1}'), started(0, 1, 1), apply(1, 1, '{"a":2}')]))).toEqual({
+  expect(
+    wordsOf(violationIn([state(0, 1, true), start(0, '{"a":1}'), started(0, 1, 1), apply(1, 1, '{"a":2}')])),
+  ).toEqual({
     law: "only-started-commands",
     servers: [1],
     what: "At index 1, S1 applies a command that was never passed to start().",
@@ -11,7 +13,7 @@ test("reports a command that was never passed to start", () => {
 });
 
 test("says that a no-op isn't allowed, if no start() returned the entry's index", () => {
-  expect(violationIn([start(0, "1"), started(0, 2, 1), apply(1, 1, "null")])).toMatchObject({
+  expect(violationIn([state(0, 1, true), start(0, "1"), started(0, 2, 1), apply(1, 1, "null")])).toMatchObject({
     law: "only-started-commands",
     expected: "a command that was passed to start (this lab allows no no-op)",
   });

@@ -235,7 +235,7 @@ describe("a correct Raft", () => {
 
 test.each([
   ["a law's first failure", "return { term: this.currentTerm, isLeader: false };", [3, 0]],
-  ["every error", "throw new Error();", [1, 1]],
+  ["an error's first throw", "throw new Error();", [1, 0]],
 ])("%s is repeated in fresh realms", async (_, getState, counts) => {
   const program = await referenceWith({
     find: "getState(): RaftState {",

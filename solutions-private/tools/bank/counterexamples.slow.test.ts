@@ -52,7 +52,7 @@ test("a stored list fails with other timeouts too, and applies in full after the
 test("a failure on a secret seed shrinks to a few messages on a public one", async () => {
   const { counterexample, isComplete } = await shrink(
     named("own-vote-not-saved"),
-    "2c/random-faults/987654321+g3.4v15",
+    "2c/random-faults/987654321+g3.17v15",
   );
   expect(isComplete).toBe(true);
   expect(counterexample).toMatchObject({ isPublic: true, list: { servers: 3 } });

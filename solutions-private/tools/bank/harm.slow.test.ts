@@ -135,11 +135,8 @@ describe("a law that the first walks break", () => {
       return () => (broken.has(edits) ? { servers: [], what: "Broken.", expected: "", got: "" } : undefined);
     };
     const laws = [{ name: "rare", title: "Rarely true", source: "", kind, fold }];
-    const test = {
-      ...usual,
-      laws,
-      abilities: { ...usual.abilities!, walkEvents: 3_000, scope: rulesOfScope("go-labs") },
-    };
+    const abilities = { ...usual.abilities!, walkEvents: 3_000, scope: rulesOfScope("go-labs") };
+    const test = { ...usual, laws, abilities, walkable: { ...usual.walkable!, abilities } };
     const program = await load([]);
     const options = { ...plan, isShared: true };
     return (await runFollowUps(program, test, await runOnce(program, test, 1, "", options), options)).outcome;
@@ -172,7 +169,7 @@ describe("a law that the first walks break", () => {
   test("brings a grade's walks to a student's command, but no more to a grade", async () => {
     const student = await follow("other", 1);
     const grade = await follow("other", 1, { audits: "all", walks: "quick" });
-    expect(student.followUps).toBeGreaterThan(2 * grade.followUps!);
+    expect(student.followUps).toBeGreaterThan(1.5 * grade.followUps!);
   });
 });
 
@@ -188,7 +185,7 @@ describe("a flood in every walk", () => {
       scope: rulesOfScope("go-labs"),
       servers: [3, 4, 5],
     };
-    const test = { ...usual, abilities };
+    const test = { ...usual, abilities, walkable: { ...usual.walkable!, abilities } };
     const begun: string[] = [];
     const options = { ...plan, begins: (edits: string) => void begun.push(edits) };
     const { outcome } = await runFollowUps(

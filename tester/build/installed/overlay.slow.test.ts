@@ -26,7 +26,7 @@ test.each(Object.keys(COURSE))("an edit to %s gives the next command another kit
   const { course, hash } = setUp();
   const before = hash();
   expect(hash()).toBe(before);
-  appendFileSync(join(course, path), "export const more = false;");
+  appendFileSync(join(course, path), "export const givenAway = [];");
   expect(hash()).not.toBe(before);
 });
 

@@ -86,8 +86,9 @@ export function replaceOlderRuns(impl: string): string[] {
   forgetRuns(impl, older);
   return older.map(tokenOf).flatMap((token) => {
     const counterexample = loadSavedFailure(impl, token)?.smaller;
-    if (counterexample !== undefined) saveRun(impl, counterexample);
-    return counterexample === undefined ? whyTokenIsUnrepeatable(token)! : [];
+    if (counterexample === undefined || whyTokenIsUnrepeatable(counterexample)) return whyTokenIsUnrepeatable(token)!;
+    saveRun(impl, counterexample);
+    return [];
   });
 }
 

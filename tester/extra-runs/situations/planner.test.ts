@@ -18,7 +18,8 @@ test.each([1, 2, 3, 2 ** 40])("with the seed %d, even a short plan has the telli
   has("2d/random-faults", ...ASPECTS.network.map((network) => ({ network, minority: "alone", snapshot: "large" })));
   has("2d/random-faults", { past: "conflict", load: "idle", repair: "crashes at saves" });
   has("3a/random-faults", { servers: 1, past: "backlog", end: "power cut" });
-  has("3b/crashes-around-saves", { network: "ordinary", load: "reads" });
+  has("3a/random-faults", { network: "ordinary", commands: "large", load: "reads" });
+  has("3b/crashes-around-saves", { commands: "large", load: "reads" }, { minority: "alone", snapshot: "large" });
 });
 
 test("each situation of Lab 2C has a crash, which is what that part adds", () => {

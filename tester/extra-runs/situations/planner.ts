@@ -41,6 +41,8 @@ const FIRST: readonly Combination[] = [
     .map((repair): Combination => ({ ...ORDINARY, past: "conflict", minority: "alone", load: "idle", repair })),
   // Each fault strikes more than one server while work goes on.
   ...ASPECTS.minority.map((minority): Combination => ({ ...ORDINARY, servers: 5, minority, load: "steady" })),
+  // A service has no walk with large values.
+  { network: "ordinary", commands: "large", load: "reads" },
   // A snapshot's size matters only if a server needs one, as a minority that is alone always does.
   ...ASPECTS.network.map((network): Combination => ({ network, minority: "alone", snapshot: "large" })),
 ];

@@ -1,7 +1,7 @@
 import { SETTLE_MS } from "../../engine/cluster/bounds";
 import { logLimitAt, SERVICE_IDLE_MS, serviceStateLimit, type IdleLimit } from "../../engine/cluster/idle-limits";
 import type { NodeId } from "../../engine/trace/event";
-import { isWrite } from "../../engine/trace/operations";
+import { argumentsOf, isWrite } from "../../engine/trace/operations";
 import { NEVER, type Breach, type MonitoredRun, type Requirement } from "./requirement";
 
 /** A log may keep this many entries that its snapshot covers, however large they are. */
@@ -71,7 +71,11 @@ export class ShortLog implements Requirement {
     const { setting, standing } = this.run;
     const limit = serviceStateLimit(setting.maxRaftState!);
     const writes = standing.invoked.filter(isWrite);
-    const largest = Math.max(0, ...writes.slice(-2 * TAIL_ENTRIES).map(({ value, args }) => (value ?? args!).length));
+    const values = writes.slice(-2 * TAIL_ENTRIES).flatMap(argumentsOf);
+    const largest = Math.max(
+      0,
+      ...values.map((each) => (typeof each === "string" ? each : JSON.stringify(each)).length),
+    );
     if (largest <= setting.maxRaftState! / 2) return limit;
     return {
       most: limit.most + TAIL_ENTRIES * largest,

@@ -18,6 +18,7 @@ const SHARED = {
     "submission.ts showsAllFields",
     "submission.ts isStateless",
   ],
+  "decides only which node notes a branch, which no program can see": ["submission.ts setBranchCounts"],
   "frozen, before any node boots": ["submission.ts sharedExports"],
   "a library without state, which a frozen context loads before any node boots": ["format.ts inspect"],
   "reset for each event": [
