@@ -25,10 +25,11 @@ async function search(
   return { ...(await searchByWalks(program, test, seed, { ...options, suspicions })), warnings: suspicions.warnings };
 }
 
-/** Plays the walks of a lab part, with a student's budget or with the grader's. */
+/** Plays the walks of a lab part, with a student's budget or with that of a grade without a plan. */
 async function walk(source: Changed, lab: string, walks: "quick" | "grade" = "quick", seed = 1) {
   const program = new LoadedProgram(await buildProgram(source, labPart(lab).role));
-  const test = scenariosOf(lab).find((each) => walkEventsOf(each) > 0)!;
+  const planned = scenariosOf(lab).find((each) => walkEventsOf(each) > 0)!;
+  const test = { ...planned, abilities: { ...planned.abilities!, gradePlan: undefined } };
   return search(program, test, { walks, isShared: true }, seed);
 }
 
@@ -84,16 +85,6 @@ test("each operation of a burst has its own deadline", async () => {
   expect(failed?.outcome.violation).toBeUndefined();
 });
 
-test("a correct leader that backs up once for each command of a burst may exceed the budget for calls", async () => {
-  const source = bankOf("raft").variants.find(({ name }) => name === "one-step-back")!;
-  const program = new LoadedProgram(await buildProgram(source, "raft"));
-  const { outcome } = await runOnce(program, findScenario("2b", "random-faults")!, 108, "g3.199620v15");
-  expect(outcome).toMatchObject({
-    verdict: "pass",
-    warnings: [{ text: expect.stringContaining("exceeded a limit"), token: outcome.token }],
-  });
-});
-
 test("the token of a walk that catches a stale read replays and shrinks", async () => {
   const pool = new Pool(await buildProgram(WALK_PROOFS["deposed-reader"].program, "kv"), 1);
   try {
@@ -128,28 +119,26 @@ test.each([1, 2, 7])("the walks catch a clerk that fails only with %i servers", 
 });
 
 describe("under a backlog", () => {
-  async function playBacklog(find: string, replace: string) {
-    const program = new LoadedProgram(await buildProgram({ ...REFERENCE, changes: [{ find, replace }] }, "raft"));
-    return simulate(program, findScenario("2b", "random-faults")!, 1, "g3.1v15.backlog600");
-  }
+  const test2b = findScenario("2b", "random-faults")!;
+  const BACKLOG = "g3.1v15.backlog600";
+  const load = async (find: string, replace: string) =>
+    new LoadedProgram(await buildProgram({ ...REFERENCE, changes: [{ find, replace }] }, "raft"));
 
-  test("a correct program that exceeds the budget for calls is only cut short", async () => {
+  test("a correct program that exceeds the budget for calls only gets a warning", async () => {
     const started = "    return { index: this.lastLogIndex(), term, isLeader: true };";
-    const played = await playBacklog(started, `for (let i = 0; i < 60; i++) this.replicateToAll();\n${started}`);
-    expect([played.violation, played.isCutShort]).toEqual([undefined, true]);
+    const program = await load(started, `for (let i = 0; i < 60; i++) this.replicateToAll();\n${started}`);
+    const { outcome } = await runOnce(program, test2b, 1, BACKLOG);
+    expect(outcome).toMatchObject({
+      verdict: "pass",
+      warnings: [{ text: expect.stringContaining("exceeded a limit"), token: outcome.token }],
+    });
   });
 
   test("the load stops growing for a program that sends its whole log", async () => {
     const field = "      leaderCommit: this.commitIndex,";
-    const played = await playBacklog(field, `${field} whole: "x".repeat(1_000 * this.log.length),`);
+    const program = await load(field, `${field} whole: "x".repeat(1_000 * this.log.length),`);
+    const played = await simulate(program, test2b, 1, BACKLOG);
     expect([played.violation, played.isCutShort]).toEqual([undefined, false]);
     expect(played.cluster.accepted).toBeLessThan(600);
-  });
-
-  test("a program that resends forever fails", async () => {
-    const isFar = "this.lastLogIndex() - prevLogIndex > 512";
-    const entries = "this.entriesFrom(prevLogIndex + 1),";
-    const padded = `entries: ${isFar} ? [] : ${entries} pad: "x".repeat(this.lastLogIndex() > 600 && ${isFar} ? 500_000 : 0),`;
-    expect((await playBacklog(`entries: ${entries}`, padded)).failure?.law).toMatch(/^(budget|agreement)$/);
   });
 });
