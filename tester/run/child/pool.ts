@@ -293,7 +293,9 @@ export class Pool implements Runner {
     );
     this.lastWasOverLimit = isOverLimit(ending);
     if (isOverLimit(ending)) {
-      const outcome = makeRunawayOutcome(request, ending.kind, ending.location, this.positions, limits, language);
+      // With a full heap, the garbage collector may use up the CPU time first. So memory is the cause if it ever ran out.
+      const excess = overLimitAttempt?.kind === "memory" ? "memory" : ending.kind;
+      const outcome = makeRunawayOutcome(request, excess, ending.location, this.positions, limits, language);
       return { outcome: { ...outcome, cpuMs: (overLimitAttempt?.cpuMs ?? 0) + ending.cpuMs } };
     }
     if (noReplyAttempt !== undefined && isNoReply(ending)) return this.blameNoReply(request, noReplyAttempt, ending);
