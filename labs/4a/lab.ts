@@ -35,6 +35,7 @@ export default lab({
   isElective: true,
   isAudited: true,
   walks: { "random-faults": 5_000 },
+  gradePlan: { walks: 4, ends: ["log", "clerks", "outage", "delay"], situations: 14 },
   requires: ["progress", "calm", "kill", "no-snapshot"],
   laws: [ownResults, noSubmitIsRefused, allReturn, nonLeadersReplyPromptly(SUBMIT), operationsEnd],
   dependsOn: ["2c"],

@@ -24,6 +24,7 @@ export default lab({
   ...REPLICATED,
   title: "the replicated store with snapshots",
   walks: { "crashes-around-saves": 7_200, counter: 1_000 },
+  gradePlan: { walks: 4, ends: ["clerks", "restarts"], situations: 15 },
   requires: ["progress", "calm", "kill", "short-log"],
   dependsOn: ["4b", "2d"],
   gaps: ["starter/versioned/rsm.ts", "starter/versioned/replicated-store.ts"],

@@ -44,6 +44,11 @@ export default lab({
   isAudited: true,
   continuationRounds: 2,
   walks: { "random-faults": 10_000 },
+  gradePlan: {
+    walks: 6,
+    ends: ["log", "backlog", "kilobytes", "absence", "outage", "losses", "elections", "delay"],
+    situations: 16,
+  },
   requires: ["progress", "calm", "heartbeats", "kill"],
   gaps: ["starter/px/replica.ts"],
   targetCpuMs: 60,

@@ -33,6 +33,7 @@ export default lab({
   isAudited: true,
   continuationRounds: 2,
   walks: { "random-faults-with-snapshots": 8_000 },
+  gradePlan: { walks: 4, ends: ["backlog", "kilobytes", "restarts", "delay"], situations: 32 },
   requires: ["progress", "calm", "heartbeats", "kill", "short-log"],
   gaps: ["starter/px/replica.ts"],
   targetCpuMs: 60,

@@ -39,7 +39,6 @@ export const PROOFS: Readonly<Record<string, Proof>> = {
   }
   vote(args: RequestVoteArgs): RequestVoteReply {`,
   }),
-  "late-rival": mutant("2b", "log-mismatch-wipes-the-ballot"),
   "late-refusal": changed("2a", {
     find: `    if (reply.term > this.currentTerm) return this.becomeFollower(reply.term);
     if (this.role !== "candidate" || this.currentTerm !== args.term || !reply.voteGranted) return;`,
@@ -52,7 +51,6 @@ export const PROOFS: Readonly<Record<string, Proof>> = {
     find: ON_SUCCESS,
     replace: `} else if (args.entries.length === 0) {\n${ON_SUCCESS}`,
   }),
-  "long-outage": mutant("2b", "deposed-leader-has-no-timer"),
   "slow-service": changed("2d", {
     find: "    if (index <= this.lastIncludedIndex || this.killed) return;",
     replace: "    if (index <= this.lastIncludedIndex || this.killed) return this.persist(snapshot);",
@@ -66,23 +64,7 @@ export const PROOFS: Readonly<Record<string, Proof>> = {
     replace: "if (isLate) return;",
   }),
 
-  "late-replies": changed(
-    "3a",
-    {
-      file: "client.ts",
-      find: "    return Promise.race([call,",
-      replace: `    void call.then((reply) => this.hear?.(reply));
-    const heard = new Promise<OperationReply | undefined>((resolve) => (this.hear = resolve));
-    return Promise.race([heard,`,
-    },
-    {
-      file: "client.ts",
-      find: "  private leader = 0;",
-      replace: "  private leader = 0;\n  private hear?: (reply?: OperationReply) => void;",
-    },
-  ),
   "old-requests": mutant("3a", "retry-cache-lives-on-the-leader"),
-  "echoed-requests": mutant("3a", "only-the-last-request-is-known"),
   // The apply loop waits for a handler to take its reply. One that has timed out is removed only a moment later.
   "waiters-leave": changed(
     "3a",
@@ -153,7 +135,6 @@ export const PROOFS: Readonly<Record<string, Proof>> = {
     find: "const majority = Math.floor(this.peers.length / 2);",
     replace: "const majority = Math.floor(this.peers.length / 2) - Number(new Set(this.matchIndex).size > 4);",
   }),
-  "slow-reads": mutant("3a", "read-tired-of-waiting-takes-what-is-there"),
 };
 
 /** Wrong programs that need no story, because the walks of a grade catch them. Each is named after its faults. */

@@ -19,6 +19,11 @@ export function versionFiles(...roots: string[]): TextFile[] {
   });
 }
 
+/** Returns the languages that the course accepts besides TypeScript, as a page's `needs` names them. */
+export function acceptedLanguages(): string[] {
+  return loadLanguages().flatMap((language) => (language.recordedVersion() === undefined ? [] : language.id));
+}
+
 /** Returns the kit's dev container, with exactly the compilers that the course records. */
 export function devContainerOf(kit: string, course: string): TextFile {
   const features = loadLanguages().flatMap((language) => {

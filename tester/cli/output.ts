@@ -136,7 +136,7 @@ export function printRuns(suite: Rerun, verbose = false): void {
   if (suite.fault !== undefined) report.fault(suite.fault, suite.faultCause);
 }
 
-/** Prints the table of `--marks`: how often each test reached the situations that it aims for. */
+/** Prints the table of `--marks`: how often each test reached what it aims for. */
 export function printMarks({ scenarios }: SuiteResult): void {
   if (scenarios.length === 0) return;
   print(line`\n${renderMarksTable(scenarios, paintOfOutput(), widthOfOutput())}\n`);

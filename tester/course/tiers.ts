@@ -65,7 +65,7 @@ export interface SeedSchedule {
 }
 
 /**
- * Whether a test's goals, the situations that it tries to create, decide its number of runs in a tier. It then runs one
+ * Whether a test's goals decide its number of runs in a tier. It then runs one
  * seed, and more only until it has reached them.
  */
 export function endsAtGoals(test: SeedCounts, tier: Tier): boolean {

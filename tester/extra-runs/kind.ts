@@ -30,11 +30,10 @@ export function withExcuse(plan: ExtraPlan, excuse: Plan["excuses"][number]): Ex
 
 /** A leader that repairs a log once for each command of a burst may exceed a budget, but holds no elections. */
 export function withBursts(plan: ExtraPlan): ExtraPlan {
-  return withExcuse(
-    plan,
-    (runaway, { cluster }) =>
-      runaway.kind === "overrun" && runaway.budget !== "terms" && cluster.accepted >= MANY_COMMANDS,
-  );
+  return withExcuse(plan, (runaway, { trace }) => {
+    if (runaway.kind !== "overrun" || runaway.budget === "terms") return false;
+    return trace.events.filter((event) => event.kind === "started" && event.isLeader).length >= MANY_COMMANDS;
+  });
 }
 
 /** Under a heavy load, a wasteful program may exceed any budget. One that has stopped applying entries is stuck. */

@@ -1,4 +1,4 @@
-/** Says which runs the monitor of progress judges (laws/progress/monitor.ts). */
+/** Says which runs the monitor of progress watches from start to end (laws/progress/monitor.ts). */
 import type { Scenario } from "../course/scenario";
 import { traitsOf } from "../course/test-traits";
 import type { Edit } from "../engine/trace/edit";
@@ -14,7 +14,7 @@ const VISIBLE: readonly Edit["kind"][] = ["walk", "redraw", "powerCut", "isolati
  */
 export function canBeMonitored(test: Scenario): boolean {
   const { groups, service, changesVoters, judgesRate, abilities, walkable } = test;
-  const isOneGroup = groups === undefined && !service?.hasGroups && !service?.server.isPlain && !changesVoters;
+  const isOneGroup = (groups?.length ?? 1) === 1 && !service?.hasGroups && !service?.server.isPlain && !changesVoters;
   const { requires } = traitsOf({ ...test, abilities: walkable?.abilities ?? abilities });
   return isOneGroup && !judgesRate && requires.length > 0;
 }

@@ -15,7 +15,8 @@ export const planOvertime: Kind = (plan, { continuesFromUs }, { protocol }) => {
   return withExcuse(
     {
       ...plan,
-      setting: { ...plan.setting, correctsTerms: true, overtimeFromUs: continuesFromUs },
+      setting: { ...plan.setting, correctsTerms: true },
+      overtimeFromUs: continuesFromUs,
       skippedChecks: checksOfKind("other", lawsOf(protocolOf(protocol), plan.scenario.laws)),
       mayThrow: true,
       end(data, stage) {

@@ -24,7 +24,11 @@ const RELEASES = [
       stale-restart snapshot-boundary`,
   },
   { version: "0.12", commit: "891ec89bb", stories: "" },
-  { version: "0.14", commit: "a5f4ff35c", stories: "backlog flapping large-commands" },
+  {
+    version: "0.14",
+    commit: "a5f4ff35c",
+    stories: "backlog echoed-requests flapping large-commands late-replies late-rival long-outage slow-reads",
+  },
 ];
 
 /** The stories that are gone, and the last version that played each. */

@@ -1,6 +1,7 @@
 /**
  * Runs a scenario's servers and clerks as real processes. It implements `Hosting`, the interface through which a
- * scenario's cluster boots, crashes and calls its nodes, in place of the simulator.
+ * scenario's cluster boots, crashes and calls its nodes, in place of the simulator. The processes keep their own
+ * records, so it records only what the monitor of progress needs.
  */
 import { Server } from "../engine/cluster/server";
 import type { Calls } from "../engine/net/calls";
@@ -84,6 +85,7 @@ export class RealHost implements Hosting {
     server.incarnation++;
     await this.live.restart(id);
     server.hasBooted = this.live.servers[id].isUp;
+    this.options.record({ kind: "boot", server: id, incarnation: server.incarnation });
     await this.options.afterEvent();
   }
 
@@ -94,16 +96,19 @@ export class RealHost implements Hosting {
   crash(id: NodeId): void {
     const server = this.servers[id];
     server.clear();
+    this.options.record({ kind: "crash", server: id, incarnation: server.incarnation, kept: 0, cut: 0 });
     server.ending = this.live.kill(id);
   }
 
   pause(id: NodeId): void {
     this.servers[id].paused = true;
+    this.options.record({ kind: "pause", server: id });
     this.live.pause(id);
   }
 
   resume(id: NodeId): void {
     this.servers[id].paused = false;
+    this.options.record({ kind: "resume", server: id });
     this.live.resume(id);
   }
 
@@ -137,14 +142,20 @@ export class RealHost implements Hosting {
   }
 
   private handleServerEffect(server: RealServer, effect: Effect): void {
-    if (effect[0] === "state") server.setState(effect[1], effect[2]);
-    else if (effect[0] === "applySnapshot") {
+    const { record } = this.options;
+    if (effect[0] === "state") {
+      server.setState(effect[1], effect[2]);
+      record({ kind: "state", server: server.id, term: effect[1], isLeader: effect[2] });
+    } else if (effect[0] === "started") {
+      record({ kind: "started", server: server.id, index: effect[1], term: effect[2], isLeader: effect[3] });
+    } else if (effect[0] === "applySnapshot") {
       server.restored = effect[1];
       server.applied = server.restored;
     } else if (effect[0] === "apply") {
       const [, index, command] = effect;
       server.applied = index;
       server.commands.set(index, command);
+      record({ kind: "apply", server: server.id, index, command });
       this.options.stateMachine?.recordApply(server, index, command);
     }
   }

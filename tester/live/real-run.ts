@@ -3,6 +3,7 @@ import { rmSync } from "node:fs";
 import { ClusterEngine } from "../engine/cluster/cluster";
 import { reliable } from "../engine/net/profile";
 import type { Program } from "../engine/runtime/program";
+import { createMonitor } from "../run/create-monitor";
 import { protocolOf } from "../protocols/protocols";
 import { describeMachineError } from "../base/machine-error";
 import { driveScenario } from "../run/drive-scenario";
@@ -32,6 +33,7 @@ export async function runReal({ program, scenario, seed, file, signal }: RealRun
   const data = `${file}.d`;
   rmSync(data, { recursive: true, force: true });
   const { lab, name, servers, maxRaftState = -1 } = scenario;
+  const protocol = protocolOf(program.protocol);
   let host!: RealHost;
   let isAborted = false;
   const abortRun = (): void => {
@@ -50,8 +52,11 @@ export async function runReal({ program, scenario, seed, file, signal }: RealRun
     },
     gone: (node) => host.handleExit(node),
   });
+  const monitor = createMonitor(scenario, protocol, { requires: [], isReal: true });
+  const see = (event: EventData): void => monitor.see({ ...event, n: 0, atUs: live.clock.nowUs });
   const record = (event: EventData): void => {
     if (event.kind === "end") return;
+    see(event);
     live.recordEvent(event);
     // The cluster has failed to make the progress that the scenario requires in time.
     if (event.kind === "unmet") abortRun();
@@ -61,16 +66,17 @@ export async function runReal({ program, scenario, seed, file, signal }: RealRun
     ...scenario,
     seed,
     record,
+    progress: monitor,
     edits: new Edits(),
     role: program.role,
     service: program.service,
-    differences: protocolOf(program.protocol).differences,
-    voting: protocolOf(program.protocol).voting,
+    differences: protocol.differences,
+    voting: protocol.voting,
     unreachableMaxMs: unreachableMaxMs(program.role),
     realm: () => {
       throw new Error("a real server runs in its own process, so it has no realm here");
     },
-    real: { clock: live.clock, host: (options) => (host = new RealHost(live, options)) },
+    real: { clock: live.clock, host: (options) => (host = new RealHost(live, { ...options, record: see })) },
   });
   signal.addEventListener("abort", abortRun);
   let scenarioError: string | undefined;

@@ -82,7 +82,7 @@ export function buildOutcome(
 }
 
 /**
- * Reports which of the test's optional goals (situations that it tries to create) a passing, unedited run has reached.
+ * Reports which of the test's optional goals a passing, unedited run has reached.
  * A goal given as a string is required, and the run would have failed without it.
  */
 function reportGoals({ goals = [] }: Scenario, played: Played): Pick<RunOutcome, "goals"> {

@@ -3,7 +3,7 @@
  *
  * A run is one simulation of a test with a seed. A passing run may be followed by extra runs, or follow-ups: audits,
  * which inject faults into a replay of it, and walks, which inject random faults from the start. A law is an invariant
- * that is checked against the trace. A goal is a situation that a test tries to create. A stall is a delay of one
+ * that is checked against the trace. A goal is what a test tries to stage. A stall is a delay of one
  * thread.
  */
 import * as z from "zod";

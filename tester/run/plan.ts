@@ -33,8 +33,10 @@ export interface Plan {
   setting?: Partial<ClusterOptions>;
   /** The names of the laws and demands that aren't checked. */
   skippedChecks?: readonly string[];
-  /** Whether the monitor of progress judges the run. */
+  /** Whether the monitor of progress watches the whole run. It always judges the script's waits. */
   isMonitored?: boolean;
+  /** Deadlines that expire at this time or later are extended. */
+  overtimeFromUs?: number;
   /** Plays the run. By default, the scenario's own script does. */
   script?(stage: Stage): Promise<void>;
   /** Whether the script may throw. The run then ends, and its history is still checked. */

@@ -1,4 +1,5 @@
 import { BUDGETS } from "../engine/cluster/budget";
+import { monitorOf } from "../engine/cluster/lone-cluster.fixture";
 import { ClusterEngine } from "../engine/cluster/cluster";
 import { findStepList } from "../engine/trace/edit";
 import { Edits } from "../engine/trace/edits";
@@ -121,6 +122,7 @@ describe("a leak of the host's clock", () => {
       seed: 1,
       servers: 3,
       network: reliable,
+      progress: monitorOf({ servers: 3, network: reliable }),
       role: "raft",
       unreachableMaxMs: 6_999,
       edits: new Edits(),

@@ -148,7 +148,6 @@ test.each([
   ["late-refusal", "2b/basic-agreement"],
   ["staggered-followers", "2b/no-majority"],
   ["many-clerks", "3a/any-key-and-value"],
-  ["slow-reads", "3a/any-key-and-value"],
 ])("the goal of %s is reached by its story, and not by a quiet cluster", async (name, test) => {
   const { play } = await passing(REFERENCE, test);
   const isReachedBy = async (story: string): Promise<boolean> => {
@@ -240,9 +239,9 @@ test("a failure says what the tester did, and its token replays and shrinks", as
 
 test("a token names only the continuations that began before the failure", async () => {
   const { play } = await passing(DEAF_TO_HEARTBEATS, "2b/basic-agreement");
-  const { trace, edited } = await firstFailure(() => play(["caught-up", "silence", "long-outage"]));
+  const { trace, edited } = await firstFailure(() => play(["caught-up", "silence", "half-caught-up"]));
   const { names } = withStartedStories(trace.events, edited.last("continuation") as ContinuationAudit);
-  expect([names[0], names.includes("long-outage")]).toEqual(["caught-up", false]);
+  expect([names[0], names.includes("half-caught-up")]).toEqual(["caught-up", false]);
 });
 
 test("a program gets the same audits if it prints", async () => {

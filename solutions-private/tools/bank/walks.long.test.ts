@@ -139,6 +139,6 @@ describe("under a backlog", () => {
     const program = await load(field, `${field} whole: "x".repeat(1_000 * this.log.length),`);
     const played = await simulate(program, test2b, 1, BACKLOG);
     expect([played.violation, played.isCutShort]).toEqual([undefined, false]);
-    expect(played.cluster.accepted).toBeLessThan(600);
+    expect(played.cluster.taken.length).toBeLessThan(600);
   });
 });

@@ -10,7 +10,7 @@ const CONDITIONAL =
 
 const LINK = /!?\[([^\]]*)\]\(([^):#\s]+)(?:#[^)\s]*)?\)/g;
 
-/** Drops the passages that need a lab part which isn't among these. */
+/** Drops the passages that need a lab part or a language which isn't among these. */
 export function withoutOtherParts(text: string, labs: readonly string[]): string {
   const remaining = text.replace(CONDITIONAL, (_, needed: string, passage: string) =>
     needed

@@ -10,6 +10,7 @@ import { isSecret } from "../course-sources/lab-files";
 import { LAB_LIST } from "../course-sources/lab-list";
 import { titleOfProtocol, type Release } from "../course-sources/release";
 import { collectImportClosure } from "../sources";
+import { acceptedLanguages } from "../version-files";
 import { linksIn } from "./links";
 import { adaptToDialect, findUnstatedRule } from "./course-text";
 import { withBounds } from "./quoted-limits";
@@ -84,7 +85,10 @@ function editPage(bytes: Buffer, edit: (text: string) => string): Buffer {
 
 /** Returns a page as the release's students get it, but with all its links. */
 function adaptPage(release: Release, path: string, text: string): string {
-  const marked = withoutOtherParts(withBounds(text, release.settings.bounds), release.labs);
+  const marked = withoutOtherParts(withBounds(text, release.settings.bounds), [
+    ...release.labs,
+    ...acceptedLanguages(),
+  ]);
   if (isOwnPage(path)) return marked;
   const first = firstLab(release);
   // A plain `make watch` begins with the first part.
@@ -194,15 +198,15 @@ export function generateReadme(release: Pick<Release, "root" | "labs">): string 
       return `| ${lab.toUpperCase()} | ${link}${lab === first ? ": start here" : ""} |`;
     });
   const { title, sentence } = subjectOf(labs);
+  // Other languages exist only for Raft.
+  const languages = protocol === defaultProtocol() ? acceptedLanguages() : [];
   // The starter files that students must complete in the first lab part.
   const files = [...new Set(filesToComplete(first))].map((file) => `\`${file}\``);
-  const page = withExample(readText(root, README), first)
+  const page = withExample(withoutOtherParts(readText(root, README), languages), first)
     .replace("# Raft", `# ${title}`)
     .replace("`starter/raft.ts`", () => files.join(", "))
     .replace("Raft, and a key/value service on top of it", sentence)
     .replace(/^\| 2A .*$/m, () => rows.join("\n"));
-  if (protocol === defaultProtocol()) return page;
-  // Other languages exist only for Raft.
-  const adapted = page.replace(/^If your course uses .*\n\n/m, "");
-  return existsSync(join(root, "starter", protocol)) ? adaptCodeToProtocol(protocol, adapted) : adapted;
+  const hasOwnStarter = protocol !== defaultProtocol() && existsSync(join(root, "starter", protocol));
+  return hasOwnStarter ? adaptCodeToProtocol(protocol, page) : page;
 }

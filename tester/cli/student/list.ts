@@ -14,7 +14,7 @@ import { checkExists } from "../submission";
 /** The maximum width of the column of names. A longer name gets its own line. */
 const NAME_MAX = 34;
 
-const LEGEND = line`Seeds: by default/when graded. 1+ means one seed, and more if the run misses the situation that the test aims for.`;
+const LEGEND = line`Seeds: by default/when graded. 1+ means one seed, and more if the run misses the test's goal.`;
 
 function formatNumbers(points: Shown | number, servers: Shown | number, seeds: Shown): Shown {
   return joinShown([alignRight(points, 7), alignRight(servers, 8), alignRight(seeds, 6)], "");

@@ -50,7 +50,7 @@ export interface TestOptions extends SubmissionOptions {
   lcov?: string;
   keepGoing?: boolean;
   verbose?: boolean;
-  /** Show the marks: how often each test created the situations that it aims for. */
+  /** Show the marks: how often each test reached what it aims for. */
   marks?: boolean;
   /** Stop at the first test that doesn't pass. */
   first?: boolean;

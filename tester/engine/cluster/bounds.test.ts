@@ -11,6 +11,7 @@ test("the bounds are the documented ones", () => {
     AGREE_WITHIN_MS: 5_000,
     AGREE_UNDER_LOSS_WITHIN_MS: 20_000,
     BACKUP_PER_ENTRY_MS: 250,
+    REPAIR_MS: 5_000,
     RECOVERY_WITHIN_MS: 10_000,
     ELECTION_GRACE_MS: 2_000,
     SETTLE_MS: 1_000,
@@ -24,16 +25,16 @@ test("the bounds are the documented ones", () => {
 });
 
 describe.each<[string, () => LoneOptions, number, number]>([
-  ["without loss", () => ({}), 5_000, 10_250],
-  ["with loss", () => ({ network: unreliable }), 20_000, 40_250],
-  ["with loss and one server", () => ({ network: unreliable, servers: 1 }), 20_000, 40_250],
-  ["with rotating leaders", () => ({ differences: { takesTurns: "by design" } }), 10_000, 15_250],
-  ["on real processes", asIfReal, 15_000, 30_750],
+  ["without loss", () => ({}), 5_000, 15_000],
+  ["with loss", () => ({ network: unreliable }), 20_000, 45_000],
+  ["with loss and one server", () => ({ network: unreliable, servers: 1 }), 20_000, 45_000],
+  ["with rotating leaders", () => ({ differences: { takesTurns: "by design" } }), 10_000, 20_000],
+  ["on real processes", asIfReal, 15_000, 45_000],
 ])("%s, after one command", (_, options, leaderMs, agreeMs) => {
   test.each<[string, number, (demands: Demands) => unknown]>([
     ["leader", leaderMs, (demands) => demands.leader()],
     ["leader with 70 ms of grace", leaderMs + 70, (demands) => demands.leader({ graceMs: 70 })],
-    ["agree", agreeMs, (demands) => demands.agree("x")],
+    ["agree", agreeMs + (options().real ? 750 : 250), (demands) => demands.agree("x")],
     ["applied", agreeMs, (demands) => demands.applied(1)],
   ])("%s fails at exactly %i ms", async (_, limitMs, demand) => {
     const accepting = followPlans({}, () => [started(1, 1)]);

@@ -1,7 +1,6 @@
 /**
- * The time limits for a correct Raft (docs/internals/determinism.md#verdicts). Each limit starts when a scenario
- * requires progress, which it may do only while a majority is healthy. A course can override the limits that appear in
- * the READMEs, in raftlab.config.ts.
+ * The numbers in the time limits for a correct Raft. laws/progress/limits.ts combines them. A course can override those
+ * that appear in the READMEs, in raftlab.config.ts.
  */
 import { bounds as builtInBounds } from "../../../raftlab.config";
 import { linkedCourse } from "../../base/linked-course";
@@ -42,8 +41,11 @@ export const BACKUP_PER_ENTRY_MS = 250;
  */
 export const CHANGE_WITHIN_MS = 3 * (LEADER_WITHIN_MS + AGREE_WITHIN_MS);
 
-/** The maximum number of entries to expect in a log beyond those that some server has applied. */
-export const UNAPPLIED_MAX = 20;
+/** After a fault, agreement gets this much more than an election and a commit, to repair the logs. */
+export const REPAIR_MS = 5_000;
+
+/** A handler may recover from a lost wake-up with its own timeout. This allows for a very long one. */
+export const HANDLER_WITHIN_MS = 30_000;
 
 /**
  * The time limit for recovery after a server loses its log. It starts once the server can reach a majority that still

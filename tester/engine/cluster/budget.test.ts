@@ -10,7 +10,7 @@ import {
   type Plans,
 } from "./lone-cluster.fixture";
 
-// The limits come from docs/students/limits.md.
+// The limits come from docs/students/debugging.md.
 test.each<[Exclude<BudgetName, "volume">, number, string]>([
   ["timers", 20_000, "timers set within one second"],
   ["calls", 10_000, "calls sent within one second"],

@@ -14,9 +14,9 @@ interface Allowance {
 }
 
 /**
- * Deterministic limits on a server's work (docs/students/limits.md), which stop a runaway program at the same event on
- * every machine. Most limits are about twenty times the usage of the busiest correct program, which has a 1 ms ticker
- * and sends one RPC per entry.
+ * Deterministic limits on a server's work (docs/students/debugging.md), which stop a runaway program at the same event
+ * on every machine. Most limits are about twenty times the usage of the busiest correct program, which has a 1 ms
+ * ticker and sends one RPC per entry.
  */
 export const BUDGETS = {
   timers: {

@@ -92,7 +92,7 @@ test("an unanswered operation is reported with its clerk and the state of the ma
   const [unmet] = lone.events("unmet");
   expect(unmet).toMatchObject({ demand: "operation", servers: [3, 0, 1, 2] });
   expect(unmet.expected).toMatch(/^an answer to C0's append\("k", "v"\) within \d+ ms$/);
-  expect(unmet.got).toMatch(/^S0 leads term 1, S1 is in term 1, S2 is in term 1; S0 applied up to index 0/);
+  expect(unmet.got).toMatch(/^none; S0 leads term 1; S0, S1, S2 applied up to index 0/);
 });
 
 test("a reply from a minority partition is a violation", async () => {
@@ -165,10 +165,10 @@ test("a forbidden reply is detected even if it arrived before the check began", 
 
 // The limits come from docs/students/limits.md. S0 has applied two entries, which adds 500 ms.
 test.each<[string, number, () => LoneOptions]>([
-  ["a healthy cluster", 17_500, () => ({})],
-  ["two servers outside the majority", 31_500, () => ({ servers: 5 })],
-  ["a lossy network", 47_500, () => ({ network: unreliable })],
-  ["real processes", 38_500, asIfReal],
+  ["a healthy cluster", 22_500, () => ({})],
+  ["two servers outside the majority", 36_500, () => ({ servers: 5 })],
+  ["a lossy network", 52_500, () => ({ network: unreliable })],
+  ["real processes", 53_500, asIfReal],
 ])("with %s, all clerks must be answered within %i ms", async (_, withinMs, options) => {
   const lone = await play(
     followPlans({ 0: [[1, apply(2, "a")]] }),

@@ -1,21 +1,45 @@
 import type { Json } from "../trace/json-value";
-import type { NodeId } from "../trace/event";
 import type { Clerk } from "./clerk";
 import type { ClusterEngine } from "./cluster";
 import type { Demands } from "./demands";
-import { answerLimitMs } from "./time-limits";
+import type { HealthyGroup } from "./progress";
+import { formatCall } from "../trace/operations";
+
+/** A client, and the operation that it waits for. */
+type Waiting = Pick<Clerk, "id" | "open">;
 
 /**
- * Returns the time limit for an operation on `servers`, of which `members` are healthy. It allows for an election and
- * for agreement, and for the clerk's RPCs to disconnected servers to time out first.
+ * Waits until these operations have returned. If they are late, it never resolves, or the script
+ * would give new operations to clerks that are still waiting.
+ *
+ * @param steps for an operation with several steps, returns how many are done. Each one restarts the clock.
  */
-export function operationWithinMs(
+export async function awaitAnswers(
   cluster: ClusterEngine,
-  servers: readonly NodeId[],
-  members: readonly NodeId[],
-): number {
-  const applied = Math.max(...servers.map((id) => cluster.server(id).applied));
-  return answerLimitMs(cluster, servers.length - members.length, cluster.countEntriesToRepair(applied, members));
+  groups: readonly HealthyGroup[],
+  findOpen: () => readonly Waiting[],
+  steps = (): number => 0,
+): Promise<void> {
+  while (findOpen().length > 0) {
+    const debt = cluster.owe("answer", ...groups);
+    const before = steps();
+    if (await debt.wait(() => steps() !== before || findOpen().length === 0)) continue;
+    const late = findOpen();
+    const owed = `an answer to ${late.map(({ id, open }) => `${cluster.name(id)}'s ${formatCall(open!)}`).join(", ")}`;
+    const servers = [...late.map(({ id }) => id), ...groups.flatMap(({ members }) => members)];
+    debt.miss({ servers, owed, got: "none" });
+    return new Promise(() => undefined);
+  }
+}
+
+/** @throws Error unless the clerks reach the healthy majority, which is a bug in the scenario */
+export function assertReach(
+  { network: { links } }: ClusterEngine,
+  clerks: readonly Clerk[],
+  { members }: HealthyGroup,
+): void {
+  if (!clerks.every(({ id }) => members.every((server) => links.isOpen(id, server) && links.isOpen(server, id))))
+    throw new Error("this scenario demands an answer for a clerk that can't reach the majority");
 }
 
 /**
@@ -82,24 +106,12 @@ export class Clients {
    * Requires the operations of these clerks (all by default) to complete in time. The clerks must reach a healthy
    * majority.
    */
-  async answered(...clerks: readonly Clerk[]): Promise<void> {
+  answered(...clerks: readonly Clerk[]): Promise<void> {
     const { cluster } = this;
     const awaited = clerks.length > 0 ? clerks : this.clerks;
-    // The healthy majority: the servers that must make progress now.
-    const members = this.demands.owing();
-    for (const { id } of awaited) this.assertCanReach(id, members);
-    const limitMs = operationWithinMs(cluster, cluster.servers, members);
-    const findWaiting = (): Clerk[] => awaited.filter(({ open }) => open !== undefined);
-    const sinceMs = cluster.nowMs;
-    if (await cluster.until(() => findWaiting().length === 0, cluster.deadlineMs(limitMs)))
-      return cluster.noteWait("a client has its answer", sinceMs, limitMs);
-    const late = findWaiting();
-    const expected = `an answer to ${late.map((clerk) => clerk.describeLastOperation(cluster)).join(", ")} within ${limitMs} ms`;
-    cluster.unmet("operation", [...late.map(({ id }) => id), ...members], expected, this.demands.standing(members), {
-      withinMs: limitMs,
-    });
-    // The run is over. Never resolve, or the scenario would give new operations to clerks that are still waiting.
-    return new Promise(() => undefined);
+    const group = { servers: cluster.servers, members: this.demands.owing() };
+    assertReach(cluster, awaited, group);
+    return awaitAnswers(cluster, [group], () => awaited.filter(({ open }) => open !== undefined));
   }
 
   /** Requires that none of these clerks completes its operation within `forMs`, because they can't reach a majority. */
@@ -142,11 +154,5 @@ export class Clients {
     if (eachMs <= limitMs) return;
     const expected = `at most ${limitMs} ms each for ${operations} operations in a row: ${why}`;
     this.cluster.unmet("operation-speed", [], expected, `${eachMs.toFixed(1)} ms each`);
-  }
-
-  private assertCanReach(clerk: NodeId, members: readonly NodeId[]): void {
-    const { links } = this.cluster.network;
-    if (members.every((id) => links.isOpen(clerk, id) && links.isOpen(id, clerk))) return;
-    throw new Error("this scenario demands an answer for a clerk that can't reach the majority");
   }
 }

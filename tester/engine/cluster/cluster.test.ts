@@ -14,6 +14,7 @@ import {
   started,
   state,
   type Behaviour,
+  monitorOf,
 } from "./lone-cluster.fixture";
 
 /** Every server calls its neighbor every 10 ms, and replies to every request. */
@@ -173,6 +174,7 @@ async function collectPrints(members: string, script: (cluster: ClusterEngine) =
     seed: 1,
     servers: 1,
     network: reliable,
+    progress: monitorOf({ servers: 1, network: reliable }),
     role: "raft",
     unreachableMaxMs: 6_999,
     edits: new Edits(),

@@ -30,7 +30,7 @@ describe("leader", () => {
       demand: "leader",
       servers: [0, 1, 2],
       expected: "a leader within 5000 ms",
-      got: "none: S0 is in term 0, S1 is in term 0, S2 is in term 2",
+      got: "none; S0, S1 are in term 0; S2 is in term 2",
     });
   });
 
@@ -104,7 +104,7 @@ describe("calm", () => {
       demand: "same-term",
       servers: [2],
       expected: "all servers to be in term 1 (S0's term) within 1000 ms of the election",
-      got: "S0 leads term 1, S1 is in term 1, S2 is in term 0",
+      got: "S0 leads term 1; S2 is in term 0",
     });
   });
 
@@ -130,7 +130,7 @@ describe("calm", () => {
     expect(await unmet({ ...LED, 0: [...LED[0], [2_500, change]] }, calm)).toMatchObject({
       demand: "calm",
       servers: [0],
-      expected: "S0 still leads term 1, because all links and servers are healthy",
+      expected: "S0 still leads term 1, because its majority is healthy",
     });
   });
 
@@ -159,7 +159,7 @@ describe("noLeader", () => {
       demand: "no-leader-without-majority",
       servers: [0],
       expected: "no new leader among S0, because they aren't a majority",
-      got: "S0 leads term 2",
+      got: "S0 leads term 2; S0 applied up to index 0",
     });
   });
 
@@ -197,8 +197,8 @@ describe("agree", () => {
     expect(await unmet(applies(0, 2), agree, { onStart: TAKEN })).toEqual({
       demand: "agreement",
       servers: [1],
-      expected: 'S0, S1, S2 apply {"b":1,"a":[2]} within 10000 ms',
-      got: "start accepted it at index 1 in term 1; S0 applied up to index 1, S1 applied up to index 0, S2 applied up to index 1",
+      expected: 'S0, S1, S2 apply {"b":1,"a":[2]} within 15000 ms',
+      got: "start accepted it at index 1 in term 1; S0 leads term 1; S0, S2 applied up to index 1; S1 applied up to index 0",
     });
     const byMajority = (demands: Demands): Promise<unknown> =>
       demands.agree("x", { by: "majority", command: { b: 1, a: [2] } });
@@ -221,7 +221,7 @@ describe("agree", () => {
   test("is unmet if no leader accepts the command", async () => {
     expect(await unmet(LED, agree, { onStart: () => [started(0, 1, false)] })).toMatchObject({
       demand: "agreement",
-      got: expect.stringMatching(/^no leader accepted the command; S0 applied up to index 0/),
+      got: expect.stringMatching(/^no leader accepted the command; S0 leads term 1/),
     });
   });
 
@@ -266,17 +266,7 @@ describe("agree", () => {
       await agree(demands);
     };
     expect(await unmet(LED, script, { onStart: TAKEN })).toMatchObject({
-      expected: expect.stringContaining("within 11000 ms"),
-    });
-  });
-
-  test("also allows extra time for entries started outside a demand", async () => {
-    const script = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
-      for (let i = 0; i < 4; i++) await cluster.start(0, i);
-      await agree(demands);
-    };
-    expect(await unmet(LED, script, { onStart: TAKEN })).toMatchObject({
-      expected: expect.stringContaining("within 11000 ms"),
+      expected: expect.stringContaining("within 16000 ms"),
     });
   });
 
@@ -302,8 +292,8 @@ test("applied: every healthy server applies everything up to an index", async ()
   expect(await unmet(plans, script)).toEqual({
     demand: "agreement",
     servers: [2],
-    expected: "S0, S1, S2 apply everything up to index 2 within 10000 ms",
-    got: "S0 applied up to index 2, S1 applied up to index 2, S2 applied up to index 0",
+    expected: "S0, S1, S2 apply everything up to index 2 within 15000 ms",
+    got: "S0, S1 are in term 0; S2 is in term 1; S0, S1 applied up to index 2; S2 applied up to index 0",
   });
   expect(await unmet({ ...plans, 2: [[4_000, apply(1, "a"), apply(2, "b")]] }, script)).toBeUndefined();
 });
@@ -545,7 +535,7 @@ test("each demand returns as soon as it is met, and agree describes its step", a
 test("agree by a majority says how many servers must apply the command", async () => {
   expect(await unmet({}, (demands) => demands.agree("x", { by: "majority" }))).toMatchObject({
     servers: [0, 1, 2],
-    expected: '2 of S0, S1, S2 apply "x 1" within 10000 ms',
+    expected: '2 of S0, S1, S2 apply "x 1" within 15000 ms',
   });
 });
 

@@ -1,7 +1,7 @@
 /**
- * The progress that a scenario can require of a cluster, such as "elect a leader" or "agree on a command", each within
- * a time limit. Only a healthy majority (healthy-majority.ts) is required to make progress. In this file, `members` are
- * the servers of that majority, and `cluster.unmet` records a missed requirement, which fails the run.
+ * What a scenario can require of a cluster. For progress, such as "elect a leader" or "agree on a command", it provokes
+ * and waits, and the monitor judges (progress.ts). Only a healthy majority (healthy-majority.ts) must make progress. In
+ * this file, `members` are the servers of that majority.
  */
 import type { Disk } from "./disk";
 import { utf8Bytes } from "../../base/platform/utf8";
@@ -9,13 +9,12 @@ import { brief } from "../trace/brief";
 import { canonical, canonicalOf } from "../trace/canonical";
 import type { DemandName, JsonText, NodeId, TrafficMeasure } from "../trace/event";
 import type { Voters } from "../trace/voters";
-import { SETTLE_MS } from "./bounds";
 import type { ClusterEngine } from "./cluster";
 import { playFailovers } from "./failovers";
 import type { Started } from "./host";
 import { withSlack } from "./idle-limits";
 import type { LimitUse } from "./limit-uses";
-import { commitLimitMs, electionsNeeded, leaderLimitMs } from "./time-limits";
+import type { Awaited, Debt, Shortfall } from "./progress";
 
 /** The servers that must apply a command before it counts as agreed. */
 type Quorum =
@@ -107,22 +106,16 @@ export class Demands {
     if (graceMs !== undefined)
       await cluster.waitUpTo(graceMs, () => cluster.claimant(cluster.healthy(this.servers)) !== undefined);
     const members = this.owing();
-    const withinMs = this.leaderWithinMs();
-    const sinceMs = cluster.nowMs;
-    const found = await cluster.until(() => cluster.claimant(members) !== undefined, cluster.deadlineMs(withinMs));
-    cluster.noteWait("there is a leader", sinceMs, withinMs);
-    const ofWhom = members.length < this.voters.committed.size ? ` of ${this.describeMinority(members)}` : "";
-    if (!found)
-      cluster.unmet(
-        "leader",
-        members,
-        `a leader${ofWhom} within ${withinMs} ms`,
-        `none: ${this.describeTerms(members)}`,
-        {
-          isTie: this.isHalf(members) || undefined,
-        },
-      );
+    const debt = this.owe("leader", members);
+    if (!(await debt.wait(() => cluster.claimant(members) !== undefined))) {
+      const ofWhom = members.length < this.voters.committed.size ? ` of ${this.describeMinority(members)}` : "";
+      debt.miss({ servers: members, owed: `a leader${ofWhom}`, got: "none", isTie: this.isHalf(members) || undefined });
+    }
     return cluster.claimant(members)!;
+  }
+
+  private owe(awaited: Awaited, members: readonly NodeId[]): Debt {
+    return this.cluster.owe(awaited, { servers: this.servers, members });
   }
 
   /**
@@ -131,7 +124,7 @@ export class Demands {
    * scenario needs `judgesRate`.
    */
   failovers(countMax: number): Promise<void> {
-    return playFailovers(this.cluster, this.leaderWithinMs(), countMax);
+    return playFailovers(this.cluster, this.owe("leader", this.servers).limitMs, countMax);
   }
 
   /**
@@ -142,7 +135,8 @@ export class Demands {
     const { cluster } = this;
     const firstTerm = cluster.server(await this.leader()).term;
     const sinceUs = cluster.nowUs;
-    await cluster.sleep(SETTLE_MS);
+    const debt = this.owe("same-term", this.owing());
+    await cluster.sleep(debt.limitMs);
     const members = this.owing();
     const leader = await this.leader();
     const { term } = cluster.server(leader);
@@ -152,41 +146,29 @@ export class Demands {
         : [];
     // A leader that has replaced the first one may have won just now, so it gets the same time to announce its term.
     if (term !== firstTerm && inOtherTerm().length > 0)
-      await cluster.waitUpTo(SETTLE_MS, () => inOtherTerm().length === 0);
-    if (inOtherTerm().length > 0) {
-      const expected = `all servers to be in term ${term} (${cluster.name(leader)}'s term) within ${SETTLE_MS} ms of the election`;
-      cluster.unmet("same-term", inOtherTerm(), expected, this.describeTerms(members));
-    }
-    if (term === firstTerm && cluster.differences.ownTerms === undefined) this.noteSettling(members, sinceUs);
+      await cluster.waitUpTo(debt.limitMs, () => inOtherTerm().length === 0);
+    if (inOtherTerm().length > 0) debt.miss({ servers: inOtherTerm(), leader, term });
+    if (term === firstTerm && cluster.differences.ownTerms === undefined) this.noteSettling(members, sinceUs, debt);
     await this.keeps(leader, forMs);
     return leader;
   }
 
   /** Notes how long after `sinceUs` the last of these servers changed its term or role. */
-  private noteSettling(members: readonly NodeId[], sinceUs: number): void {
+  private noteSettling(members: readonly NodeId[], sinceUs: number, { limitMs }: Debt): void {
     const voters = this.votersAmong(members);
     const last = this.cluster.events?.filter((event) => event.kind === "state" && voters.includes(event.server)).at(-1);
     const value = Math.max(0, (last?.atUs ?? 0) - sinceUs) / 1_000;
-    this.noteLimit({ what: "ms until all servers are in the leader's term", value, limit: SETTLE_MS });
+    this.noteLimit({ what: "ms until all servers are in the leader's term", value, limit: limitMs });
   }
 
   /** Requires the leader to stay in its term for `forMs`, because no server has a reason to start an election. */
   async keeps(leader: NodeId, forMs: number): Promise<void> {
     const { cluster } = this;
-    const { term } = cluster.server(leader);
-    const hasLostLeadership = (): boolean => {
-      const server = cluster.server(leader);
-      return !server.isLeader || server.term !== term;
-    };
-    if (await cluster.untilOver(hasLostLeadership, forMs)) {
-      const members = cluster.healthy(this.servers) ?? this.servers;
-      const why =
-        members.length < this.servers.length
-          ? `${cluster.name(...members)} are a healthy majority`
-          : "all links and servers are healthy";
-      const expected = `${cluster.name(leader)} still leads term ${term}, because ${why}`;
-      cluster.unmet("calm", [leader], expected, this.describeTerms(cluster.servers));
-    }
+    const server = cluster.server(leader);
+    const { term } = server;
+    const debt = this.owe("calm", cluster.healthy(this.servers) ?? this.servers);
+    if (await cluster.untilOver(() => !server.isLeader || server.term !== term, forMs))
+      debt.miss({ servers: [leader], leader, term });
   }
 
   /**
@@ -228,7 +210,7 @@ export class Demands {
     if (await cluster.untilOver(() => findNewLeader() !== undefined, forMs)) {
       const id = findNewLeader()!;
       const expected = `no new leader among ${cluster.name(...among)}, because they aren't a majority`;
-      cluster.unmet("no-leader-without-majority", [id], expected, this.describeTerms(among));
+      cluster.unmet("no-leader-without-majority", [id], expected, this.standing(among));
     }
   }
 
@@ -242,11 +224,7 @@ export class Demands {
         ? "a majority applies"
         : `all healthy ${this.voters.mayChange ? "voters" : "servers"} apply`;
     cluster.step(`submit ${JSON.stringify(label)} and wait until ${whoApplies} it`);
-    const limitMs = this.agreeWithinMs(members);
-    const sinceMs = cluster.nowMs;
-    const endsAtMs = sinceMs + cluster.deadlineMs(limitMs);
-    // Use whole microseconds. A remainder that rounded to zero would make the loop spin without advancing the clock.
-    const leftUs = (): number => Math.round((endsAtMs - cluster.nowMs) * 1_000);
+    const debt = this.owe("new command", members);
     const attempts: Started[] = [];
     // Computed once, because the condition below runs after every event.
     const canonicalCommand = canonicalOf(command);
@@ -255,7 +233,7 @@ export class Demands {
       const { voters, needed } = this.findRequiredAppliers(members, options);
       return attempts.find(({ index }) => this.filterByApplied(voters, index, canonicalCommand).length >= needed);
     };
-    while (leftUs() > 0) {
+    while (!debt.isOverdue) {
       const leader = cluster.claimant(members);
       const term = leader === undefined ? undefined : cluster.server(leader).term;
       const attempt = leader === undefined ? undefined : await this.tryAt(leader, command);
@@ -265,14 +243,14 @@ export class Demands {
       }
       const isWaitOver = (): boolean =>
         findAgreedAttempt() !== undefined || this.mustRetry(members, leader, term, attempt);
-      await cluster.waitUpTo(leftUs() / 1_000, isWaitOver);
+      await debt.wait(isWaitOver);
       const found = findAgreedAttempt();
-      if (found === undefined) continue;
-      cluster.noteWait("the servers agree on a command", sinceMs, limitMs);
-      return found.index;
+      if (found !== undefined) return found.index;
     }
     const { voters, needed } = this.findRequiredAppliers(members, options);
-    return this.failAgreement(voters, command, needed, attempts, limitMs);
+    debt.miss(this.findUnapplied(voters, command, needed, attempts));
+    // The run is over, so the index doesn't matter.
+    return 0;
   }
 
   /**
@@ -291,52 +269,27 @@ export class Demands {
   /**
    * Requires every healthy server to apply all entries up to `index`, unless `isExcused` becomes true first. A leader
    * elected in the meantime may need an entry from its own term to commit them (Raft §5.4.2), so it is given a
-   * command.
+   * command. A service can't execute the tester's commands, so there the election lifts the requirement.
    */
   async applied(index: number, isExcused = (): boolean => false): Promise<void> {
     const { cluster } = this;
     const members = this.owing();
-    const limitMs = this.agreeWithinMs(members);
     const findLagging = (): NodeId[] => this.votersAmong(members).filter((id) => cluster.server(id).applied < index);
     const highestLeaderTerm = (): number =>
       Math.max(-1, ...members.map((id) => cluster.server(id)).map(({ isLeader, term }) => (isLeader ? term : -1)));
     const initialLeaderTerm = highestLeaderTerm();
-    if (await cluster.until(() => findLagging().length === 0 || isExcused(), cluster.deadlineMs(limitMs))) return;
-    // The time is up, but a leader that was elected in the meantime gets another chance, here or in the next case.
-    if (cluster.hasService && highestLeaderTerm() > initialLeaderTerm && this.hasLeaderChanged)
-      return this.requireAppliedAfterElection(index, members, isExcused);
-    if (initialLeaderTerm >= 0 && highestLeaderTerm() > initialLeaderTerm) {
-      await this.agree("set post_election");
-      return;
-    }
-    const voters = this.votersAmong(members);
-    const expected = `${cluster.name(...voters)} apply everything up to index ${index} within ${limitMs} ms`;
-    cluster.unmet("agreement", findLagging(), expected, this.describeProgress(voters));
+    const debt = this.owe("catching up", members);
+    if (await debt.wait(() => findLagging().length === 0 || isExcused())) return;
+    const hasNewLeader = highestLeaderTerm() > initialLeaderTerm;
+    if (hasNewLeader && cluster.hasService && this.hasLeaderChanged) return;
+    if (hasNewLeader && initialLeaderTerm >= 0) return void (await this.agree("set post_election"));
+    const owed = `${cluster.name(...this.votersAmong(members))} apply everything up to index ${index}`;
+    debt.miss({ servers: findLagging(), owed });
   }
 
   /** Whether more than one term has had a leader. Until then, no election can have lost an entry. */
   private get hasLeaderChanged(): boolean {
     return new Set(this.servers.flatMap((id) => [...this.cluster.server(id).termsLed])).size > 1;
-  }
-
-  /**
-   * Like the retry in `applied`, for a cluster with a service. A service can't execute the tester's commands, so its
-   * new leader must replicate an entry only if it has applied that entry itself. The tester can't read a service's
-   * snapshot, so any snapshot excuses a follower.
-   */
-  private async requireAppliedAfterElection(
-    index: number,
-    members: readonly NodeId[],
-    isExcused: () => boolean,
-  ): Promise<void> {
-    const { cluster } = this;
-    const leader = cluster.server(cluster.claimant(members)!);
-    if (!leader.commands.has(index)) return;
-    const { id, term } = leader;
-    const isDeposed = (): boolean => cluster.claimant(members) !== id || leader.term !== term;
-    const mayHave = (member: NodeId): boolean =>
-      cluster.server(member).applied >= index || cluster.server(member).disk.snapshot !== undefined;
-    await this.applied(index, () => isExcused() || isDeposed() || members.every(mayHave));
   }
 
   /**
@@ -393,7 +346,7 @@ export class Demands {
     const [index, command] = findForbidden()!;
     const expected = `no server applies ${brief(command)} (index ${index}), because no majority could have stored it`;
     const servers = this.filterByApplied(cluster.servers, index, canonical(command));
-    cluster.unmet("no-commit-without-majority", servers, expected, this.describeProgress(cluster.servers));
+    cluster.unmet("no-commit-without-majority", servers, expected, this.standing(cluster.servers));
   }
 
   /**
@@ -520,16 +473,6 @@ export class Demands {
     return ifAccepted(await this.cluster.start(id, command));
   }
 
-  private agreeWithinMs(members: readonly NodeId[]): number {
-    const { cluster } = this;
-    return this.leaderWithinMs() + commitLimitMs(cluster, cluster.countEntriesToRepair(cluster.accepted, members));
-  }
-
-  private leaderWithinMs(): number {
-    const { differences, size, majority } = this.cluster;
-    return leaderLimitMs(this.cluster, electionsNeeded(differences, size, majority));
-  }
-
   /**
    * Whether `agree` must retry: the leader was deposed, or no server accepted the command and there is a new leader.
    */
@@ -556,46 +499,23 @@ export class Demands {
     return members.filter((id) => this.cluster.hasApplied(id, index, canonicalCommand));
   }
 
-  /**
-   * Records that `agree` ran out of time, which ends the run. The result, 0, only stands in for the command's index.
-   */
-  private failAgreement(
-    members: readonly NodeId[],
+  /** Says what `agree` still waits for. */
+  private findUnapplied(
+    voters: readonly NodeId[],
     command: unknown,
     needed: number,
     attempts: readonly Started[],
-    limitMs: number,
-  ): number {
+  ): Shortfall {
     const { cluster } = this;
-    const whom = needed === members.length ? cluster.name(...members) : `${needed} of ${cluster.name(...members)}`;
-    const expected = `${whom} apply ${brief(JSON.stringify(command))} within ${limitMs} ms`;
-    const attemptsText = describeAttempts(attempts);
-    const canonicalCommand = canonicalOf(command);
-    const behind = members.filter(
-      (id) => !attempts.some((a) => this.filterByApplied([id], a.index, canonicalCommand).length > 0),
-    );
-    const isTie = (this.isHalf(members) && behind.length === members.length) || undefined;
-    cluster.unmet("agreement", behind, expected, `${attemptsText}; ${this.describeProgress(members)}`, { isTie });
-    return 0;
-  }
-
-  private describeTerms(servers: readonly NodeId[]): string {
-    const describeServer = (id: NodeId): string => {
-      const { term, isLeader, isUp } = this.cluster.server(id);
-      return `${this.cluster.name(id)} ${isUp ? `${isLeader ? "leads" : "is in"} term ${term}` : "is down"}`;
-    };
-    return servers.map(describeServer).join(", ");
+    const whom = needed === voters.length ? cluster.name(...voters) : `${needed} of ${cluster.name(...voters)}`;
+    const servers = voters.filter((id) => !attempts.some((a) => cluster.hasApplied(id, a.index, canonicalOf(command))));
+    const isTie = (this.isHalf(voters) && servers.length === voters.length) || undefined;
+    return { servers, owed: `${whom} apply ${brief(JSON.stringify(command))}`, got: describeAttempts(attempts), isTie };
   }
 
   /** Describes each server's term, leadership and last applied index, for a failure message. */
   standing(servers: readonly NodeId[]): string {
-    return `${this.describeTerms(servers)}; ${this.describeProgress(servers)}`;
-  }
-
-  private describeProgress(servers: readonly NodeId[]): string {
-    const describeServer = (id: NodeId): string =>
-      `${this.cluster.name(id)} applied up to index ${this.cluster.server(id).applied}`;
-    return servers.map(describeServer).join(", ");
+    return this.cluster.progress.describeStanding(servers);
   }
 }
 

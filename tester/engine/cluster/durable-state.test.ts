@@ -52,7 +52,7 @@ test("disks and counts survive a power cut", async () => {
   const before = await beforePowerCut();
   const [{ snapshot }] = before.events("snapshot");
   const durable = buildDurableState(before.trace.events, 2);
-  expect(durable).toMatchObject({ atUs: 20_000, clerks: 2, operations: 2, calls: 2, accepted: 3 });
+  expect(durable).toMatchObject({ atUs: 20_000, clerks: 2, operations: 2, calls: 2 });
   expect(buildDurableState(before.trace.events.slice(0, 1), 2)).toMatchObject({
     clerks: 0,
     operations: 0,
@@ -74,7 +74,7 @@ test("the next cluster continues the run, and boots only what the scenario boots
       await cluster.boot(0);
       void (await cluster.clerk()).get("k");
       await cluster.sleep(1);
-      expect([cluster.accepted, cluster.commandAt(0, 1), cluster.commandAt(0, 2)]).toEqual([3, "1", "2"]);
+      expect([cluster.commandAt(0, 1), cluster.commandAt(0, 2)]).toEqual(["1", "2"]);
     },
     { ...OPTIONS, durable },
   );

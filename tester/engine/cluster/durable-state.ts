@@ -11,11 +11,10 @@ export interface DurableState {
   atUs: number;
   /** The servers, which are all down but still have their disks. */
   servers: Server[];
-  /** The numbers of clerks, operations, calls and accepted commands so far. */
+  /** The numbers of clerks, operations and calls so far. */
   clerks: number;
   operations: number;
   calls: number;
-  accepted: number;
   /** The entries that the service above Raft has received, and the snapshots that it has made. */
   served: EventOf<"apply" | "snapshot">[];
 }
@@ -24,7 +23,7 @@ export interface DurableState {
 export function buildDurableState(past: readonly TraceEvent[], size: number): DurableState {
   const servers = Array.from({ length: size }, (_, id) => new Server(id));
   const atUs = past.at(-1)!.atUs;
-  const durable: DurableState = { atUs, servers, clerks: 0, operations: 0, calls: 0, accepted: 0, served: [] };
+  const durable: DurableState = { atUs, servers, clerks: 0, operations: 0, calls: 0, served: [] };
   for (const event of withoutTimers(past)) applyEvent(event, durable);
   return durable;
 }
@@ -54,9 +53,6 @@ function applyEvent(event: TraceEvent, durable: DurableState): void {
       break;
     case "invoke":
       durable.operations = event.operation;
-      break;
-    case "started":
-      if (event.isLeader) durable.accepted++;
       break;
     default:
       break;

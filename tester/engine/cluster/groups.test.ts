@@ -93,21 +93,21 @@ describe("an answer", () => {
     });
     expect(lone.events("unmet")).toMatchObject([
       {
-        atUs: 48_000_000,
-        withinMs: 48_000,
+        atUs: 58_000_000,
+        withinMs: 58_000,
         demand: "operation",
-        servers: [7, 8, 0, 1, 2, 3, 4, 5, 6],
-        expected: `an answer to C0's get("k"), C1's get("l") within 48000 ms`,
+        servers: [7, 8, 0, 1, 2, 3, 4, 5],
+        expected: `an answer to C0's get("k"), C1's get("l") within 58000 ms`,
         got: "none; S2 leads G1; G2 has no leader",
       },
     ]);
   });
 
-  test("gets another 34,000 ms after each step", async () => {
+  test("gets another 44,000 ms after each step", async () => {
     const lone = await play({ 1: [[500, state(1, false)]] }, (groups, cluster, clerk) =>
       groups.answer([clerk], { by: ["G1"], steps: () => cluster.server(1).term }),
     );
-    expect(lone.events("unmet")).toMatchObject([{ atUs: 34_500_000 }]);
+    expect(lone.events("unmet")).toMatchObject([{ atUs: 44_500_000 }]);
   });
 
   test.each([undefined, 0])("ends the wait, and so does the clerk's crash: %p", async (kept) => {
@@ -126,6 +126,6 @@ describe("an answer", () => {
       cluster.cut(from, to);
       await groups.answer([clerk, await cluster.clerk()], { by: ["G1"] });
     });
-    await expect(script).rejects.toThrow("can't reach the majority of G1");
+    await expect(script).rejects.toThrow("can't reach the majority");
   });
 });

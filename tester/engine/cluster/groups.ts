@@ -4,7 +4,7 @@
  */
 import type { Group, NodeId } from "../trace/event";
 import type { Clerk } from "./clerk";
-import { operationWithinMs } from "./clients";
+import { assertReach, awaitAnswers } from "./clients";
 import type { ClusterEngine } from "./cluster";
 import { Demands } from "./demands";
 
@@ -50,47 +50,13 @@ export class Groups {
    * Requires these clerks' operations to complete in time, unless the clerks crash. The limit is twice that of the
    * slowest group, because a clerk may try the wrong group before the right one.
    */
-  async answer(clerks: readonly Clerk[], { by, steps = () => 0 }: AnswerOptions): Promise<void> {
-    const waiting = (): Clerk[] => clerks.filter(({ id, open }) => open !== undefined && this.cluster.isUp(id));
-    while (waiting().length > 0) {
-      const limitMs = 2 * Math.max(...by.map((name) => this.computeOperationLimitMs(name, clerks)));
-      const before = steps();
-      const hasProgressed = (): boolean => steps() !== before || waiting().length === 0;
-      const sinceMs = this.cluster.nowMs;
-      const isInTime = await this.cluster.until(hasProgressed, this.cluster.deadlineMs(limitMs));
-      this.cluster.noteWait("a client makes progress", sinceMs, limitMs);
-      if (isInTime) continue;
-      const late = waiting();
-      const expected = `an answer to ${late.map((clerk) => clerk.describeLastOperation(this.cluster)).join(", ")} within ${limitMs} ms`;
-      this.cluster.unmet(
-        "operation",
-        [...late.map(({ id }) => id), ...this.serversOf(...by)],
-        expected,
-        this.describeLeaders(by),
-        { withinMs: limitMs },
-      );
-      // The run is over. Never resolve, so that the scenario doesn't continue.
-      return new Promise(() => undefined);
-    }
-  }
-
-  private computeOperationLimitMs(name: string, clerks: readonly Clerk[]): number {
-    const { links } = this.cluster.network;
-    // The group's healthy majority.
-    const members = this.demandsOf(name).owing();
-    if (!clerks.every(({ id }) => members.every((server) => links.isOpen(id, server) && links.isOpen(server, id))))
-      throw new Error(`this scenario demands an answer for a clerk that can't reach the majority of ${name}`);
-    return operationWithinMs(this.cluster, this.groupNamed(name).servers, members);
-  }
-
-  private describeLeaders(names: readonly string[]): string {
+  answer(clerks: readonly Clerk[], { by, steps }: AnswerOptions): Promise<void> {
     const { cluster } = this;
-    const replicated = names.map((name) => this.groupNamed(name)).filter(({ isPlain }) => isPlain === undefined);
-    const descriptions = replicated.map(({ name, servers }) => {
-      const leader = cluster.claimant(cluster.healthy(servers));
-      return leader === undefined ? `${name} has no leader` : `${cluster.name(leader)} leads ${name}`;
-    });
-    return ["none", ...descriptions].join("; ");
+    const findWaiting = (): Clerk[] => clerks.filter(({ id, open }) => open !== undefined && cluster.isUp(id));
+    if (findWaiting().length === 0) return Promise.resolve();
+    const groups = by.map((name) => ({ servers: this.serversOf(name), members: this.demandsOf(name).owing() }));
+    for (const group of groups) assertReach(cluster, clerks, group);
+    return awaitAnswers(cluster, groups, findWaiting, steps);
   }
 
   private demandsOf(name: string): Demands {

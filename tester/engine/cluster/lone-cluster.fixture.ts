@@ -6,6 +6,9 @@ import type { Boot, Effect as RealEffect, EventIn, Mailbox } from "../runtime/ma
 import type { EventOf, EventData, NodeId, TraceEvent } from "../trace/event";
 import { EffectChecker } from "../runtime/effects";
 import { Trace } from "../trace/trace";
+import { ProgressMonitor } from "../../laws/progress/monitor";
+import { Majority } from "../trace/majority";
+import { buildGroups } from "./layout";
 import { ClusterEngine, type ClusterOptions } from "./cluster";
 import { Host } from "./host";
 import { Simulator } from "../sim/simulator";
@@ -75,23 +78,40 @@ export interface LoneOptions extends Partial<Omit<ClusterOptions, "edits" | "rec
   mailbox?: Partial<Mailbox>;
 }
 
+/** Returns a monitor that judges only a script's waits. */
+export function monitorOf(options: LoneOptions & Pick<ClusterOptions, "servers" | "network">): ProgressMonitor {
+  const { servers, network, voting, differences = {}, real } = options;
+  const majority = new Majority(servers, voting);
+  return new ProgressMonitor({
+    servers,
+    network,
+    majority,
+    differences,
+    groups: buildGroups(options),
+    isReal: !!real,
+    requires: [],
+  });
+}
+
 /** A cluster of fake servers, with its trace and the events that each server received. An unmet demand ends the run. */
 export class LoneCluster {
   readonly trace = new Trace();
   readonly heard: (Heard & { server: NodeId })[] = [];
   readonly cluster: ClusterEngine;
+  private readonly monitor: ProgressMonitor;
   private isOver = false;
 
   constructor(behaviour: Behaviour, { edits = "", mailbox, ...options }: LoneOptions = {}) {
     const hear = (server: NodeId, event: Heard): void => void this.heard.push({ server, ...event });
+    const setting = { servers: 3, network: reliable, ...options };
+    this.monitor = monitorOf(setting);
     this.cluster = new ClusterEngine({
       seed: 1,
-      servers: 3,
-      network: reliable,
+      progress: this.monitor,
       role: "raft",
       service: options.role === "kv" ? keyValue.interface : undefined,
       unreachableMaxMs: 6_999,
-      ...options,
+      ...setting,
       edits: new Edits(parseEdits(edits)),
       record: (event) => this.record(event),
       realm: () => Object.assign(new FakeRealm(behaviour, hear), mailbox),
@@ -99,7 +119,7 @@ export class LoneCluster {
   }
 
   private record(event: EventData): void {
-    this.trace.record(this.cluster.sim.nowUs, event);
+    this.monitor.see(this.trace.record(this.cluster.sim.nowUs, event));
     if (event.kind === "unmet" || event.kind === "overrun") this.end();
   }
 

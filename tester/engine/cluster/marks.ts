@@ -1,12 +1,12 @@
 /**
- * A mark counts how often a scenario reached, or missed, a situation that it tried to set up, such as "there are old
+ * A mark counts how often a scenario reached, or missed, something that it tried to set up, such as "there are old
  * requests to deliver again". Marks aren't in the trace and affect no verdict.
  */
 
 export const MARKS_MAX = 200;
 export const MARK_CHARS_MAX = 200;
 
-/** How often the situation with this name was reached and missed. */
+/** How often the mark with this name was reached and missed. */
 export interface Mark {
   name: string;
   reached: number;

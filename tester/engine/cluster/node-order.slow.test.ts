@@ -13,6 +13,7 @@ import { LoadedProgram } from "../runtime/realm";
 import { parseEdits } from "../trace/edit";
 import { Edits } from "../trace/edits";
 import { anyProgram, INTERPRETER, type ProgramStep } from "./async-programs.fixture";
+import { monitorOf } from "./lone-cluster.fixture";
 import { ClusterEngine } from "./cluster";
 import { forbiddenIn, type HistoryLine } from "./node-order.fixture";
 import { draw } from "../../dev/draw.fixture";
@@ -71,6 +72,7 @@ async function simulateRun(
     seed,
     servers: 1,
     network: reliable,
+    progress: monitorOf({ servers: 1, network: reliable }),
     role: "raft",
     unreachableMaxMs: 6_999,
     edits: new Edits(parseEdits(edits)),

@@ -55,14 +55,16 @@ test("a server that never recovers gets a verdict of its own", async () => {
     {
       demand: "recovery",
       expected: "S1 catches up with S0 (index 1) within 10000 ms",
-      got: "S1 applied up to index 0",
+      got: "S0 leads term 0; S0 applied up to index 1; S1, S2 applied up to index 0",
     },
   ]);
 });
 
 test("if the other servers have no leader, they are blamed instead of the recovering server", async () => {
   const { unmet } = await playRestart(silent);
-  expect(unmet).toMatchObject([{ demand: "leader", servers: [0, 2], got: "none, so S1 can't recover" }]);
+  expect(unmet).toMatchObject([
+    { demand: "leader", servers: [0, 2], got: "none, so S1 can't recover; S0, S1, S2 are in term 0" },
+  ]);
 });
 
 test("under a service, a server with nothing to apply counts as recovered after the time limit", async () => {
@@ -187,10 +189,10 @@ describe("the wait for a recovery", () => {
       10_900,
     ],
     ["gives up if views keep changing", { plans: views(8_000, 15_000) }, "not recovered", 15_000],
-    ["allows 5 s per server for an election", { plans: {} }, "0,2: a leader within 15000 ms", 15_000],
-    ["blames nobody while views differ", { plans: { 0: LEADS, 2: [[1, state(1, false)]] } }, "not recovered", 15_000],
+    ["allows the usual time for an election", { plans: {} }, "0,2: a leader within 5000 ms", 5_000],
+    ["blames nobody while views differ", { plans: { 0: LEADS, 2: [[1, state(1, false)]] } }, "not recovered", 5_000],
     ["blames no server that is cut off", { plans: { 0: LEADS }, meanwhile: cutsOff(1) }, "not recovered", 10_300],
-    ["blames no majority that has broken up", { plans: {}, meanwhile: cutsOff(2) }, "not recovered", 15_000],
+    ["blames no majority that has broken up", { plans: {}, meanwhile: cutsOff(2) }, "not recovered", 5_000],
     [
       "gives the network 2 s to heal",
       { plans: {}, meanwhile: (cluster) => cluster.disconnect(1) },

@@ -12,9 +12,9 @@
 import { reliable } from "../net/profile";
 import type { NodeId } from "../trace/event";
 import type { Voters } from "../trace/voters";
-import { LEADER_WITHIN_MS, RECOVERY_WITHIN_MS } from "./bounds";
 import type { Host } from "./host";
 import type { Network } from "../net/network";
+import type { Awaited, Debt, HealthyGroup } from "./progress";
 import type { Server } from "./server";
 import type { Cluster } from "./verbs";
 
@@ -29,16 +29,17 @@ const PRECONDITION_WAIT_MS = 2_000;
  */
 const PROBE_AFTER_MS = 300;
 
-interface RecoveryCluster extends Pick<Cluster, "size" | "nowMs" | "claimant" | "command" | "name"> {
+/** If leaders keep changing for this long, the scenario continues without the server. */
+const CHANGING_LEADERS_MS = 15_000;
+
+interface RecoveryCluster extends Pick<Cluster, "servers" | "nowMs" | "claimant" | "command" | "name"> {
   readonly network: Network;
-  readonly patience: number;
   server(id: NodeId): Readonly<Server>;
   votersOf(): Voters;
   healthy(): NodeId[] | undefined;
-  deadlineMs(limitMs: number): number;
+  owe(awaited: Awaited, group: HealthyGroup): Debt;
   until(condition: () => boolean, withinMs: number): Promise<boolean>;
   start(id: NodeId, command: unknown): ReturnType<Host["start"]>;
-  unmet(demand: "recovery" | "leader", servers: readonly NodeId[], expected: string, got: string): void;
 }
 
 export class Recoveries {
@@ -79,35 +80,30 @@ export class Recoveries {
     }
   }
 
-  /**
-   * Requires one server to recover. Each new leader restarts the time limit. If leaders keep changing, this gives up.
-   */
+  /** Requires one server to recover. Each new leader restarts the clock, unless leaders keep changing. */
   private async requireRecovery(id: NodeId): Promise<void> {
-    const { cluster } = this;
-    const endsAtMs = cluster.nowMs + this.leaderWithinMs;
-    while (!this.remembers(id) && this.findHelpers(id) !== undefined && cluster.nowMs < endsAtMs) {
+    const endsAtMs = this.cluster.nowMs + CHANGING_LEADERS_MS;
+    while (!this.remembers(id) && this.findHelpers(id) !== undefined && this.cluster.nowMs < endsAtMs) {
       const timedOut =
         this.leadershipKey(id) === undefined ? await this.waitForLeader(id) : await this.waitForCatchUp(id);
       if (timedOut) return;
     }
   }
 
-  /** The time limit for an election. It allows each server in turn to be chosen as leader and to fail. */
-  private get leaderWithinMs(): number {
-    return this.cluster.patience * this.cluster.size * LEADER_WITHIN_MS;
+  private owe(awaited: Awaited): Debt {
+    return this.cluster.owe(awaited, { servers: this.cluster.servers, members: this.cluster.healthy()! });
   }
 
   /** Requires the other servers to elect a leader, since recovery needs one. Returns true if the election timed out. */
   private async waitForLeader(id: NodeId): Promise<boolean> {
-    const { cluster, leaderWithinMs } = this;
+    const { cluster } = this;
     const helpers = this.findHelpers(id)!;
     const isOver = (): boolean =>
       this.remembers(id) || this.findHelpers(id)?.join() !== helpers.join() || this.leadershipKey(id) !== undefined;
-    if ((await cluster.until(isOver, cluster.deadlineMs(leaderWithinMs))) || isOver()) return false;
-    if (cluster.claimant(cluster.healthy()) === undefined) {
-      const got = `none, so ${cluster.name(id)} can't recover`;
-      cluster.unmet("leader", helpers, `a leader within ${leaderWithinMs} ms`, got);
-    }
+    const debt = this.owe("leader");
+    if ((await debt.wait(isOver)) || isOver()) return false;
+    if (cluster.claimant(cluster.healthy()) === undefined)
+      debt.miss({ servers: helpers, owed: "a leader", got: `none, so ${cluster.name(id)} can't recover` });
     return true;
   }
 
@@ -116,12 +112,13 @@ export class Recoveries {
     const { cluster } = this;
     const leadership = this.leadershipKey(id);
     const leader = cluster.claimant(cluster.healthy())!;
-    const withinMs = cluster.patience * RECOVERY_WITHIN_MS;
     const isOver = (): boolean => this.remembers(id) || this.leadershipKey(id) !== leadership;
     if (await cluster.until(isOver, PROBE_AFTER_MS)) return false;
     const probe = this.takesCommands ? await cluster.start(leader, cluster.command("set restart_seq")) : undefined;
     const leaderAppliedAtStart = cluster.server(leader).applied;
-    if ((await cluster.until(isOver, cluster.deadlineMs(withinMs))) || isOver()) return false;
+    if (isOver()) return false;
+    const debt = this.owe("recovery");
+    if ((await debt.wait(isOver)) || isOver()) return false;
     // The time is up. The server must have applied what the leader had applied when the wait began, and also the probe
     // command if the leader has applied it.
     const requiredIndex = Math.min(cluster.server(leader).applied, Math.max(leaderAppliedAtStart, probe?.index ?? 0));
@@ -129,12 +126,9 @@ export class Recoveries {
     // The tester can't read a service's snapshot, so it assumes that the snapshot covers all entries applied before the
     // restart.
     const snapshotIndex = !this.takesCommands && disk.snapshot !== undefined ? appliedBefore : 0;
-    if (Math.max(applied, snapshotIndex) >= requiredIndex) {
-      this.timedOut.set(id, incarnation);
-    } else {
-      const expected = `${cluster.name(id)} catches up with ${cluster.name(leader)} (index ${requiredIndex}) within ${withinMs} ms`;
-      cluster.unmet("recovery", [id], expected, `${cluster.name(id)} applied up to index ${applied}`);
-    }
+    const owed = `${cluster.name(id)} catches up with ${cluster.name(leader)} (index ${requiredIndex})`;
+    if (Math.max(applied, snapshotIndex) >= requiredIndex) this.timedOut.set(id, incarnation);
+    else debt.miss({ servers: [id], owed });
     return true;
   }
 

@@ -19,10 +19,6 @@ export class Server extends Process {
   appliedBefore = 0;
   /** The highest index restored from a snapshot since the last boot, either from disk or through Raft, or 0. */
   restored = 0;
-  /**
-   * How often it has saved as a leader since it last applied an entry. Each save may have added an uncommitted entry.
-   */
-  uncommitted = 0;
   /** The commands applied since the last boot, as JSON, by index. */
   readonly commands = new Map<number, string>();
 

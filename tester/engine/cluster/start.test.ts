@@ -13,7 +13,7 @@ describe.each([{}, MAY_WAIT])("with the options %j", (options) => {
         expect([(await cluster.start(0, 2))?.isLeader, cluster.hasJustMissed]).toEqual([false, true]);
         expect([(await cluster.start(1, 3))?.isLeader, cluster.hasJustMissed]).toEqual([true, false]);
         expect(cluster.taken).toEqual([{ server: 1, command: 3, index: 5, term: 2, isLeader: true }]);
-        expect([cluster.accepted, cluster.nowMs]).toEqual([1, 0]);
+        expect([cluster.taken.length, cluster.nowMs]).toEqual([1, 0]);
       },
       options,
     );

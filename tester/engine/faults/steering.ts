@@ -1,5 +1,5 @@
 /**
- * Helpers with which a scenario steers a cluster into a given situation, such as making one server the leader. They
+ * Helpers with which a scenario steers a cluster into a given state, such as making one server the leader. They
  * work with any correct implementation. A helper that misses its goal never fails the test: it only records a missed
  * mark (cluster/marks.ts).
  */

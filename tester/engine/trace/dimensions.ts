@@ -29,6 +29,14 @@ export type DimensionName = keyof typeof ALL;
 
 export const DIMENSIONS: Readonly<Record<DimensionName, Dimension>> = ALL;
 
+/** The ends of the other ranges. */
+export const COMMAND_BYTES_MAX = 1_000 * ALL.kilobytes.end;
+export const SNAPSHOT_BYTES_MAX = 250_000;
+export const CLERKS_IN_ALL = 100;
+
+/** The lag of a service. A replica may hold its lock this long and be paused for 500 ms more; 2 s is a deadlock. */
+export const SLOW_SERVICE_MS = 1_400;
+
 /** The one dimension in which a walk is large. */
 export interface Extent {
   dimension: DimensionName;

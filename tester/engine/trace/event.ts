@@ -173,7 +173,7 @@ export type DemandName = (typeof DEMAND_NAMES)[number];
 export type EventData =
   /**
    * The first event of every trace. It lists all inputs of the run except the submission. `edits` are the changes to
-   * the run, in the syntax of a replay token (edit.ts), or "" if there are none. `shows` lists the situations that the
+   * the run, in the syntax of a replay token (edit.ts), or "" if there are none. `shows` lists the states that the
    * run must reach before it ends (laws/behaviors.ts).
    */
   | {

@@ -26,15 +26,13 @@ test("under a service, only a test that restarts servers gets a reboot", () => {
 });
 
 test("a part skips the basic audits of a part that it depends on", () => {
-  useCourse(() => withoutWalks);
-  expect(["2b", "2c", "3a", "3b"].filter((lab) => namesIn(lab).includes("long-outage"))).toEqual(["2b", "3a"]);
+  expect(["2b", "2c", "2d"].filter((lab) => namesIn(lab).includes("staggered-followers"))).toEqual(["2b"]);
 });
 
 test("clerk requests are never duplicated under the go-labs scope", () => {
-  const repeating = () => new Set(namesIn("3a").filter((name) => /^(old|echoed)-requests/.test(name))).size;
-  expect(repeating()).toBe(2);
+  expect(namesIn("3a")).toContain("old-requests");
   useScope("go-labs");
-  expect(repeating()).toBe(0);
+  expect(namesIn("3a")).not.toContain("old-requests");
 });
 
 test("dropping a test spreads its points, and changes no test's audits", () => {
@@ -66,15 +64,8 @@ test("the seeds of a test without goals take turns", () => {
   expect(share.map((_, seed) => selectChains({ ...host, goals: [] }, seed))).toEqual(share.map((chain) => [chain]));
 });
 
-const RANGES = ["long-outage", "many-clerks", "slow-reads"];
-const rangesIn = (lab: string) => RANGES.filter((name) => namesIn(lab).includes(name));
-
-test("each lab part tests the ranges that apply to it, as far as the scope allows", () => {
-  // Walks reach the other ends.
-  expect(["2a", "2b", "3a"].map(rangesIn)).toEqual([[], [], RANGES]);
-  useCourse(() => withoutWalks);
-  expect(rangesIn("2a")).toEqual(["long-outage"]);
-  useCourse(() => course);
+test("only a scope with ranges starts many clerks", () => {
+  expect(namesIn("3a")).toContain("many-clerks");
   useScope("go-labs");
-  expect(rangesIn("3a")).toEqual(["long-outage", "slow-reads"]);
+  expect(namesIn("3a")).not.toContain("many-clerks");
 });

@@ -5,7 +5,7 @@
  *
  * Choosing stories at random would leave most of them to luck. The deal depends only on the settings and the lab parts,
  * so a test plays the same audits when it runs alone or has 0 points. Most audits have one fault and one check, so that
- * a failure names its cause. An audit that fails to create the situation it aims for costs nothing.
+ * a failure names its cause. An audit that fails to create what it aims for costs nothing.
  *
  * A test's `subject` says whether it tests Raft itself or a service on top of it. Its `relatives` are the tests of its
  * own lab part and those of the earlier parts.
@@ -16,7 +16,6 @@ import { traitsOf } from "../../course/test-traits";
 import { STORIES, storyNamed } from "./stories/library";
 import type { TestTraits, Subject } from "../../course/traits";
 import { fits, SERVERS_MIN, type Story } from "./stories/story";
-import { dimensionsWalkedToEnd } from "../walks/plan";
 
 /** The names of the stories of one audit. The last one demands progress. */
 export type Chain = readonly string[];
@@ -75,7 +74,7 @@ export function selectChains(test: Scenario, seed: number): Chain[] {
 }
 
 /**
- * Lists the audits of a lab part. It leaves out a story whose situation the part's walks already create. If the tests
+ * Lists the audits of a lab part. If the tests
  * of earlier lab parts suit a story at least as well, they have already played it. This part then plays only the
  * story's first audit, or none if the story `isBasic`.
  *
@@ -86,11 +85,7 @@ function planAudits(
   hosts: readonly AuditingTest[],
   earlier: readonly AuditingTest[],
 ): PlannedAudit[] {
-  const walkedDimensions = hosts.flatMap(({ test }) =>
-    test.abilities!.walkEvents > 0 ? dimensionsWalkedToEnd(test) : [],
-  );
   return STORIES.flatMap((story) => {
-    if (story.replacedBy?.some((dimension) => walkedDimensions.includes(dimension))) return [];
     const all = planStoryAudits(story, subject);
     return suitability(story, earlier) < suitability(story, hosts) ? all : all.slice(0, story.isBasic ? 0 : 1);
   });
@@ -140,7 +135,7 @@ function suitability(story: Story, hosts: readonly AuditingTest[]): number {
 /** Returns the audits that this seed of a test plays, out of those that were dealt to the test. */
 function selectShare(test: Scenario, seed: number, dealt: Deal, rounds: number): Chain[] {
   const share = dealt.get(test.name) ?? [];
-  // A test with goals (situations that it creates on purpose) runs few seeds, so each seed plays the whole share.
+  // A test with goals runs few seeds, so each seed plays the whole share.
   if ((test.goals?.length ?? 0) > 0) return share;
   // A test without goals runs many seeds, so each seed plays only a part of the test's share.
   const sliceCount = Math.ceil(share.length / rounds);

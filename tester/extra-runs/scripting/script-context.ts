@@ -1,4 +1,7 @@
-/** The context in which every story plays: one set of replicas, and the actions that several stories share. */
+/**
+ * The context in which every story, walk and situation plays: one set of replicas, and the actions that they share,
+ * among them every way to end a fault.
+ */
 import type { ClusterEngine } from "../../engine/cluster/cluster";
 import type { Hold } from "../../engine/cluster/verbs";
 import { giveHeadStart } from "../../engine/faults/steering";
@@ -112,6 +115,31 @@ export class ScriptContext {
     cluster.heal();
     for (const id of cluster.servers) cluster.resume(id);
     await this.wake(cluster.groups?.flatMap(({ isPlain, servers }) => (isPlain ? [] : servers)) ?? cluster.servers);
+  }
+
+  /**
+   * Resumes these servers. A follower of `leader` resumes once that has sent it something, because its overdue timer
+   * would start an election, which might free a server that is stuck.
+   */
+  async resumeAround(leader: NodeId | undefined, servers: readonly NodeId[]): Promise<void> {
+    const { cluster } = this;
+    if (leader === undefined) return servers.forEach((id) => cluster.resume(id));
+    cluster.resume(leader);
+    const paused = servers.filter((id) => cluster.server(id).paused);
+    await Promise.all(paused.map((id) => this.resumeAfterMessageFrom(id, leader)));
+  }
+
+  /** A server that was paused may have missed the snapshot that was due. */
+  async giveMissedSnapshots(servers: readonly NodeId[]): Promise<void> {
+    const { cluster, past, traits } = this;
+    for (const id of traits.snapshotEvery === undefined ? [] : servers) {
+      const { applied } = cluster.server(id);
+      const due = applied - (applied % traits.snapshotEvery!);
+      const last = past.events.findLast(
+        (event) => (event.kind === "snapshot" || event.kind === "boot") && event.server === id,
+      );
+      if (last?.kind !== "snapshot" || last.index < due) await cluster.snapshot(id, due);
+    }
   }
 
   /** Lets the calls that faults have left hanging fail now, which spares a wait of seconds. */

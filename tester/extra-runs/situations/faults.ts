@@ -66,12 +66,3 @@ export async function crashAtSaves({ cluster }: ScriptContext, minority: readonl
     await cluster.restart(...minority);
   }
 }
-
-/** Ends the faults of these servers. */
-export async function bringBack(context: ScriptContext, servers: readonly NodeId[]): Promise<void> {
-  const { cluster, traits } = context;
-  const paused = servers.filter((id) => cluster.server(id).paused);
-  await context.endFaults();
-  // A paused server may have missed the snapshot that was due.
-  for (const id of traits.snapshotEvery === undefined ? [] : paused) await cluster.snapshot(id);
-}

@@ -1,6 +1,6 @@
 /** The work that goes on while a situation lasts. */
 import type { Situation } from "../../engine/trace/situations";
-import { ACTIVE_CLERKS_MAX } from "../scripting/clerk-workload";
+import { DIMENSIONS } from "../../engine/trace/dimensions";
 import type { Stage } from "./stage";
 
 /** A load that has become costly gives work at most this often, and at most this much at once. */
@@ -15,7 +15,7 @@ const LOADS: Readonly<Record<Exclude<Situation["load"], "idle">, Load>> = {
   steady: (stage) => ({ give: () => stage.write(1), everyMs: stage.context.rng.int(90, 160) }),
   bursts(stage) {
     const { cluster, rng } = stage.context;
-    const count = cluster.hasService ? ACTIVE_CLERKS_MAX : rng.pick([20, 40, cluster.size > 3 ? 40 : 120]);
+    const count = cluster.hasService ? DIMENSIONS.clerks.end : rng.pick([20, 40, cluster.size > 3 ? 40 : 120]);
     // Single commands arrive between the bursts.
     const every = rng.int(10, 16);
     let given = 0;

@@ -1,14 +1,10 @@
 /** The waits and the work that the steps of a situation share. They demand nothing: the monitor of progress does. */
 import { SETTLE_MS } from "../../engine/cluster/bounds";
-import type { ProgressView } from "../../engine/cluster/cluster";
 import { SERVICE_IDLE_MS } from "../../engine/cluster/idle-limits";
 import { ALL_PPM } from "../../engine/sim/random";
 import type { Situation } from "../../engine/trace/situations";
 import { HEARTBEAT_MS, type NodeId, type ScriptContext } from "../scripting/kit";
 
-/** The ends of the ranges, in bytes. */
-export const COMMAND_BYTES_MAX = 100_000;
-export const SNAPSHOT_BYTES_MAX = 250_000;
 const MEDIUM_BYTES = 1_000;
 
 /** A program may save its whole log at each change. So the load thins out once a step has cost this many bytes. */
@@ -18,15 +14,12 @@ const STEP_VOLUME_MAX = 2_000_000;
 const WAIT_MAX_MS = 1_000_000;
 
 export class Stage {
-  private readonly progress: ProgressView;
   private volumeAtStep = 0;
 
   constructor(
     readonly context: ScriptContext,
     readonly situation: Situation,
-  ) {
-    this.progress = context.cluster.progress!;
-  }
+  ) {}
 
   /** Begins a step, which a failure's story shows. */
   step(text: string): void {
@@ -49,7 +42,7 @@ export class Stage {
 
   /** Waits until the servers have done what they owe now. */
   async settle(): Promise<void> {
-    await this.context.cluster.waitUpTo(WAIT_MAX_MS, this.progress.watchDebts());
+    await this.context.cluster.waitUpTo(WAIT_MAX_MS, this.context.cluster.progress.watchDebts());
   }
 
   /** Waits for a leader, and then until the servers have done all their work. Returns it, or else any server. */

@@ -42,29 +42,12 @@ export async function restoreMajority(
   if (disconnected.length > 0) cluster.disconnect(...disconnected);
   for (const id of absent) if (pausable.includes(id)) cluster.pause(id);
   for (const id of apart) cluster.resume(id);
-  await Promise.all(
-    groupsOf(context).map((group) =>
-      resume(
-        context,
-        group.filter((id) => members.includes(id)),
-      ),
-    ),
-  );
+  const inGroups = groupsOf(context).map((group) => group.filter((id) => members.includes(id)));
+  await Promise.all(inGroups.map((each) => context.resumeAround(context.latestLeader(each), each)));
 }
 
 function groupsOf({ cluster }: ScriptContext): (readonly NodeId[])[] {
   return cluster.groups?.map(({ servers }) => servers) ?? [cluster.servers];
-}
-
-/** A follower resumes once its leader has sent it something, because an election might free a server that is stuck. */
-async function resume(context: ScriptContext, members: readonly NodeId[]): Promise<void> {
-  const { cluster } = context;
-  const leader = context.latestLeader(members);
-  if (leader === undefined) return members.forEach((id) => cluster.resume(id));
-  cluster.resume(leader);
-  await Promise.all(
-    members.filter((id) => cluster.server(id).paused).map((id) => context.resumeAfterMessageFrom(id, leader)),
-  );
 }
 
 /** Makes the check's demand. Returns false if it doesn't apply to the servers in their present state. */

@@ -23,7 +23,7 @@ import { ListedStalls } from "./listed-stalls";
 import type { Playback } from "./playback";
 import type { StepRules } from "./rules";
 import { Timers } from "./timers";
-import { SLOW_MS } from "../audits/stories/outages/slow-service";
+import { SLOW_SERVICE_MS } from "../../engine/trace/dimensions";
 
 const COMMAND_LABEL = "cmd";
 
@@ -140,7 +140,9 @@ export class Player {
         return this.snapshot(step);
       case "slow":
         // Once for each boot, because a longer lag could look like a deadlock.
-        return cluster.server(node).slowUntilUs === 0 && this.giveInput(node, () => cluster.slowDown(node, SLOW_MS));
+        return (
+          cluster.server(node).slowUntilUs === 0 && this.giveInput(node, () => cluster.slowDown(node, SLOW_SERVICE_MS))
+        );
       case "hasty":
         if (!rules.scope.faults.includes("bad luck") || rules.subject !== "log") return false;
         cluster.hasten(node);
@@ -263,7 +265,7 @@ export class Player {
     await restoreMajority(context, step, this.pausable);
     this.stalls?.end();
     if (rules.survivesCrashes) await cluster.restart(...nodes);
-    cluster.progress?.begin();
+    cluster.progress.begin();
     context.workload.adopt?.(this.clients.of("clerks"));
     return playback.untilStuck(cluster, makeFinalDemand(context, step, rules));
   }

@@ -2,8 +2,8 @@
  * A check within a walk. It requires a healthy cluster to accept a safe change of voters, whatever became of the
  * earlier ones.
  */
-import { CHANGE_WITHIN_MS } from "../../engine/cluster/bounds";
 import { Demands } from "../../engine/cluster/demands";
+import type { Debt } from "../../engine/cluster/progress";
 import { regroup } from "../../engine/faults/regroup";
 import { Majority } from "../../engine/trace/majority";
 import type { NodeId, ScriptContext } from "../scripting/kit";
@@ -31,16 +31,16 @@ function drawSafeChange(
   return changes.length === 0 ? undefined : rng.pick(changes);
 }
 
-/** Offers one change while the leader keeps its term, until `endsAtMs`. Returns whether it was accepted. */
+/** Offers one change while the leader keeps its term, until that is overdue. Returns whether it was accepted. */
 async function keepOffering(
   { cluster, past }: ScriptContext,
   leader: NodeId,
   voters: NodeId[],
-  endsAtMs: number,
+  debt: Debt,
 ): Promise<boolean> {
   const server = cluster.server(leader);
   const { term } = server;
-  while (server.isLeader && server.term === term && cluster.nowMs < endsAtMs) {
+  while (server.isLeader && server.term === term && !debt.isOverdue) {
     if ((await cluster.start(leader, { voters, id: cluster.command(past.label) }))?.isLeader) return true;
     await cluster.waitUpTo(OFFER_EVERY_MS, () => false);
   }
@@ -51,11 +51,10 @@ async function keepOffering(
 export async function demandChange(context: ScriptContext): Promise<boolean> {
   const { cluster, servers, voters, past } = context;
   if (mustProgress(cluster, servers) === undefined || cluster.network.profile.isSlow) return false;
-  const demands = new Demands(cluster);
   const terms = servers.map((id) => cluster.server(id).term);
   // Agreeing on a command decides any open change. If the leader keeps its term throughout, it has then committed an
   // entry of that term.
-  await demands.agree(past.label);
+  await new Demands(cluster).agree(past.label);
   const members = mustProgress(cluster, servers) ?? [];
   const leader = cluster.claimant(voters.committed.votersAmong(members));
   // A leader may refuse a change if it was elected only during that agreement, or if an earlier change is still
@@ -63,14 +62,14 @@ export async function demandChange(context: ScriptContext): Promise<boolean> {
   if (leader === undefined || cluster.server(leader).term !== terms[leader] || voters.open.length > 0) return false;
   const change = drawSafeChange(context, members, leader);
   if (change === undefined) return false;
-  const endsAtMs = cluster.nowMs + cluster.deadlineMs(CHANGE_WITHIN_MS);
-  if (await keepOffering(context, leader, change, endsAtMs)) {
+  const debt = cluster.owe("change of voters", { servers, members });
+  if (await keepOffering(context, leader, change, debt)) {
     await regroup(cluster);
     return true;
   }
   // The leader lost its term before the deadline, so it isn't to blame.
-  if (cluster.nowMs < endsAtMs) return false;
-  const expected = `${cluster.name(leader)} to accept the voters ${cluster.name(...change)} within ${CHANGE_WITHIN_MS} ms`;
-  cluster.unmet("own", [leader], expected, demands.standing([leader]), { law: CHANGES_ARE_MADE });
+  if (!debt.isOverdue) return false;
+  const owed = `${cluster.name(leader)} to accept the voters ${cluster.name(...change)}`;
+  debt.miss({ servers: [leader], owed, law: CHANGES_ARE_MADE });
   return true;
 }

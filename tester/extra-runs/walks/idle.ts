@@ -4,8 +4,8 @@
  * monitor of progress judges what happens.
  */
 import { ALL_PPM } from "../../engine/sim/random";
-import { ACTIVE_CLERKS_MAX } from "../scripting/clerk-workload";
-import { HEARTBEAT_MS, type NodeId, type ScriptContext } from "../scripting/kit";
+import { DIMENSIONS } from "../../engine/trace/dimensions";
+import { HEARTBEAT_MS, type ScriptContext } from "../scripting/kit";
 import { mustProgress } from "../scripting/workload";
 
 /** Each look is twice as long as the last, up to this. */
@@ -21,7 +21,7 @@ const WRITES_MAX = 200;
 export async function letIdle(context: ScriptContext, firstMs: number): Promise<boolean> {
   const { cluster, servers } = context;
   const { progress } = cluster;
-  if (progress === undefined || mustProgress(cluster, servers) === undefined) return false;
+  if (!progress.isWatching || mustProgress(cluster, servers) === undefined) return false;
   const raisesDoubts = async (forMs: number): Promise<boolean> => {
     const hasDoubts = progress.watchDoubts(forMs);
     await cluster.untilOver(() => progress.isBreached, forMs);
@@ -29,22 +29,11 @@ export async function letIdle(context: ScriptContext, firstMs: number): Promise<
   };
   if (!(await raisesDoubts(firstMs))) return true;
   context.failHangingCalls();
-  for (const id of cluster.healthy() ?? []) await giveMissedSnapshot(context, id);
+  await context.giveMissedSnapshots(cluster.healthy() ?? []);
   const endsAtMs = cluster.nowMs + progress.judgesWithinMs;
   for (let ms = Math.max(HEARTBEAT_MS, firstMs); cluster.nowMs < endsAtMs; ms *= 2)
     if (!(await raisesDoubts(Math.min(2 * ms, LOOK_MAX_MS)))) return true;
   return false;
-}
-
-/** A server that was paused may have missed the snapshot that was due. */
-async function giveMissedSnapshot({ cluster, past, traits }: ScriptContext, id: NodeId): Promise<void> {
-  if (traits.snapshotEvery === undefined) return;
-  const { applied } = cluster.server(id);
-  const due = applied - (applied % traits.snapshotEvery);
-  const last = past.events.findLast(
-    (event) => (event.kind === "snapshot" || event.kind === "boot") && event.server === id,
-  );
-  if (last?.kind !== "snapshot" || last.index < due) await cluster.snapshot(id, due);
 }
 
 /** Lets the servers idle while every call to a server outside the majority fails within milliseconds. */
@@ -67,7 +56,7 @@ export async function idleAfterBurst(context: ScriptContext): Promise<boolean> {
   const { cluster, servers, workload, traits } = context;
   const mayBurst = traits.maxRaftState > 0 && traits.walk?.writeApart !== undefined;
   if (!mayBurst || mustProgress(cluster, servers) === undefined) return false;
-  await workload.writeAtOnce!(ACTIVE_CLERKS_MAX, traits.maxRaftState / 2);
+  await workload.writeAtOnce!(DIMENSIONS.clerks.end, traits.maxRaftState / 2);
   await workload.demandAnswers!();
   return letIdle(context, 0);
 }

@@ -190,9 +190,7 @@ export class Publication {
     this.reportDeadline();
     const missed = this.graded.grades.filter((grade) => testsOf(grade).some((each) => each.notExercised));
     if (missed.length > 0)
-      this.listener.note(
-        `Some situations weren't exercised in ${counted(missed.length, "submission")}. See the report.`,
-      );
+      this.listener.note(`Some tests missed their goals in ${counted(missed.length, "submission")}. See the report.`);
     if (anonymous) this.listener.result(`The report without names: ${join(out, ANONYMOUS_FOLDER, "report.html")}`);
     for (const name of formats) this.reportFormat(name);
     const hasChanged =

@@ -1,5 +1,5 @@
 /**
- * A goal is the situation that a test must set up in order to test anything, such as "a voter restarts, and another
+ * A goal is what a test must set up in order to test anything, such as "a voter restarts, and another
  * candidate of the same term asks it". This file defines goals, and checks which of them a finished run has reached.
  *
  * A goal is read from the trace, and not from the scenario's own marks. Marks share the scenario's assumptions, and a
@@ -8,15 +8,15 @@
 import type { RunView } from "./run-view";
 
 /**
- * A situation that a test aims for. Missing it costs no points: the test tries another seed, and then says "not
+ * What a test aims for. Missing it costs no points: the test tries another seed, and then says "not
  * exercised".
  */
 export interface Goal {
-  /** The situation as a clause: `a voter restarts, and another candidate of the same term asks it`. */
+  /** The goal as a clause: `a voter restarts, and another candidate of the same term asks it`. */
   name: string;
   isReached(run: RunView): boolean;
   /**
-   * Whether the situation can arise in this program at all. A goal about snapshots in chunks needs a program that has
+   * Whether the goal can be reached in this program at all. A goal about snapshots in chunks needs a program that has
    * them.
    */
   appliesTo?(run: RunView): boolean;

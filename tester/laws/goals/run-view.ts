@@ -1,5 +1,5 @@
 /**
- * An indexed view of a finished run's trace, which goals (goal.ts) query to see whether a test reached its situation.
+ * An indexed view of a finished run's trace, which goals (goal.ts) query to see whether a test reached them.
  * It never reads a message's contents, so the answers hold for any implementation.
  */
 import { countBefore } from "../../engine/trace/count-before";

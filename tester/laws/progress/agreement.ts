@@ -1,7 +1,6 @@
 /** The requirements on the log: the healthy servers catch up and agree, and sooner while their leader is steady. */
-import { commitLimitMs, countOutstanding, transferLimitMs } from "../../engine/cluster/time-limits";
 import type { NodeId } from "../../engine/trace/event";
-import { electionLimitMs } from "./leadership";
+import { agreementLimitMs, commitLimitMs, dueUs, withTransferMs } from "./limits";
 import type { Period, Reign } from "./premise";
 import { NEVER, type Breach, type MonitoredRun, type Requirement } from "./requirement";
 
@@ -10,11 +9,6 @@ import { NEVER, type Breach, type MonitoredRun, type Requirement } from "./requi
  * server's clock. After this many restarts, the debt lapses, or a script would wait for it forever.
  */
 const RESTARTS_MAX = 3;
-
-/** Adds the time that a server may need to get the snapshot, which may have grown since the clock started. */
-export function withTransferMs({ standing, premise }: MonitoredRun, limitMs: number): number {
-  return limitMs + transferLimitMs(standing.largestSnapshotBytes, 2 * premise.period!.quality.delayMs);
-}
 
 interface Debt {
   period: Period;
@@ -45,7 +39,7 @@ export class Agreement implements Requirement {
     this.debt ??= this.open();
     if (this.debt === undefined) return NEVER;
     this.owedSinceUs ??= this.debt.sinceUs;
-    return this.run.dueUs(this.debt.sinceUs, withTransferMs(this.run, this.debt.limitMs));
+    return dueUs(this.run, this.debt.sinceUs, withTransferMs(this.run, this.debt.limitMs));
   }
 
   judge(): Breach | undefined {
@@ -54,7 +48,8 @@ export class Agreement implements Requirement {
     const limitMs = withTransferMs(this.run, this.debt!.limitMs);
     const isBeyondLuck = elections === 0 && reign === this.run.premise.reign && !period.quality.isLossy;
     const servers = this.lacking(period, index);
-    return { demand: "agreement", index, limitMs, isSteady: false, servers, sinceUs, isBeyondLuck };
+    const owed = `${this.run.name(...servers)} apply everything up to index ${index}`;
+    return { demand: "agreement", owed, limitMs, servers, sinceUs, isBeyondLuck };
   }
 
   private lacking({ members }: Period, index: number): NodeId[] {
@@ -72,8 +67,7 @@ export class Agreement implements Requirement {
 
   private startClock(period: Period): Pick<Debt, "sinceUs" | "limitMs" | "appliedThen"> {
     const { run } = this;
-    const outstanding = countOutstanding(run.standing.logLength, run.standing.leastApplied(period.members));
-    const limitMs = electionLimitMs(run, period) + commitLimitMs(period.quality, outstanding);
+    const limitMs = agreementLimitMs(run, run.standing.countOutstanding(period) - 1);
     return { sinceUs: run.nowUs, limitMs, appliedThen: run.standing.highestApplied };
   }
 
@@ -120,7 +114,7 @@ export class SteadyAgreement implements Requirement {
     while (this.debts.length > 0 && this.isPaid(this.debts[0].index)) this.debts.shift();
     const oldest = this.debts.at(0);
     this.owedSinceUs = oldest?.sinceUs;
-    return oldest === undefined ? NEVER : this.run.dueUs(oldest.sinceUs, withTransferMs(this.run, oldest.limitMs));
+    return oldest === undefined ? NEVER : dueUs(this.run, oldest.sinceUs, withTransferMs(this.run, oldest.limitMs));
   }
 
   judge(): Breach {
@@ -128,7 +122,8 @@ export class SteadyAgreement implements Requirement {
     const limitMs = withTransferMs(this.run, this.debts[0].limitMs);
     const servers = this.inStep.filter((id) => this.run.standing.servers[id].applied < index);
     const isBeyondLuck = !this.run.premise.period!.quality.isLossy;
-    return { demand: "agreement", index, limitMs, isSteady: true, servers, sinceUs, isBeyondLuck };
+    const owed = `a majority applies index ${index}, which its steady leader accepted,`;
+    return { demand: "agreement", owed, limitMs, servers, sinceUs, isBeyondLuck };
   }
 
   private isPaid(index: number): boolean {
@@ -142,8 +137,7 @@ export class SteadyAgreement implements Requirement {
     const { server, term, index, atUs } = standing.accepted[position];
     if (period === undefined || server !== reign?.leader || term !== reign.term) return;
     if (!this.inStep.includes(server) || !premise.isEnough(this.inStep)) return;
-    const earlier = Math.max(0, index - 1 - standing.leastApplied(this.inStep));
-    const limitMs = commitLimitMs(period.quality, earlier);
+    const limitMs = commitLimitMs(this.run, index - 1 - standing.leastApplied(this.inStep));
     this.debts.push({ index, sinceUs: atUs, limitMs });
   }
 }

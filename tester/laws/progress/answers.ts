@@ -1,7 +1,8 @@
 /** The requirement on a service: its clerks get their answers. */
-import { answerLimitMs, countOutstanding } from "../../engine/cluster/time-limits";
+import { brief } from "../../engine/trace/brief";
 import type { EventOf } from "../../engine/trace/event";
-import { withTransferMs } from "./agreement";
+import { formatCall } from "../../engine/trace/operations";
+import { answerLimitMs, dueUs, withTransferMs } from "./limits";
 import type { Period } from "./premise";
 import { NEVER, type Breach, type MonitoredRun, type Requirement } from "./requirement";
 
@@ -25,14 +26,14 @@ export class Answers implements Requirement {
       if (debt.period !== period || !this.isOwed(operation, period)) this.debts.delete(operation);
     for (const operation of standing.openOperations.values())
       if (period !== undefined && !this.debts.has(operation) && this.isOwed(operation, period))
-        this.debts.set(operation, this.open(period));
+        this.debts.set(operation, { period, sinceUs: this.run.nowUs, limitMs: answerLimitMs(this.run, [period]) });
     this.owedSinceUs = undefined;
-    let dueUs = NEVER;
+    let firstUs = NEVER;
     for (const debt of this.debts.values()) {
       this.owedSinceUs ??= debt.sinceUs;
-      dueUs = Math.min(dueUs, this.dueUs(debt));
+      firstUs = Math.min(firstUs, this.dueUs(debt));
     }
-    return dueUs;
+    return firstUs;
   }
 
   judge(): Breach {
@@ -40,26 +41,18 @@ export class Answers implements Requirement {
     const { period, sinceUs } = debt;
     const limitMs = withTransferMs(this.run, debt.limitMs);
     const servers = [operation.server, ...period.members];
-    return { demand: "operation", operation, limitMs, servers, sinceUs, isBeyondLuck: false };
+    const owed = `an answer to ${this.run.name(operation.server)}'s ${formatCall(operation, (text) => brief(text))}`;
+    return { demand: "operation", owed, got: "none", limitMs, servers, sinceUs };
   }
 
   private dueUs({ sinceUs, limitMs }: Debt): number {
-    return this.run.dueUs(sinceUs, withTransferMs(this.run, limitMs));
+    return dueUs(this.run, sinceUs, withTransferMs(this.run, limitMs));
   }
 
   private isOwed(operation: EventOf<"invoke">, { healthy }: Period): boolean {
-    const { setting, standing, premise } = this.run;
+    const { setting, standing } = this.run;
     const { server: clerk, op } = operation;
     if (standing.openOperations.get(clerk) !== operation || !setting.plainOperations!.includes(op)) return false;
-    return healthy.every((id) => premise.links.isOpen(clerk, id) && premise.links.isOpen(id, clerk));
-  }
-
-  private open(period: Period): Debt {
-    const { run } = this;
-    const { setting, standing, nowUs } = run;
-    const outstanding = countOutstanding(standing.logLength, standing.leastApplied(period.members));
-    const absent = setting.servers - period.members.length;
-    const limitMs = answerLimitMs(period.quality, absent, outstanding);
-    return { period, sinceUs: nowUs, limitMs };
+    return healthy.every((id) => standing.links.isOpen(clerk, id) && standing.links.isOpen(id, clerk));
   }
 }

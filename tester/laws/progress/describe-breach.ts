@@ -2,62 +2,64 @@
 import { counted } from "../../base/text/counted";
 import { SETTLE_MS } from "../../engine/cluster/bounds";
 import { COUNTED_SECONDS, heartbeatLimit } from "../../engine/cluster/idle-limits";
-import { brief } from "../../engine/trace/brief";
-import { formatSeconds, nameOf, type EventData, type NodeId, type TraceEvent } from "../../engine/trace/event";
-import { formatCall } from "../../engine/trace/operations";
+import type { HealthyGroup } from "../../engine/cluster/progress";
+import { formatSeconds, type EventData, type NodeId } from "../../engine/trace/event";
 import type { Breach, MonitoredRun, TrafficRule } from "./requirement";
-import type { ServerStanding } from "./standing";
 
 type Unmet = Extract<EventData, { kind: "unmet" }>;
 
-/** Returns the event that reports a breach. @param events the trace up to it */
-export function describeBreach(breach: Breach, run: MonitoredRun, events: readonly TraceEvent[]): Unmet {
+/** Returns the event that reports a breach. @param groups those that owed it */
+export function describeBreach(breach: Breach, groups: readonly HealthyGroup[], run: MonitoredRun): Unmet {
   const { demand, servers, isBeyondLuck } = breach;
   return {
     kind: "unmet",
     demand,
     servers: [...servers],
-    ...describeMiss(breach, run),
+    ...describeMiss(breach, groups, run),
     isBeyondLuck: isBeyondLuck || undefined,
-    meanwhile: describeMeanwhile(breach, run, events),
+    meanwhile: describeMeanwhile(breach, groups, run),
   };
 }
 
-function names({ setting }: MonitoredRun, ...nodes: readonly NodeId[]): string {
-  return nodes.map((node) => nameOf(node, setting.servers)).join(", ");
-}
-
-function describeMiss(breach: Breach, run: MonitoredRun): Pick<Unmet, "expected" | "got" | "withinMs" | "traffic"> {
-  const got = describeStanding(run, breach.demand);
+function describeMiss(
+  breach: Breach,
+  groups: readonly HealthyGroup[],
+  run: MonitoredRun,
+): Omit<Unmet, "kind" | "demand" | "servers"> {
+  const isAboutLog = "owed" in breach && breach.demand !== "leader";
+  const [{ members }] = groups;
+  const standing =
+    breach.demand === "operation" && (run.setting.groups?.length ?? 1) > 1
+      ? groups.flatMap((group) => describeLeader(run, group))
+      : [...describeTerms(run, members), ...(isAboutLog ? describeApplied(run, members) : [])];
   switch (breach.demand) {
-    case "leader":
-      return { expected: `a leader within ${breach.limitMs} ms`, got: `none: ${got}` };
-    case "calm":
-      return {
-        expected: `${names(run, breach.leader)} still leads term ${breach.term}, because its majority is healthy`,
-        got,
-      };
+    case "calm": {
+      const expected = `${run.name(breach.leader)} still leads term ${breach.term}, because its majority is healthy`;
+      return { expected, got: standing.join("; ") };
+    }
     case "same-term": {
-      const term = `term ${breach.term} (${names(run, breach.leader)}'s term)`;
-      return { expected: `all servers to be in ${term} within ${SETTLE_MS} ms of the election`, got };
-    }
-    case "agreement": {
-      const owed = breach.isSteady
-        ? `a majority applies index ${breach.index}, which its steady leader accepted,`
-        : `${names(run, ...breach.servers)} apply everything up to index ${breach.index}`;
-      return { expected: `${owed} within ${breach.limitMs} ms`, got };
-    }
-    case "operation": {
-      const { operation, limitMs } = breach;
-      const call = `${names(run, operation.server)}'s ${formatCall(operation, (text) => brief(text))}`;
-      return { expected: `an answer to ${call} within ${limitMs} ms`, got, withinMs: limitMs };
+      const term = `term ${breach.term} (${run.name(breach.leader)}'s term)`;
+      return {
+        expected: `all servers to be in ${term} within ${SETTLE_MS} ms of the election`,
+        got: standing.join("; "),
+      };
     }
     case "state-size": {
-      const sizes = breach.servers.map((id, i) => `${names(run, id)} has ${breach.sizes[i]} bytes`);
+      const sizes = breach.servers.map((id, i) => `${run.name(id)} has ${breach.sizes[i]} bytes`);
       return { expected: `at most ${breach.limitBytes} bytes of Raft state: ${breach.why}`, got: sizes.join(", ") };
     }
     case "traffic":
       return describeTraffic(breach, run);
+    default: {
+      const { owed, limitMs, got = [], isTie, law } = breach;
+      return {
+        expected: `${owed} within ${limitMs} ms`,
+        got: [got, standing].flat().join("; "),
+        withinMs: limitMs,
+        isTie,
+        law,
+      };
+    }
   }
 }
 
@@ -67,7 +69,7 @@ function describeTraffic(
   run: MonitoredRun,
 ): Pick<Unmet, "expected" | "got" | "traffic"> {
   const which = rule.name === "copies" ? " with an applied command" : "";
-  const text = `messages from ${names(run, link.from)} to ${names(run, link.to)} in ${COUNTED_SECONDS} s${which}`;
+  const text = `messages from ${run.name(link.from)} to ${run.name(link.to)} in ${COUNTED_SECONDS} s${which}`;
   const bound = rule.name === "least" ? "lower" : "upper";
   const isIdle = !("commands" in rule) || rule.commands === 0 || undefined;
   return {
@@ -87,54 +89,63 @@ function describeRule(rule: TrafficRule): string {
   return `${heartbeatLimit(1).why}${retries}${work}`;
 }
 
-/** "S0 leads term 1; S0, S2 applied up to index 7; S3 applied up to index 4", or without a leader their terms */
-function describeStanding(run: MonitoredRun, demand: Breach["demand"]): string {
-  const { members } = run.premise.period!;
-  const { servers } = run.standing;
-  const describeEach = (fact: (server: ServerStanding) => string, verb: (many: boolean) => string): string[] =>
-    [...Map.groupBy(members, (id) => fact(servers[id]))].map(
-      ([text, ids]) => `${names(run, ...ids)} ${verb(ids.length > 1)} ${text}`,
-    );
-  const leader = run.premise.reign;
-  if (leader === undefined || demand === "calm" || demand === "same-term")
-    return describeEach(
-      ({ term }) => `term ${term}`,
-      (many) => (many ? "are in" : "is in"),
-    ).join("; ");
-  const progress = describeEach(
-    ({ applied }) => `up to index ${applied}`,
-    () => "applied",
-  );
-  return [`${names(run, leader.leader)} leads term ${leader.term}`, ...progress].join("; ");
+/** Names the servers that share a fact together. A server without a replica has no such facts. */
+function describeEach(
+  run: MonitoredRun,
+  servers: readonly NodeId[],
+  factOf: (id: NodeId, many: boolean) => string,
+): string[] {
+  const plain = run.setting.groups?.flatMap((group) => (group.isPlain ? group.servers : [])) ?? [];
+  const replicas = servers.filter((id) => !plain.includes(id));
+  const alike = [...Map.groupBy(replicas, (id) => factOf(id, false)).values()];
+  return alike.map((ids) => `${run.name(...ids)} ${factOf(ids[0], ids.length > 1)}`);
 }
 
-/** "This was owed from 2.410 s on. Meanwhile S1, S3 were paused, and 41 commands arrived." */
-function describeMeanwhile({ demand, sinceUs }: Breach, run: MonitoredRun, events: readonly TraceEvent[]): string {
-  const facts = [...describeAbsent(run, events), ...describeNetwork(run), ...describeWork(run, sinceUs)];
+function describeLeader(run: MonitoredRun, { members }: HealthyGroup): string[] {
+  const { name, isPlain } = run.setting.groups!.find(({ servers }) => servers.includes(members[0]))!;
+  const leader = run.standing.leaderAmong(members);
+  return isPlain ? [] : [leader === undefined ? `${name} has no leader` : `${run.name(leader.id)} leads ${name}`];
+}
+
+/** "S0 leads term 2", "S1, S2 are in term 1". Those in the leader's term go without saying. */
+export function describeTerms(run: MonitoredRun, servers: readonly NodeId[]): string[] {
+  const all = run.standing.servers;
+  const leader = run.standing.leaderAmong(servers);
+  const others = servers.filter((id) => all[id].term !== leader?.term);
+  return describeEach(run, leader === undefined ? others : [leader.id, ...others], (id, many) => {
+    const { isUp, isLeader, term } = all[id];
+    const verb = many ? "are" : "is";
+    return isUp ? `${isLeader ? "leads" : `${verb} in`} term ${term}` : `${verb} down`;
+  });
+}
+
+export function describeApplied(run: MonitoredRun, servers: readonly NodeId[]): string[] {
+  return describeEach(run, servers, (id) => `applied up to index ${run.standing.servers[id].applied}`);
+}
+
+/** "This was owed from 2.410 s on. Meanwhile S1, S3 were paused, and 41 more commands arrived." */
+function describeMeanwhile({ demand, sinceUs }: Breach, groups: readonly HealthyGroup[], run: MonitoredRun): string {
+  const absent = groups.flatMap((group) => describeAbsent(run, group));
+  const facts = [...absent, ...describeNetwork(run), ...describeWork(run, sinceUs)];
   const start =
     demand === "state-size" ? "The servers were idle" : demand === "traffic" ? "The count ran" : "This was owed";
   const lasted = facts.length > 1 ? `${facts.slice(0, -1).join(", ")}, and ${facts.at(-1)}` : facts.at(0);
-  return `${start} from ${formatSeconds(sinceUs)} on. Meanwhile ${lasted ?? "all servers and links were healthy"}.`;
+  const healthy = `${run.setting.groups === undefined ? "all" : "these"} servers and links were healthy`;
+  return `${start} from ${formatSeconds(sinceUs)} on. Meanwhile ${lasted ?? healthy}.`;
 }
 
-function describeAbsent(run: MonitoredRun, events: readonly TraceEvent[]): string[] {
-  const { period, links } = run.premise;
+function describeAbsent(run: MonitoredRun, { servers, members }: HealthyGroup): string[] {
   const fateOf = (id: NodeId): string => {
-    const last = events.findLast(
-      (event) => ["boot", "crash", "pause", "resume"].includes(event.kind) && "server" in event && event.server === id,
-    );
-    if (last?.kind === "pause") return "paused";
-    if (last === undefined || last.kind === "crash") return "down";
-    return links.isOpen(period!.healthy[0], id) ? "unable to reply" : "cut off";
+    const { isUp, isRunning } = run.standing.servers[id];
+    if (!isRunning) return isUp ? "paused" : "down";
+    return run.standing.links.isOpen(members[0], id) ? "unable to reply" : "cut off";
   };
-  const absent = run.standing.servers.map(({ id }) => id).filter((id) => !period!.healthy.includes(id));
-  return [...Map.groupBy(absent, fateOf)].map(
-    ([fate, ids]) => `${names(run, ...ids)} ${ids.length === 1 ? "was" : "were"} ${fate}`,
-  );
+  const absent = servers.filter((id) => !members.includes(id));
+  return describeEach(run, absent, (id, many) => `${many ? "were" : "was"} ${fateOf(id)}`);
 }
 
-function describeNetwork({ premise }: MonitoredRun): string[] {
-  const { isLossy, isOrdinary, delayMs } = premise.period!.quality;
+function describeNetwork({ standing }: MonitoredRun): string[] {
+  const { isLossy, isOrdinary, delayMs } = standing.quality;
   if (isOrdinary) return [];
   return [isLossy ? "some messages were lost" : `messages took up to ${delayMs} ms`];
 }

@@ -1,16 +1,12 @@
 /** The requirements on elections: a leader in time, no needless election, and one term. */
 import { ELECTION_GRACE_MS, SETTLE_MS } from "../../engine/cluster/bounds";
-import { electionsNeeded, leaderLimitMs } from "../../engine/cluster/time-limits";
 import type { NodeId } from "../../engine/trace/event";
+import { dueUs, leaderLimitMs } from "./limits";
 import type { Period, Reign } from "./premise";
 import { NEVER, type Breach, type MonitoredRun, type Requirement } from "./requirement";
 
 /** A young leader may lose to a rival of its own election. Bad luck does that at most this often after one fault. */
 const UNLUCKY_MAX = 2;
-
-export function electionLimitMs({ setting }: MonitoredRun, { quality }: Period): number {
-  return leaderLimitMs(quality, electionsNeeded(setting.differences, setting.servers, setting.majority.size));
-}
 
 /** A healthy majority has a leader in time. */
 export class LeaderInTime implements Requirement {
@@ -25,18 +21,13 @@ export class LeaderInTime implements Requirement {
     this.period = period;
     if (period === undefined || reign !== undefined) return NEVER;
     this.owedSinceUs ??= this.run.nowUs;
-    return this.run.dueUs(this.owedSinceUs, electionLimitMs(this.run, period));
+    return dueUs(this.run, this.owedSinceUs, leaderLimitMs(this.run));
   }
 
   judge(): Breach {
-    const limitMs = electionLimitMs(this.run, this.period!);
-    return {
-      demand: "leader",
-      limitMs,
-      servers: this.period!.members,
-      sinceUs: this.owedSinceUs!,
-      isBeyondLuck: false,
-    };
+    const limitMs = leaderLimitMs(this.run);
+    const servers = this.period!.members;
+    return { demand: "leader", owed: "a leader", got: "none", limitMs, servers, sinceUs: this.owedSinceUs! };
   }
 }
 
@@ -74,7 +65,7 @@ export class NoNeedlessElection implements Requirement {
     const { leader, term } = this.deposed!;
     const { sinceUs } = this.run.premise.period!;
     this.deposed = undefined;
-    return { demand: "calm", leader, term, servers: [leader], sinceUs, isBeyondLuck: false };
+    return { demand: "calm", leader, term, servers: [leader], sinceUs };
   }
 }
 
@@ -87,8 +78,8 @@ export class SameTerm implements Requirement {
   review(): number {
     const { period, reign, quietFromUs } = this.run.premise;
     if (reign === undefined || !period?.quality.isOrdinary) return NEVER;
-    const dueUs = Math.max(quietFromUs, reign.sinceUs + SETTLE_MS * 1_000);
-    return dueUs > this.lookedAtUs ? dueUs : NEVER;
+    const atUs = Math.max(quietFromUs, reign.sinceUs + SETTLE_MS * 1_000);
+    return atUs > this.lookedAtUs ? atUs : NEVER;
   }
 
   hasDoubts(): boolean {
@@ -106,6 +97,6 @@ export class SameTerm implements Requirement {
     const servers = this.findOutdated();
     this.lookedAtUs = nowUs;
     if (servers.length === 0) return undefined;
-    return { demand: "same-term", leader, term, servers, sinceUs, isBeyondLuck: false };
+    return { demand: "same-term", leader, term, servers, sinceUs };
   }
 }

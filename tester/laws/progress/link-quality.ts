@@ -1,12 +1,14 @@
-/** Says which of the networks in docs/students/limits.md a profile amounts to. The limits hold on no other. */
-import { SLOW_LINKS_PATIENCE } from "../../engine/cluster/bounds";
-import type { Conditions } from "../../engine/cluster/time-limits";
+/** Says which of the networks in docs/students/limits.md a profile amounts to. */
 import { slow, unreliable, type NetworkProfile } from "../../engine/net/profile";
 import { ALL_PPM } from "../../engine/sim/random";
 import { DIMENSIONS } from "../../engine/trace/dimensions";
 import type { NodeId } from "../../engine/trace/event";
 
-export interface LinkQuality extends Conditions {
+export interface LinkQuality {
+  /** Whether the limits are watched on it. A script may still wait for progress on any other. */
+  isInRange: boolean;
+  isLossy: boolean;
+  isSlow: boolean;
   /** Whether messages are neither lost nor slow, so that nothing is a reason for an election. */
   isOrdinary: boolean;
   /** Whether requests may arrive twice. */
@@ -22,8 +24,8 @@ function profilesIn(profile: NetworkProfile): NetworkProfile[] {
   return [profile, ...overrides.flatMap(profilesIn)];
 }
 
-/** Judges a network by its worst link. Returns undefined if no limit holds on it. */
-export function qualityOf(profile: NetworkProfile): LinkQuality | undefined {
+/** Judges a network by its worst link. */
+export function qualityOf(profile: NetworkProfile): LinkQuality {
   const { live = [], dead = [] } = Object.groupBy(Object.entries(profile.links ?? {}), ([, { losePpm }]) =>
     losePpm === ALL_PPM ? "dead" : "live",
   );
@@ -32,11 +34,11 @@ export function qualityOf(profile: NetworkProfile): LinkQuality | undefined {
     Math.max(...profiles.map((each) => each[field]));
   const isLossy = worst("losePpm") > 0;
   const delayMaxUs = isLossy ? unreliable.maxUs : DIMENSIONS.delay.end * 1_000;
-  if (worst("longPpm") > 0 || worst("losePpm") > unreliable.losePpm || worst("maxUs") > delayMaxUs) return undefined;
   const isSlow = profile.isSlow === true || (!isLossy && worst("maxUs") > slow.maxUs);
   return {
+    isInRange: worst("longPpm") === 0 && worst("losePpm") <= unreliable.losePpm && worst("maxUs") <= delayMaxUs,
     isLossy,
-    patience: isSlow ? SLOW_LINKS_PATIENCE : 1,
+    isSlow,
     isOrdinary: !isLossy && !isSlow,
     duplicates: worst("duplicatePpm") > 0,
     delayMs: Math.ceil(worst("maxUs") / 1_000),

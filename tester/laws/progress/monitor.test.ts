@@ -6,7 +6,7 @@ import { Majority } from "../../engine/trace/majority";
 import { Trace } from "../../engine/trace/trace";
 import { apply, start, started, state, type TimedEventData } from "../made-trace.fixture";
 import { ProgressMonitor } from "./monitor";
-import type { ProgressSetting } from "./setting";
+import type { ProgressSetting } from "./requirement";
 
 const ALL = [0, 1, 2];
 
@@ -15,7 +15,7 @@ function breachIn(events: readonly TimedEventData[], endMs: number, setting: Par
   const trace = new Trace();
   const defaults = { servers: 3, majority: new Majority(3), differences: {}, network: reliable, requires: [] };
   setting = { ...setting, requires: ["progress", ...(setting.requires ?? [])] };
-  const monitor = new ProgressMonitor({ ...defaults, sizeOf: (_, text) => text.length, ...setting }, trace.events);
+  const monitor = new ProgressMonitor({ ...defaults, ...setting });
   const boots = ALL.map((server): TimedEventData => ({ kind: "boot", server, incarnation: 1, atMs: 0 }));
   let nowMs = 0;
   for (const { atMs = nowMs + 1, ...event } of [...boots, ...events, { kind: "end", atMs: endMs } as const]) {
@@ -132,13 +132,13 @@ describe("agreement", () => {
   test("includes a server that lags, which gets the longer limit", () => {
     expect(breachIn(lagging, 60_000)).toMatchObject({
       servers: [2],
-      expected: expect.stringContaining("up to index 2 within 10500 ms"),
+      expected: expect.stringContaining("up to index 2 within 15000 ms"),
     });
   });
 
   test("allows for the pieces of a snapshot", () => {
     const saved = { kind: "save", server: 0, state: "", sizeBytes: 0, snapshotBytes: 250_000 } as const;
-    expect(breachIn([...lagging, saved], 60_000)?.expected).toContain("within 18500 ms");
+    expect(breachIn([...lagging, saved], 60_000)?.expected).toContain("within 23000 ms");
   });
 
   const uncommitted = [...elect(0, 1), ...accept(0, 1), at(900, state(0, 2, false)), at(1_000, state(1, 2, true))];
@@ -149,7 +149,7 @@ describe("agreement", () => {
 
   test("keeps its clock if leaders change and commit nothing", () => {
     const retry = accept(1, 1, 2).map((event) => at(1_000, event));
-    expect(breachIn([...uncommitted, ...retry], 60_000)).toMatchObject({ atUs: 10_255_000, isBeyondLuck: undefined });
+    expect(breachIn([...uncommitted, ...retry], 60_000)).toMatchObject({ atUs: 15_005_000, isBeyondLuck: undefined });
   });
 });
 
@@ -160,7 +160,7 @@ describe("an answer", () => {
   test("is owed to a clerk that reaches the majority", () => {
     expect(breachIn([...elect(0, 1), ask("get")], 60_000, service)).toMatchObject({
       demand: "operation",
-      atUs: 18_000_000,
+      atUs: 23_000_000,
     });
   });
 
@@ -232,8 +232,7 @@ describe("a short look at idle servers", () => {
     const trace = new Trace();
     const requires = ["progress", "calm", "heartbeats", "short-log"];
     const defaults = { servers: 3, majority: new Majority(3), differences: {}, network: reliable, requires };
-    const sizeOf = (_: number, text: string) => text.length;
-    const monitor = new ProgressMonitor({ ...defaults, snapshotEvery: 10, sizeOf, ...setting }, trace.events);
+    const monitor = new ProgressMonitor({ ...defaults, snapshotEvery: 10, ...setting });
     const boots = ALL.map((server): TimedEventData => ({ kind: "boot", server, incarnation: 1 }));
     for (const event of [...boots, ...IN_STEP]) monitor.see(trace.record(1_000, event));
     const hasDoubts = monitor.watchDoubts(1_000);

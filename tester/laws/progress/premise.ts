@@ -5,14 +5,14 @@
  */
 import { AFTERMATH_MS } from "../../engine/cluster/bounds";
 import { healthyMajority } from "../../engine/cluster/healthy-majority";
-import { Links } from "../../engine/net/links";
+import type { HealthyGroup } from "../../engine/cluster/progress";
+import type { Majority } from "../../engine/trace/majority";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
-import { qualityOf, type LinkQuality } from "./link-quality";
-import type { ProgressSetting } from "./setting";
+import type { LinkQuality } from "./link-quality";
 import type { Standing } from "./standing";
 
 /** A time in which the same servers are a healthy majority, and no fault strikes them. */
-export interface Period {
+export interface Period extends HealthyGroup {
   sinceUs: number;
   healthy: readonly NodeId[];
   /** The healthy servers that are sure to have their logs. Only they owe anything. */
@@ -30,7 +30,6 @@ export interface Reign {
 }
 
 export class Premise {
-  readonly links = new Links();
   /** Undefined while nothing is owed. */
   period: Period | undefined;
   /** It may outlast a period. */
@@ -39,7 +38,6 @@ export class Premise {
   quietFromUs = Infinity;
   /** The members that have applied a new entry of this reign since the last fault that struck them. */
   inStep: readonly NodeId[] = [];
-  private quality: LinkQuality | undefined;
   /** For each server that isn't in step, the highest index that anybody had applied when a fault last struck it. */
   private readonly appliedAtFault: number[] = [];
   private readonly openCalls = new Map<number, EventOf<"send">>();
@@ -48,15 +46,15 @@ export class Premise {
   private doubtfulUpTo = 0;
 
   constructor(
-    private readonly setting: ProgressSetting,
     private readonly standing: Standing,
-  ) {
-    this.quality = qualityOf(setting.network);
-  }
+    private readonly majority: Majority,
+    /** Whether a server loses its log in a crash. */
+    private readonly forgets: boolean,
+  ) {}
 
   /** Whether these servers are enough for the limits. Under loss, those assume more than a bare majority. */
   isEnough(servers: readonly NodeId[]): boolean {
-    return this.setting.majority.isMadeBy(this.quality?.isLossy ? servers.slice(1) : servers);
+    return this.majority.isMadeBy(this.standing.quality.isLossy ? servers.slice(1) : servers);
   }
 
   /** Whether each healthy server is in step, or has applied the leader's last command, so that their logs agree. */
@@ -89,17 +87,11 @@ export class Premise {
   /** Notes any other event, after `standing` has. */
   see(event: TraceEvent): void {
     const { kind, atUs } = event;
-    if (kind === "fault") this.seeFault(event);
-    else if (kind === "crash") this.forgetCallsOf(event.server);
+    if (kind === "crash") this.forgetCallsOf(event.server);
     if (this.disturbs(event)) this.followPeriod(atUs, "all are struck");
     else if (this.mayChangeMembers(event)) this.followPeriod(atUs, "those that return");
     this.followReign(atUs);
     this.followSteps();
-  }
-
-  private seeFault(event: EventOf<"fault">): void {
-    this.links.apply(event);
-    if (event.verb === "network") this.quality = event.network && qualityOf(event.network);
   }
 
   private forgetCallsOf(server: NodeId): void {
@@ -119,14 +111,14 @@ export class Premise {
   }
 
   private findPeriod(sinceUs: number): Period | undefined {
-    const { setting, quality } = this;
-    const { servers } = this.standing;
-    const healthy = quality && healthyMajority(servers, this.links, setting.majority, "may listen");
-    if (quality === undefined || healthy === undefined) return undefined;
+    const { servers, links, quality } = this.standing;
+    const healthy = quality.isInRange ? healthyMajority(servers, links, this.majority, "may listen") : undefined;
+    if (healthy === undefined) return undefined;
     if (quality.deadEnds.some((id) => healthy.includes(id) || id >= servers.length)) return undefined;
-    const isAble = (id: NodeId): boolean => setting.differences.forgets === undefined || !servers[id].isRecovering;
+    const isAble = (id: NodeId): boolean => !this.forgets || !servers[id].isRecovering;
     const members = healthy.every(isAble) ? healthy : healthy.filter(isAble);
-    return this.isEnough(members) ? { sinceUs, healthy, members, quality } : undefined;
+    if (!this.isEnough(members)) return undefined;
+    return { sinceUs, servers: servers.map(({ id }) => id), healthy, members, quality };
   }
 
   private followPeriod(nowUs: number, struck: "all are struck" | "those that return"): void {
@@ -159,10 +151,8 @@ export class Premise {
   }
 
   private followReign(nowUs: number): void {
-    const { servers, accepted, highestApplied } = this.standing;
-    let leader: (typeof servers)[number] | undefined;
-    for (const id of this.period?.healthy ?? [])
-      if (servers[id].isLeader && servers[id].term > (leader?.term ?? -1)) leader = servers[id];
+    const { accepted, highestApplied } = this.standing;
+    const leader = this.period && this.standing.leaderAmong(this.period.healthy);
     if (leader?.id === this.reign?.leader && leader?.term === this.reign?.term) return;
     this.reign = leader && { leader: leader.id, term: leader.term, sinceUs: nowUs, firstCommand: accepted.length };
     this.inStep = [];

@@ -1,17 +1,51 @@
-/** What a requirement of progress is, and how a missed one is described. */
-import type { EventOf, NodeId } from "../../engine/trace/event";
+/** What a requirement of progress is, and what it knows of a run. */
+import type { Differences } from "../../engine/cluster/protocol-differences";
+import type { NetworkProfile } from "../../engine/net/profile";
+import type { Group, NodeId } from "../../engine/trace/event";
+import type { Majority } from "../../engine/trace/majority";
 import type { Premise } from "./premise";
-import type { ProgressSetting } from "./setting";
 import type { Standing } from "./standing";
+
+/** What the monitor needs to know about a run, besides its events. */
+export interface ProgressSetting {
+  servers: number;
+  groups?: readonly Group[] | undefined;
+  majority: Majority;
+  differences: Differences;
+  /** The network at the start. */
+  network: NetworkProfile;
+  /** Whether the servers are real processes. */
+  isReal?: boolean | undefined;
+  /** The requirements to watch throughout the run. A script's waits are judged in any case. */
+  requires: readonly string[];
+  /** Whether nothing is watched until `begin`. */
+  waitsForBegin?: boolean | undefined;
+  /** The operations that never wait for another client. Undefined if the servers run no service. */
+  plainOperations?: readonly string[] | undefined;
+  snapshotEvery?: number | undefined;
+  maxRaftState?: number | undefined;
+  /** Whether a leader may repeat a command that all servers have. */
+  mayResend?: boolean | undefined;
+  /** The names of the demands that aren't checked. */
+  without?: readonly string[] | undefined;
+  /** Deadlines that expire at this time or later are extended. */
+  overtimeFromUs?: number | undefined;
+  /** Returns the size of a saved state, if the server's program measures it in its own way. */
+  sizeOf?(server: NodeId, state: string): number | undefined;
+}
 
 /** What the servers owed, and didn't deliver. Each `demand` is a key of laws/demands.ts. */
 type Miss =
-  | { demand: "leader"; limitMs: number }
-  | { demand: "calm"; leader: NodeId; term: number }
-  | { demand: "same-term"; leader: NodeId; term: number }
-  /** With `isSteady`, a majority was in step with its leader throughout. */
-  | { demand: "agreement"; index: number; limitMs: number; isSteady: boolean }
-  | { demand: "operation"; operation: EventOf<"invoke">; limitMs: number }
+  | {
+      demand: "leader" | "agreement" | "operation" | "recovery" | "own";
+      /** Continues with "within 5000 ms". */
+      owed: string;
+      limitMs: number;
+      got?: string;
+      isTie?: true | undefined;
+      law?: string;
+    }
+  | { demand: "calm" | "same-term"; leader: NodeId; term: number }
   | { demand: "state-size"; sizes: readonly number[]; limitBytes: number; why: string }
   | { demand: "traffic"; count: number; limit: number; link: Record<"from" | "to", NodeId>; rule: TrafficRule };
 
@@ -24,7 +58,7 @@ export type Breach = Miss & {
   /** When the clock started. */
   sinceUs: number;
   /** Set if no random timeout or loss can explain it. */
-  isBeyondLuck: boolean;
+  isBeyondLuck?: boolean;
 };
 
 /** The run as a requirement sees it. */
@@ -33,8 +67,7 @@ export interface MonitoredRun {
   readonly standing: Standing;
   readonly premise: Premise;
   readonly nowUs: number;
-  /** Returns when a time limit expires. */
-  dueUs(sinceUs: number, limitMs: number): number;
+  name(...nodes: readonly NodeId[]): string;
 }
 
 /** One requirement, in one run. */

@@ -1,3 +1,4 @@
+import { utf8Bytes } from "../../base/platform/utf8";
 import { SETTLE_MS } from "../../engine/cluster/bounds";
 import { logLimitAt, SERVICE_IDLE_MS, serviceStateLimit, type IdleLimit } from "../../engine/cluster/idle-limits";
 import type { NodeId } from "../../engine/trace/event";
@@ -51,7 +52,8 @@ export class ShortLog implements Requirement {
   }
 
   private sizeOf(id: NodeId): number {
-    return this.run.setting.sizeOf(id, this.run.standing.servers[id].savedState);
+    const { savedState } = this.run.standing.servers[id];
+    return this.run.setting.sizeOf?.(id, savedState) ?? utf8Bytes(savedState);
   }
 
   private limitFor(servers: readonly NodeId[]): IdleLimit {

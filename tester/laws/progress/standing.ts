@@ -1,7 +1,12 @@
-/** Where each server stands, and what work the cluster has been given, as far as the trace shows. */
+/** Where each server and the network stand, and what work the cluster has been given, as far as the trace shows. */
+import type { HealthyGroup } from "../../engine/cluster/progress";
+import { Links } from "../../engine/net/links";
+import type { NetworkProfile } from "../../engine/net/profile";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
+import { qualityOf, type LinkQuality } from "./link-quality";
 
 export class ServerStanding {
+  isUp = false;
   isRunning = false;
   term = 0;
   isLeader = false;
@@ -36,6 +41,8 @@ export interface Accepted extends Pick<EventOf<"started">, "server" | "index" | 
 
 export class Standing {
   readonly servers: readonly ServerStanding[];
+  readonly links = new Links();
+  quality: LinkQuality;
   readonly accepted: Accepted[] = [];
   readonly invoked: EventOf<"invoke">[] = [];
   /** Each clerk's operation that hasn't returned. */
@@ -49,14 +56,26 @@ export class Standing {
   /** The command of each server's latest call of `start`. */
   private readonly offered: string[] = [];
 
-  constructor(servers: number) {
+  constructor(servers: number, network: NetworkProfile) {
+    this.quality = qualityOf(network);
     this.servers = Array.from({ length: servers }, (_, id) => new ServerStanding(id));
   }
 
-  /** Returns the most entries that a log may have. A service's own entries can only be estimated. */
-  get logLength(): number {
-    const uncommitted = this.accepted.length > 0 ? 0 : Math.max(...this.servers.map((each) => each.uncommitted));
-    return Math.max(this.accepted.length, this.highestApplied + uncommitted);
+  /** Returns how many entries of a group's log one of its members may lack. A service's can only be estimated. */
+  countOutstanding({ servers, members }: HealthyGroup): number {
+    const most = (field: "applied" | "appliedBefore" | "uncommitted"): number =>
+      Math.max(...servers.map((id) => this.servers[id][field]));
+    const committed = Math.max(most("applied"), most("appliedBefore"));
+    const { length } = this.accepted;
+    return (length > 0 ? Math.max(length, committed) : committed + most("uncommitted")) - this.leastApplied(members);
+  }
+
+  /** Returns the server that leads the highest term. */
+  leaderAmong(servers: readonly NodeId[]): ServerStanding | undefined {
+    let leader: ServerStanding | undefined;
+    for (const id of servers)
+      if (this.servers[id].isLeader && this.servers[id].term > (leader?.term ?? -1)) leader = this.servers[id];
+    return leader;
   }
 
   leastApplied(servers: readonly NodeId[]): number {
@@ -64,6 +83,10 @@ export class Standing {
   }
 
   see(event: TraceEvent): void {
+    if (event.kind === "fault") {
+      this.links.apply(event);
+      if (event.verb === "network" && event.network !== undefined) this.quality = qualityOf(event.network);
+    }
     if (!("server" in event)) return;
     if (event.server < this.servers.length) this.seeServer(event, this.servers[event.server]);
     else this.seeClerk(event);
@@ -73,7 +96,7 @@ export class Standing {
     switch (event.kind) {
       case "boot":
         if (server.hasSnapshot) server.mayHaveRestored = this.highestApplied;
-        server.isRunning = true;
+        server.isUp = server.isRunning = true;
         return;
       case "pause":
       case "resume":

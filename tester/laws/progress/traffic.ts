@@ -1,9 +1,9 @@
 /** The limits on messages (docs/students/limits.md#messages). */
 import { BACK_OFF_MAX_MS, SETTLE_MS } from "../../engine/cluster/bounds";
 import { COPIES_MAX, COUNTED_SECONDS, heartbeatLimit } from "../../engine/cluster/idle-limits";
-import { PIECE_BYTES } from "../../engine/cluster/time-limits";
 import { CALL_DEADLINE_MS } from "../../engine/net/calls";
 import type { EventOf, NodeId } from "../../engine/trace/event";
+import { PIECE_BYTES } from "./limits";
 import type { Period, Reign } from "./premise";
 import { NEVER, type Breach, type MonitoredRun, type Requirement, type TrafficRule } from "./requirement";
 

@@ -1,5 +1,5 @@
 /**
- * Reports whether the tests reached the situations that they aim for. A goal is such a situation, and a mark counts how
+ * Reports whether the tests reached their goals. A mark counts how
  * often a goal, or a stage on the way to one, was reached. Formats the summary of missed goals, and the full table of
  * `raftlab test --marks`.
  */
@@ -29,7 +29,7 @@ export function notExercisedLines(
     );
   if (missed.length === 0) return [];
   return [
-    line`Not exercised (these situations never arose, which costs no points):`,
+    line`Not exercised (the tests missed these goals, which costs no points):`,
     ...missed.slice(0, MISSED_MAX).map((each) => wrapHanging(line`  ${each}`, width, 4)),
     ...(missed.length > MISSED_MAX ? [line`  and ${missed.length - MISSED_MAX} more; --marks lists them`] : []),
   ];

@@ -1,6 +1,6 @@
 /**
  * Decides from a test's runs so far whether it needs another seed: a retry, if no run has reached one of the test's
- * goals (a situation that it means to create), or a public seed after a failure. The answer doesn't depend on timing or
+ * goals, or a public seed after a failure. The answer doesn't depend on timing or
  * on other tests.
  */
 import type { SeedSchedule } from "../../course/tiers";

@@ -3,7 +3,7 @@
  * report and computes the result. A seed's "position" is its index in the test's list of seeds. A run's "work" is its
  * cost in events.
  *
- * The list can grow. A test gets a retry if its runs have missed a goal (a situation that it means to create), and its
+ * The list can grow. A test gets a retry if its runs have missed a goal, and its
  * public seed (`afterFailure`) if a hidden seed has failed. Under "the scale", where points are proportional to the
  * seeds that pass, it may also get spare seeds to steady its score (spare-seeds.ts).
  *

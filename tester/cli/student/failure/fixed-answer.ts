@@ -32,7 +32,7 @@ function nameOtherRun(run: RunOutcome, failed: RunOutcome): Shown {
 
 /** The reasons why passing runs may still not prove that the bug is fixed. */
 const DOUBTS: Readonly<Record<Doubt, Shown>> = {
-  "steps skipped": line`But some steps of the counterexample no longer apply, so your code may not have reached the situation in which it failed. A real fix often has this effect, because the later steps depended on the mistake. So does an edit that only avoids the situation.`,
+  "steps skipped": line`But some steps of the counterexample no longer apply, so your code may not have reached the state in which it failed. A real fix often has this effect, because the later steps depended on the mistake. So does an edit that only avoids the situation.`,
   "by luck": line`But your old code also passes the counterexample with most seeds, so a change of timing may be enough to pass it.`,
   "none found": line`But the tester found no counterexample for this failure, and a change of timing may be enough to pass one run.`,
 };

@@ -29,13 +29,6 @@ test("an audit or a stall plays each story", () => {
   expect(unplayed.map(({ name }) => name)).toEqual(["stall-snapshots", "stall-waiters", "stalls", "stall-sweep"]);
 });
 
-test("the students' pages list each story that an audit names", () => {
-  const files = ["docs/students/limits.md", "labs/vr-2/README.md"];
-  const page = files.map((file) => readFileSync(join(kitRoot(), file), "utf8")).join("\n");
-  const names = STORIES.filter(({ audits }) => audits).map(({ name }) => name);
-  expect(names.filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
-});
-
 test("every probability has a name", () => {
   const hasNumber = (file: string) => /\.chance\([^)]*\d_?000/.test(readFileSync(join(kitRoot(), file), "utf8"));
   expect(sourcesUnder(kitRoot(), "tester/extra-runs").filter(hasNumber)).toEqual([]);

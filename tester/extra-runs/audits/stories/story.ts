@@ -16,7 +16,6 @@ import type { Goal } from "../../../laws/goals/goal";
 import type { Family } from "../../../score/families";
 import type { Feature, TestTraits, Subject } from "../../../course/traits";
 import type { ScriptContext } from "../../scripting/script-context";
-import type { DimensionName } from "../../../engine/trace/dimensions";
 
 export interface Story {
   /** Its name in tokens. */
@@ -53,8 +52,6 @@ export interface Story {
    * then repeats the first one.
    */
   isBasic?: true;
-  /** A lab part skips its audits if its walks go to the end of one of these ranges. */
-  replacedBy?: readonly DimensionName[];
   /**
    * How many rounds it gets in an audit with random stalls (delays of single threads). An exhaustive audit plays it for
    * as many rounds as the program needs.

@@ -7,7 +7,7 @@ export const reboot: Story = {
   family: "crashes",
   needs: ["survivesCrashes"],
   goals: [goal("servers restart", (run) => run.all("boot").some(({ incarnation }) => incarnation > 1))],
-  audits: { groups: [["echoed-requests", "silence"]] },
+  audits: { groups: [["old-requests", "silence"]] },
   keepsFaults: true,
   async play(context) {
     // A protocol that keeps its log in memory loses only as many servers as it tolerates.

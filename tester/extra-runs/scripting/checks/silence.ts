@@ -2,7 +2,6 @@
  * A story that usually ends an audit, and checks that pending work finishes by itself. The faults end, and the servers
  * must catch up before any new command or request follows.
  */
-import { BACKUP_PER_ENTRY_MS, UNAPPLIED_MAX } from "../../../engine/cluster/bounds";
 import { demandsOn, mustProgress } from "../workload";
 import type { NodeId, ScriptContext, Story } from "../kit";
 import { Demands } from "../../../engine/cluster/demands";
@@ -44,9 +43,6 @@ export async function demandCatchingUp(context: ScriptContext): Promise<void> {
     const index = leader.applied > leader.restored ? leader.applied : 0;
     const isDeposed = (): boolean => !leader.isLeader || leader.term !== term || cluster.claimant(members) !== id;
     const isOver = (): boolean => isDeposed() || members.every((member) => mayHaveApplied(context, member, index));
-    // Allow extra time: the usual deadline counts only the tester's commands, and a service submits its own.
-    const entries = cluster.countEntriesToRepair(index + UNAPPLIED_MAX, members) + leader.uncommitted;
-    if (cluster.hasService) await cluster.waitUpTo(entries * BACKUP_PER_ENTRY_MS, isOver);
     await demands.applied(index, isOver);
     if (!isDeposed()) return;
   }

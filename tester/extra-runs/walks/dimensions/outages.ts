@@ -1,8 +1,34 @@
 /** Makes a walk large in time: how long a server is away, or how long there is no majority. */
 import { EVENLY, ROUND_TRIP_MS, type NodeId, type ScriptContext } from "../../scripting/kit";
-import { watchEventBudget } from "../../audits/stories/outages/long-outage";
+import type { TraceEvent } from "../../../engine/trace/event";
+import { isTimerEvent } from "../../../engine/trace/timers";
 import { checkAll } from "../check";
 import type { WalkState } from "../moves";
+
+/**
+ * An outage ends early after this many events, because events cost CPU time and virtual time doesn't. A program that
+ * backs off stays within this budget, so it gets the full outage.
+ */
+const EVENTS_MAX = 2_500;
+
+/** This many timer events count as one event, because they are cheap and a program that polls has many. */
+const TIMER_EVENTS_PER_EVENT = 10;
+
+/** Returns a predicate that becomes true once the trace exceeds the event budget. */
+function watchEventBudget(events: readonly TraceEvent[]): () => boolean {
+  let scannedCount = events.length;
+  let count = 0;
+  return () => {
+    for (; scannedCount < events.length; scannedCount++) count += costOf(events[scannedCount]);
+    return count > EVENTS_MAX * TIMER_EVENTS_PER_EVENT;
+  };
+}
+
+/** Returns an event's cost against the budget. Printed lines are free, because adding one must not change a run. */
+function costOf(event: TraceEvent): number {
+  if (isTimerEvent(event)) return 1;
+  return event.kind === "log" ? 0 : TIMER_EVENTS_PER_EVENT;
+}
 
 /** Lets an outage last. It ends just after a retry to `away` was lost, which is the worst time for a back-off. */
 async function waitOutOutage(

@@ -123,10 +123,10 @@ export function goalsSection(grades: readonly Grade[]): string {
   return section(
     "goals",
     "Not exercised",
-    "<p>These tests passed, but couldn’t bring the program into the situation that they check. That costs no points, and a bug in that situation would go unnoticed.</p>",
+    "<p>These tests passed, but couldn’t bring the program into the state that they check. That costs no points, and a bug in that state would go unnoticed.</p>",
     scrollable(
-      "Situations that weren’t exercised",
-      table('class="lines"', headCells(["test", "situation", "submissions"]), rows),
+      "Goals that weren’t exercised",
+      table('class="lines"', headCells(["test", "goal", "submissions"]), rows),
     ),
   );
 }

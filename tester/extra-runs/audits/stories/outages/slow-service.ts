@@ -6,6 +6,7 @@
  * that it has made is never delayed, because no schedule could do that. So a Raft may hold its lock while it sends, if
  * nothing deadlocks.
  */
+import { SLOW_SERVICE_MS } from "../../../../engine/trace/dimensions";
 import { leaveBehind } from "../../../scripting/log-steps";
 import {
   EVENLY,
@@ -19,12 +20,6 @@ import {
 } from "../../../scripting/kit";
 import { HEARTBEAT_MS, ROUND_TRIP_MS } from "../../../scripting/times";
 
-/**
- * How long the service is blocked. A replica may hold its lock this long and be paused for 500 ms more; 2 s counts as a
- * deadlock.
- */
-export const SLOW_MS = 1_400;
-
 export const slowService: Story = {
   name: "slow-service",
   summary: "let the service on one server fall behind",
@@ -37,8 +32,8 @@ export const slowService: Story = {
     const slow = rng.chance(cluster.hasService ? SOMETIMES : RARELY) ? leader : rng.pick(context.except(leader));
     const server = cluster.server(slow);
     const { applied } = server;
-    const endMs = cluster.nowMs + SLOW_MS;
-    cluster.slowDown(slow, SLOW_MS);
+    const endMs = cluster.nowMs + SLOW_SERVICE_MS;
+    cluster.slowDown(slow, SLOW_SERVICE_MS);
     // The service blocks on this entry, and later ones may queue up behind it.
     await context.commit(leader, 1);
     await cluster.waitUpTo(2 * HEARTBEAT_MS, () => server.applied > applied);

@@ -2,19 +2,20 @@
  * A story that checks that a service tells many clerks (clients) apart. One misses its reply, and retries after all the
  * others have been served.
  */
+import { CLERKS_IN_ALL, DIMENSIONS } from "../../../../engine/trace/dimensions";
 import { Operations } from "../../../scripting/operations";
 import { goal, HEARTBEAT_MS, type Story } from "../../../scripting/kit";
 
-const CLERKS = 100;
-const AT_ONCE = 20;
-
 export const manyClerks: Story = {
   name: "many-clerks",
-  summary: `started ${CLERKS} clerks, while an earlier one was waiting to retry`,
+  summary: `started ${CLERKS_IN_ALL} clerks, while an earlier one was waiting to retry`,
   family: "heavy loads",
   needs: ["hasRanges", "outlastsFaults"],
   goals: [
-    goal("many clerks get an answer", (run) => new Set(run.all("ok").map(({ server }) => server)).size >= CLERKS),
+    goal(
+      "many clerks get an answer",
+      (run) => new Set(run.all("ok").map(({ server }) => server)).size >= CLERKS_IN_ALL,
+    ),
   ],
   audits: { service: [["silence"]] },
   prefers: "compacts",
@@ -26,6 +27,6 @@ export const manyClerks: Story = {
     await cluster.waitUpTo(HEARTBEAT_MS, () => replies.caught.length > 0);
     cluster.disconnect(...new Operations(past.events).open("clerks").map(({ server }) => server));
     replies.drop();
-    await workload.crowd?.(CLERKS, AT_ONCE);
+    await workload.crowd?.(CLERKS_IN_ALL, DIMENSIONS.clerks.end);
   },
 };

@@ -6,9 +6,6 @@ import { demandCatchingUp } from "../../../scripting/checks/silence";
 import type { ScriptContext } from "../../../scripting/script-context";
 import { mustProgress } from "../../../scripting/workload";
 
-/** A handler may recover from a lost wake-up with its own timeout. This allows for a very long one. */
-const HANDLER_WITHIN_MS = 30_000;
-
 /** @param firstEventNumber the number of the round's first event */
 export async function demandWakeUps(context: ScriptContext, firstEventNumber: number): Promise<void> {
   const { cluster, servers, workload } = context;
@@ -24,7 +21,10 @@ export async function demandWakeUps(context: ScriptContext, firstEventNumber: nu
  * Requires a server that stays leader to reply to a request that a clerk keeps waiting for. Only the simulator's
  * timeout for RPCs frees such a clerk. In the course's own network, it would wait forever.
  */
-async function demandReplies({ cluster, past, workload }: ScriptContext, firstEventNumber: number): Promise<void> {
+async function demandReplies(
+  { cluster, servers, past, workload }: ScriptContext,
+  firstEventNumber: number,
+): Promise<void> {
   const round = past.events.slice(firstEventNumber);
   for (const request of findUnansweredRequests(round, (invoke) => workload.mustComplete?.(invoke) === true)) {
     const { to, call, server: clerk } = request;
@@ -39,11 +39,11 @@ async function demandReplies({ cluster, past, workload }: ScriptContext, firstEv
       n = past.events.length;
       return added.some(isSettling);
     };
-    if (!cluster.server(to).isLeader || (await cluster.until(isSettled, cluster.deadlineMs(HANDLER_WITHIN_MS))))
-      continue;
-    const expected = `a reply to the ${methodName(request.method)} request that ${cluster.name(clerk)} sent at ${formatSeconds(request.atUs)}`;
+    const debt = cluster.owe("handler", { servers, members: cluster.healthy(servers) ?? servers });
+    if (!cluster.server(to).isLeader || (await debt.wait(isSettled))) continue;
+    const owed = `a reply to the ${methodName(request.method)} request that ${cluster.name(clerk)} sent at ${formatSeconds(request.atUs)}`;
     const got = `${cluster.name(to)} has been the leader ever since, but its handler hasn't returned`;
-    return cluster.unmet("operation", [clerk, to], expected, got, { withinMs: HANDLER_WITHIN_MS });
+    return debt.miss({ servers: [clerk, to], owed, got });
   }
 }
 

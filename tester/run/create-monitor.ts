@@ -1,9 +1,11 @@
 import type { Scenario } from "../course/scenario";
 import { traitsOf } from "../course/test-traits";
 import type { Walk } from "../course/traits";
+import { buildGroups } from "../engine/cluster/layout";
 import { Majority } from "../engine/trace/majority";
 import { situationOf } from "../engine/trace/steps";
-import type { ProgressSetting } from "../laws/progress/setting";
+import { ProgressMonitor } from "../laws/progress/monitor";
+import type { ProgressSetting } from "../laws/progress/requirement";
 import type { Protocol } from "../protocols/protocol";
 
 /** A service's `walk` lists operations that never wait for another client. */
@@ -11,15 +13,14 @@ function operationsOf(walk: Walk | undefined): string[] {
   return walk === undefined ? [] : [walk.read, walk.write(""), ...(walk.others?.("", 0) ?? [])].map(([op]) => op);
 }
 
-/** Returns what a test and its protocol tell the monitor of progress. */
-export function progressSettingOf(
-  test: Scenario,
-  { differences = {}, voting }: Protocol,
-): Omit<ProgressSetting, "sizeOf"> {
+/** Returns the monitor of progress for one run of a test. @param ofRun what the test and its protocol don't decide */
+export function createMonitor(test: Scenario, protocol: Protocol, ofRun: Partial<ProgressSetting>): ProgressMonitor {
+  const { differences = {}, voting } = protocol;
   const { servers, network, snapshotEvery, maxRaftState = -1, service } = test;
   const { requires, walk } = traitsOf({ ...test, abilities: test.walkable?.abilities ?? test.abilities });
-  return {
+  return new ProgressMonitor({
     servers,
+    groups: buildGroups(test),
     majority: new Majority(servers, voting),
     differences,
     network,
@@ -28,5 +29,6 @@ export function progressSettingOf(
     plainOperations: service && operationsOf(walk),
     snapshotEvery,
     maxRaftState: maxRaftState < 0 ? undefined : maxRaftState,
-  };
+    ...ofRun,
+  });
 }
