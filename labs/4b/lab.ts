@@ -28,7 +28,7 @@ export default lab({
   ...REPLICATED,
   title: "the replicated store",
   walks: { "random-faults": 15_000, "random-faults-asked-once": 15_000 },
-  gradePlan: { walks: 2, ends: ["clerks", "restarts", "delay"], situations: 14 },
+  gradePlan: { walks: 2, ends: ["clerks", "outage", "restarts", "delay"], situations: 14 },
   requires: ["progress", "calm", "kill", "no-snapshot"],
   dependsOn: ["4a"],
   gaps: ["starter/versioned/replicated-store.ts", "starter/versioned/replicated-clerk.ts"],

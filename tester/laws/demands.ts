@@ -186,8 +186,8 @@ export function violationOfUnmet(event: EventOf<"unmet">): Violation {
 }
 
 /**
- * A script waits longer than the monitor of progress, and missing its deadline too mustn't cost less. So if no luck
- * explains the monitor's breach of the same demand, the violation costs points at once, and cites that breach.
+ * A wait may have a longer limit than a requirement that the monitor watches, and missing both mustn't cost less. So if
+ * no luck explains an earlier breach of the same demand, the violation costs points at once, and cites that breach.
  */
 export function withEarlierBreach<V extends Violation>(violation: V, breach: EventOf<"unmet"> | undefined): V {
   if (violation.isBeyondLuck || !breach?.isBeyondLuck || breach.demand !== violation.law) return violation;

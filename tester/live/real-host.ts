@@ -95,8 +95,7 @@ export class RealHost implements Hosting {
 
   crash(id: NodeId): void {
     const server = this.servers[id];
-    server.clear();
-    this.options.record({ kind: "crash", server: id, incarnation: server.incarnation, kept: 0, cut: 0 });
+    this.markAsDown(server);
     server.ending = this.live.kill(id);
   }
 
@@ -136,9 +135,14 @@ export class RealHost implements Hosting {
   handleExit(id: NodeId): void {
     const server = this.servers[id] as RealServer | undefined;
     if (server === undefined) return;
-    server.clear();
+    this.markAsDown(server);
     server.ending = undefined;
     void this.options.afterEvent();
+  }
+
+  private markAsDown(server: RealServer): void {
+    server.clear();
+    this.options.record({ kind: "crash", server: server.id, incarnation: server.incarnation, kept: 0, cut: 0 });
   }
 
   private handleServerEffect(server: RealServer, effect: Effect): void {

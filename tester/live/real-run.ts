@@ -52,7 +52,11 @@ export async function runReal({ program, scenario, seed, file, signal }: RealRun
     },
     gone: (node) => host.handleExit(node),
   });
-  const monitor = createMonitor(scenario, protocol, { requires: [], isReal: true });
+  const monitor = createMonitor(scenario, protocol, {
+    requires: [],
+    isReal: true,
+    restoredIndexOf: (id): number => cluster.server(id).restored,
+  });
   const see = (event: EventData): void => monitor.see({ ...event, n: 0, atUs: live.clock.nowUs });
   const record = (event: EventData): void => {
     if (event.kind === "end") return;

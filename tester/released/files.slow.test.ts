@@ -215,7 +215,7 @@ describe("version 0.4", () => {
   test("a token with continuations still names them, and finds its results and its saved failure", async () => {
     const { lab, scenario, seed, edits } = parseToken(CONTINUED)!;
     const { outcome, edited } = await runOnce(await toy(), findScenario(lab, scenario)!, seed, edits);
-    expect(outcome).toMatchObject({ token: CONTINUED, verdict: "fail" });
+    expect(outcome).toMatchObject({ token: CONTINUED, reason: expect.stringContaining("version 0.14 can") });
     expect(edited.all).toEqual([{ kind: "continuation", n: 4, draw: 7, names: ["second-reign", "late-rival"] }]);
     expect(readExpected([at("0.4/replay.json")], CONTINUED)).toMatchObject({ node: "20" });
     const kept = join(failuresFolder(), `${CONTINUED.replaceAll("/", "-")}.json.gz`);

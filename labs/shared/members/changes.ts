@@ -1,5 +1,5 @@
 /** Steps that change the voters of a cluster. */
-import { ARRIVAL_MS, CHANGE_WITHIN_MS } from "raftlab/kit";
+import { ARRIVAL_MS } from "raftlab/kit";
 import type { Cluster, NodeId, ScenarioContext, Started, VoterChange } from "raftlab/kit";
 import { changesAreMade } from "./laws";
 import { regroup } from "./regroup";
@@ -63,7 +63,7 @@ export async function beginChange(
   choose: (leader: NodeId) => NodeId,
 ): Promise<Accepted & { server: NodeId }> {
   const { cluster, demands } = context;
-  const endsAtMs = cluster.nowMs + CHANGE_WITHIN_MS;
+  const debt = demands.change();
   for (;;) {
     const leader = await readyLeader(context);
     // A leader may send nothing to a follower while a reply is on its way.
@@ -75,8 +75,8 @@ export async function beginChange(
     const action = `${voters.includes(server) ? "add" : "remove"} ${cluster.name(server)}`;
     cluster.step(`ask ${cluster.name(leader)} to ${action}`);
     do {
-      const expected = `a leader to accept the change to ${action} within ${CHANGE_WITHIN_MS} ms`;
-      demands.that(cluster.nowMs < endsAtMs, expected, demands.standing([leader]), changesAreMade);
+      const owed = `a leader to accept the change to ${action}`;
+      if (debt.isOverdue) debt.miss({ servers: [], owed, law: changesAreMade.name });
       const accepted = await offer(context, leader, voters);
       if (accepted !== undefined) return { ...accepted, server };
       await cluster.waitUpTo(OFFER_EVERY_MS, () => false);

@@ -25,16 +25,16 @@ test("the bounds are the documented ones", () => {
 });
 
 describe.each<[string, () => LoneOptions, number, number]>([
-  ["without loss", () => ({}), 5_000, 15_000],
-  ["with loss", () => ({ network: unreliable }), 20_000, 45_000],
-  ["with loss and one server", () => ({ network: unreliable, servers: 1 }), 20_000, 45_000],
-  ["with rotating leaders", () => ({ differences: { takesTurns: "by design" } }), 10_000, 20_000],
-  ["on real processes", asIfReal, 15_000, 45_000],
+  ["without loss", () => ({}), 5_000, 15_250],
+  ["with loss", () => ({ network: unreliable }), 20_000, 45_250],
+  ["with loss and one server", () => ({ network: unreliable, servers: 1 }), 20_000, 45_250],
+  ["with rotating leaders", () => ({ differences: { takesTurns: "by design" } }), 10_000, 20_250],
+  ["on real processes", asIfReal, 15_000, 45_750],
 ])("%s, after one command", (_, options, leaderMs, agreeMs) => {
   test.each<[string, number, (demands: Demands) => unknown]>([
     ["leader", leaderMs, (demands) => demands.leader()],
     ["leader with 70 ms of grace", leaderMs + 70, (demands) => demands.leader({ graceMs: 70 })],
-    ["agree", agreeMs + (options().real ? 750 : 250), (demands) => demands.agree("x")],
+    ["agree", agreeMs, (demands) => demands.agree("x")],
     ["applied", agreeMs, (demands) => demands.applied(1)],
   ])("%s fails at exactly %i ms", async (_, limitMs, demand) => {
     const accepting = followPlans({}, () => [started(1, 1)]);

@@ -3,6 +3,7 @@ import type { Clerk } from "./clerk";
 import type { ClusterEngine } from "./cluster";
 import type { Demands } from "./demands";
 import type { HealthyGroup } from "./progress";
+import { brief } from "../trace/brief";
 import { formatCall } from "../trace/operations";
 
 /** A client, and the operation that it waits for. */
@@ -25,7 +26,7 @@ export async function awaitAnswers(
     const before = steps();
     if (await debt.wait(() => steps() !== before || findOpen().length === 0)) continue;
     const late = findOpen();
-    const owed = `an answer to ${late.map(({ id, open }) => `${cluster.name(id)}'s ${formatCall(open!)}`).join(", ")}`;
+    const owed = `an answer to ${late.map(({ id, open }) => `${cluster.name(id)}'s ${formatCall(open!, (text) => brief(text))}`).join(", ")}`;
     const servers = [...late.map(({ id }) => id), ...groups.flatMap(({ members }) => members)];
     debt.miss({ servers, owed, got: "none" });
     return new Promise(() => undefined);

@@ -114,6 +114,11 @@ export class Demands {
     return cluster.claimant(members)!;
   }
 
+  /** @internal Starts the clock for a leader to accept a safe change of voters. */
+  change(): Debt {
+    return this.owe("change of voters", this.cluster.healthy() ?? this.servers);
+  }
+
   private owe(awaited: Awaited, members: readonly NodeId[]): Debt {
     return this.cluster.owe(awaited, { servers: this.servers, members });
   }

@@ -309,7 +309,7 @@ export type EventData =
       got: string;
       law?: string | undefined;
       isTie?: true | undefined;
-      /** The time limit of an `operation`. A stored trace omits it. */
+      /** The time limit that was missed. A stored trace omits it. */
       withinMs?: number | undefined;
       /** The limit of a `traffic` demand. A stored trace omits it. */
       traffic?: TrafficLimit | undefined;

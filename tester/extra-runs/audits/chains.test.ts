@@ -3,8 +3,6 @@ import { findScenario, scenariosOf, useScope } from "../../course/registry";
 import { selectChains, selectStallChains } from "./chains";
 
 const course = currentCourse();
-const partsWithoutWalks = Object.entries(course.parts).map(([lab, part]) => [lab, { ...part, walks: {} }] as const);
-const withoutWalks = { ...course, parts: Object.fromEntries(partsWithoutWalks) };
 const sharesIn = (lab: string) => scenariosOf(lab).map((test) => selectChains(test, 1));
 const namesIn = (lab: string) => sharesIn(lab).flat(2);
 

@@ -74,9 +74,8 @@ export function selectChains(test: Scenario, seed: number): Chain[] {
 }
 
 /**
- * Lists the audits of a lab part. If the tests
- * of earlier lab parts suit a story at least as well, they have already played it. This part then plays only the
- * story's first audit, or none if the story `isBasic`.
+ * Lists the audits of a lab part. If the tests of earlier lab parts suit a story at least as well, they have already
+ * played it. This part then plays only the story's first audit, or none if the story `isBasic`.
  *
  * @param earlier the tests of earlier lab parts that have played audits about the same subject
  */

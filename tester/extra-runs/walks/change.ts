@@ -54,7 +54,8 @@ export async function demandChange(context: ScriptContext): Promise<boolean> {
   const terms = servers.map((id) => cluster.server(id).term);
   // Agreeing on a command decides any open change. If the leader keeps its term throughout, it has then committed an
   // entry of that term.
-  await new Demands(cluster).agree(past.label);
+  const demands = new Demands(cluster);
+  await demands.agree(past.label);
   const members = mustProgress(cluster, servers) ?? [];
   const leader = cluster.claimant(voters.committed.votersAmong(members));
   // A leader may refuse a change if it was elected only during that agreement, or if an earlier change is still
@@ -62,7 +63,7 @@ export async function demandChange(context: ScriptContext): Promise<boolean> {
   if (leader === undefined || cluster.server(leader).term !== terms[leader] || voters.open.length > 0) return false;
   const change = drawSafeChange(context, members, leader);
   if (change === undefined) return false;
-  const debt = cluster.owe("change of voters", { servers, members });
+  const debt = demands.change();
   if (await keepOffering(context, leader, change, debt)) {
     await regroup(cluster);
     return true;

@@ -67,7 +67,7 @@ export class Agreement implements Requirement {
 
   private startClock(period: Period): Pick<Debt, "sinceUs" | "limitMs" | "appliedThen"> {
     const { run } = this;
-    const limitMs = agreementLimitMs(run, run.standing.countOutstanding(period) - 1);
+    const limitMs = agreementLimitMs(run, period);
     return { sinceUs: run.nowUs, limitMs, appliedThen: run.standing.highestApplied };
   }
 

@@ -8,8 +8,16 @@ import type { Breach, MonitoredRun, TrafficRule } from "./requirement";
 
 type Unmet = Extract<EventData, { kind: "unmet" }>;
 
+/** A script may wait amid faults that no event shows, and its own retries look like new work. */
+type Found = "watched" | "awaited";
+
 /** Returns the event that reports a breach. @param groups those that owed it */
-export function describeBreach(breach: Breach, groups: readonly HealthyGroup[], run: MonitoredRun): Unmet {
+export function describeBreach(
+  breach: Breach,
+  groups: readonly HealthyGroup[],
+  run: MonitoredRun,
+  found: Found,
+): Unmet {
   const { demand, servers, isBeyondLuck } = breach;
   return {
     kind: "unmet",
@@ -17,7 +25,7 @@ export function describeBreach(breach: Breach, groups: readonly HealthyGroup[], 
     servers: [...servers],
     ...describeMiss(breach, groups, run),
     isBeyondLuck: isBeyondLuck || undefined,
-    meanwhile: describeMeanwhile(breach, groups, run),
+    meanwhile: describeMeanwhile(breach, groups, run, found),
   };
 }
 
@@ -120,18 +128,24 @@ export function describeTerms(run: MonitoredRun, servers: readonly NodeId[]): st
 }
 
 export function describeApplied(run: MonitoredRun, servers: readonly NodeId[]): string[] {
-  return describeEach(run, servers, (id) => `applied up to index ${run.standing.servers[id].applied}`);
+  return describeEach(run, servers, (id) => `applied up to index ${run.standing.reached(id)}`);
 }
 
 /** "This was owed from 2.410 s on. Meanwhile S1, S3 were paused, and 41 more commands arrived." */
-function describeMeanwhile({ demand, sinceUs }: Breach, groups: readonly HealthyGroup[], run: MonitoredRun): string {
-  const absent = groups.flatMap((group) => describeAbsent(run, group));
-  const facts = [...absent, ...describeNetwork(run), ...describeWork(run, sinceUs)];
+function describeMeanwhile(
+  { demand, sinceUs }: Breach,
+  groups: readonly HealthyGroup[],
+  run: MonitoredRun,
+  found: Found,
+): string {
+  const faults = [...groups.flatMap((group) => describeAbsent(run, group)), ...describeNetwork(run)];
+  const facts = found === "awaited" ? faults : [...faults, ...describeWork(run, sinceUs)];
   const start =
     demand === "state-size" ? "The servers were idle" : demand === "traffic" ? "The count ran" : "This was owed";
+  const since = `${start} from ${formatSeconds(sinceUs)} on.`;
   const lasted = facts.length > 1 ? `${facts.slice(0, -1).join(", ")}, and ${facts.at(-1)}` : facts.at(0);
-  const healthy = `${run.setting.groups === undefined ? "all" : "these"} servers and links were healthy`;
-  return `${start} from ${formatSeconds(sinceUs)} on. Meanwhile ${lasted ?? healthy}.`;
+  if (lasted === undefined && found === "awaited") return since;
+  return `${since} Meanwhile ${lasted ?? "all servers and links were healthy"}.`;
 }
 
 function describeAbsent(run: MonitoredRun, { servers, members }: HealthyGroup): string[] {

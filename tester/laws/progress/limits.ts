@@ -18,22 +18,23 @@ export function leaderLimitMs(run: MonitoredRun): number {
   return patienceOf(run) * elections * eachMs;
 }
 
-/** The limit for an entry under a steady leader. @param earlier how many entries before it aren't applied */
-export function commitLimitMs(run: MonitoredRun, earlier: number): number {
+/** The limit for an entry under a steady leader. @param outstanding how many other entries aren't applied */
+export function commitLimitMs(run: MonitoredRun, outstanding: number): number {
   const ms = run.standing.quality.isLossy ? bounds.AGREE_UNDER_LOSS_WITHIN_MS : bounds.AGREE_WITHIN_MS;
-  return patienceOf(run) * (ms + Math.max(0, earlier) * bounds.BACKUP_PER_ENTRY_MS);
+  return patienceOf(run) * (ms + Math.max(0, outstanding) * bounds.BACKUP_PER_ENTRY_MS);
 }
 
 /** The limit for an entry that may need an election and a repair first. */
-export function agreementLimitMs(run: MonitoredRun, earlier: number): number {
-  return leaderLimitMs(run) + patienceOf(run) * bounds.REPAIR_MS + commitLimitMs(run, earlier);
+export function agreementLimitMs(run: MonitoredRun, group: HealthyGroup): number {
+  return (
+    leaderLimitMs(run) + patienceOf(run) * bounds.REPAIR_MS + commitLimitMs(run, run.standing.countOutstanding(group))
+  );
 }
 
 /** A clerk's calls to the absent servers may time out first. With several groups, it may try a wrong one first. */
 export function answerLimitMs(run: MonitoredRun, groups: readonly HealthyGroup[]): number {
   const limitOf = (group: HealthyGroup): number =>
-    (1 + group.servers.length - group.members.length) * bounds.CLERK_STUCK_MS +
-    agreementLimitMs(run, run.standing.countOutstanding(group));
+    (1 + group.servers.length - group.members.length) * bounds.CLERK_STUCK_MS + agreementLimitMs(run, group);
   return Math.min(2, run.setting.groups?.length ?? 1) * Math.max(...groups.map(limitOf));
 }
 
@@ -51,9 +52,8 @@ export function limitOfWait(run: MonitoredRun, awaited: Awaited, groups: readonl
     case "calm":
       return bounds.SETTLE_MS;
     case "new command":
-      return withTransferMs(run, agreementLimitMs(run, run.standing.countOutstanding(groups[0])));
     case "catching up":
-      return withTransferMs(run, agreementLimitMs(run, run.standing.countOutstanding(groups[0]) - 1));
+      return withTransferMs(run, agreementLimitMs(run, groups[0]));
     case "answer":
       return withTransferMs(run, answerLimitMs(run, groups));
     case "recovery":

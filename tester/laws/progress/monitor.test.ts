@@ -132,13 +132,13 @@ describe("agreement", () => {
   test("includes a server that lags, which gets the longer limit", () => {
     expect(breachIn(lagging, 60_000)).toMatchObject({
       servers: [2],
-      expected: expect.stringContaining("up to index 2 within 15000 ms"),
+      expected: expect.stringContaining("up to index 2 within 15250 ms"),
     });
   });
 
   test("allows for the pieces of a snapshot", () => {
     const saved = { kind: "save", server: 0, state: "", sizeBytes: 0, snapshotBytes: 250_000 } as const;
-    expect(breachIn([...lagging, saved], 60_000)?.expected).toContain("within 23000 ms");
+    expect(breachIn([...lagging, saved], 60_000)?.expected).toContain("within 23250 ms");
   });
 
   const uncommitted = [...elect(0, 1), ...accept(0, 1), at(900, state(0, 2, false)), at(1_000, state(1, 2, true))];
@@ -149,7 +149,7 @@ describe("agreement", () => {
 
   test("keeps its clock if leaders change and commit nothing", () => {
     const retry = accept(1, 1, 2).map((event) => at(1_000, event));
-    expect(breachIn([...uncommitted, ...retry], 60_000)).toMatchObject({ atUs: 15_005_000, isBeyondLuck: undefined });
+    expect(breachIn([...uncommitted, ...retry], 60_000)).toMatchObject({ atUs: 15_255_000, isBeyondLuck: undefined });
   });
 });
 

@@ -30,6 +30,8 @@ export interface ProgressSetting {
   without?: readonly string[] | undefined;
   /** Deadlines that expire at this time or later are extended. */
   overtimeFromUs?: number | undefined;
+  /** Returns the index of the snapshot from which a server has booted, if the tester can read it. No event has it. */
+  restoredIndexOf?(server: NodeId): number;
   /** Returns the size of a saved state, if the server's program measures it in its own way. */
   sizeOf?(server: NodeId, state: string): number | undefined;
 }

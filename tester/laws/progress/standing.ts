@@ -56,7 +56,11 @@ export class Standing {
   /** The command of each server's latest call of `start`. */
   private readonly offered: string[] = [];
 
-  constructor(servers: number, network: NetworkProfile) {
+  constructor(
+    servers: number,
+    network: NetworkProfile,
+    private readonly restoredIndexOf = (_: NodeId): number => 0,
+  ) {
     this.quality = qualityOf(network);
     this.servers = Array.from({ length: servers }, (_, id) => new ServerStanding(id));
   }
@@ -67,7 +71,15 @@ export class Standing {
       Math.max(...servers.map((id) => this.servers[id][field]));
     const committed = Math.max(most("applied"), most("appliedBefore"));
     const { length } = this.accepted;
-    return (length > 0 ? Math.max(length, committed) : committed + most("uncommitted")) - this.leastApplied(members);
+    return (
+      (length > 0 ? Math.max(length, committed) : committed + most("uncommitted")) -
+      Math.min(...members.map((id) => this.reached(id)))
+    );
+  }
+
+  /** Returns the highest index that a server is known to have, as an entry or in a snapshot. */
+  reached(id: NodeId): number {
+    return Math.max(this.servers[id].applied, this.restoredIndexOf(id));
   }
 
   /** Returns the server that leads the highest term. */

@@ -37,6 +37,6 @@ export function startClock(
       until === undefined || nowUs === sinceUs
         ? undefined
         : { what: `ms until ${until}${where}`, value: (nowUs - sinceUs) / 1_000, limit: limitMs },
-    report: (shortfall) => describeBreach({ ...shortfall, demand, limitMs, sinceUs } as Breach, groups, run),
+    report: (shortfall) => describeBreach({ ...shortfall, demand, limitMs, sinceUs } as Breach, groups, run, "awaited"),
   };
 }
