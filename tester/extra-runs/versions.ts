@@ -56,5 +56,5 @@ export function whyUnrepeatable(test: string, edits: readonly Edit[], token: str
   const release = RELEASES.find(({ version }) => versions.includes(version));
   if (release === undefined) return undefined;
   const command = `git checkout ${release.commit} && make replay TOKEN=${token} IMPL=FOLDER`;
-  return `This version of raftlab can't repeat this run, but version ${release.version} can. In a new clone of raftlab, run: ${command}`;
+  return `This version of raftlab can't repeat this run, but version ${release.version} can. An instructor can run this in a new clone of raftlab, with the submission as FOLDER: ${command}`;
 }

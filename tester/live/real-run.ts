@@ -10,7 +10,7 @@ import { driveScenario } from "../run/drive-scenario";
 import { unreachableMaxMs } from "../run/limits";
 import type { Scenario } from "../course/scenario";
 import { Edits } from "../engine/trace/edits";
-import type { EventData } from "../engine/trace/event";
+import type { EventData, NodeId } from "../engine/trace/event";
 import { LiveCluster } from "./live-cluster";
 import { mergeRecords } from "./record/merged-record";
 import { loopback } from "./networks";
@@ -25,6 +25,18 @@ export interface RealRun {
   signal: AbortSignal;
 }
 
+function refuseRealm(): never {
+  throw new Error("a real server runs in its own process, so it has no realm here");
+}
+
+type LiveSetting = Pick<ConstructorParameters<typeof LiveCluster>[0], "program" | "disk" | "facts" | "network">;
+
+function liveSettingOf(program: Program, scenario: Scenario, seed: number): LiveSetting {
+  const { lab, name, servers, network, maxRaftState = -1 } = scenario;
+  const facts = { lab, scenario: name, servers, seed, maxRaftState };
+  return { program, disk: "real", facts, network: network === reliable ? loopback : network };
+}
+
 /**
  * Runs the scenario. If it stops early because the cluster wasn't in the state that one of its phases needed, returns
  * the error message.
@@ -32,7 +44,6 @@ export interface RealRun {
 export async function runReal({ program, scenario, seed, file, signal }: RealRun): Promise<string | undefined> {
   const data = `${file}.d`;
   rmSync(data, { recursive: true, force: true });
-  const { lab, name, servers, maxRaftState = -1 } = scenario;
   const protocol = protocolOf(program.protocol);
   let host!: RealHost;
   let isAborted = false;
@@ -41,22 +52,16 @@ export async function runReal({ program, scenario, seed, file, signal }: RealRun
     cluster.stop();
   };
   const live = new LiveCluster({
-    program,
+    ...liveSettingOf(program, scenario, seed),
     data,
-    disk: "real",
-    facts: { lab, scenario: name, servers, seed, maxRaftState },
-    network: scenario.network === reliable ? loopback : scenario.network,
     onEffect: (node, effect) => {
       host.handleEffect(node, effect);
       if (effect[0] === "throw") abortRun();
     },
     gone: (node) => host.handleExit(node),
   });
-  const monitor = createMonitor(scenario, protocol, {
-    requires: [],
-    isReal: true,
-    restoredIndexOf: (id): number => cluster.server(id).restored,
-  });
+  const restoredIndexOf = (id: NodeId): number => cluster.server(id).restored;
+  const monitor = createMonitor(scenario, protocol, { requires: [], isReal: true, restoredIndexOf });
   const see = (event: EventData): void => monitor.see({ ...event, n: 0, atUs: live.clock.nowUs });
   const record = (event: EventData): void => {
     if (event.kind === "end") return;
@@ -77,9 +82,7 @@ export async function runReal({ program, scenario, seed, file, signal }: RealRun
     differences: protocol.differences,
     voting: protocol.voting,
     unreachableMaxMs: unreachableMaxMs(program.role),
-    realm: () => {
-      throw new Error("a real server runs in its own process, so it has no realm here");
-    },
+    realm: refuseRealm,
     real: { clock: live.clock, host: (options) => (host = new RealHost(live, { ...options, record: see })) },
   });
   signal.addEventListener("abort", abortRun);

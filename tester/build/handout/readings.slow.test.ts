@@ -1,4 +1,5 @@
 import { kitRoot } from "../../base/kit-root";
+import { loadLanguages } from "../../submission/languages";
 import { buildRelease, type Release } from "../course-sources/release";
 import { collectReadableFiles } from "./contents";
 import { generateReadme } from "./readings";
@@ -21,4 +22,11 @@ test.each([
   expect(pages.map((page) => /^make [\w-]+|`make (watch|test)[\w-]*/m.exec(textOf(page))![0].replace("`", ""))).toEqual(
     pages.map(() => "make watch"),
   );
+});
+
+test("a course that accepts no Go hands out no page about it", () => {
+  const spies = loadLanguages().map((language) => jest.spyOn(language, "recordedVersion").mockReturnValue(undefined));
+  const files = collectReadableFiles(buildRelease(kitRoot(), ["2a"]), { packed: true });
+  for (const spy of spies) spy.mockRestore();
+  expect([...files].filter((file) => /\bgo\.md/.test(file.join())).map(([path]) => path)).toEqual([]);
 });

@@ -4,7 +4,16 @@ import type { ClusterEngine } from "./cluster";
 import { Demands } from "./demands";
 import { heartbeatLimit } from "./idle-limits";
 import { unmet } from "./demands.fixture";
-import { apply, started, state, type EffectFields, type ScriptedEffects, type Plans } from "./lone-cluster.fixture";
+import {
+  apply,
+  followPlans,
+  playExactly,
+  started,
+  state,
+  type EffectFields,
+  type ScriptedEffects,
+  type Plans,
+} from "./lone-cluster.fixture";
 
 /** Server 0 leads term 1 from 200 ms on, the others follow. */
 const LED: Plans = {
@@ -545,4 +554,16 @@ test("the limit on heartbeats is shown with the reason for its extra message", a
   await unmet({}, (demands) => demands.atMost(most, 10, "messages", why));
   expect(noteLimit.mock.lastCall![0]).toMatchObject({ limit: 31, why: expect.stringMatching(/30 .* one extra/) });
   noteLimit.mockRestore();
+});
+
+test("a script's wait allows for a snapshot in pieces, and says since when it was owed and who was away", async () => {
+  const lone = await playExactly(followPlans({ 0: [[1, ["save", "", "s".repeat(2_600)]]] }), async (cluster) => {
+    await cluster.sleep(5);
+    cluster.pause(2);
+    await new Demands(cluster).applied(1);
+  });
+  // Ten pieces, each with four delays of 2 ms.
+  expect(lone.events("unmet")).toMatchObject([
+    { withinMs: 15_080, meanwhile: "This was owed from 0.005 s on. Meanwhile S2 was paused." },
+  ]);
 });

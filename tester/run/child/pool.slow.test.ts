@@ -3,6 +3,7 @@ import type { Program } from "../../engine/runtime/program";
 import { compile } from "../gate/compile";
 import { GivenUp, KitError } from "../../base/fault";
 import type { RunRequest } from "./child-messages";
+import { ChildRunner } from "./child-runner";
 import { Pool } from "./pool";
 import { FAILED, outcomeWith } from "../result.fixture";
 import { ToyFolders, LONE, THREE, toyRaft } from "../toy.fixture";
@@ -170,4 +171,12 @@ describe("an audit that is killed", () => {
   test("leaves the score open if an earlier one has no verdict", async () => {
     expect(await outcomeAfter("memory", { verdict: "unknown" }, {})).toMatchObject({ verdict: "unknown" });
   });
+});
+
+test("a run that ran out of memory is blamed for that, even if its repeat ran out of CPU time first", async () => {
+  const run = jest.spyOn(ChildRunner.prototype, "run");
+  for (const kind of ["memory", "cpu"] as const) run.mockResolvedValueOnce({ kind, location: undefined, cpuMs: 1 });
+  const { outcome } = await withPool(await programOf(""), (pool) => pool.run(REQUEST));
+  run.mockRestore();
+  expect(outcome.violation?.what).toBe("The run exceeded the memory limit.");
 });

@@ -293,7 +293,7 @@ export class Pool implements Runner {
     );
     this.lastWasOverLimit = isOverLimit(ending);
     if (isOverLimit(ending)) {
-      // With a full heap, the garbage collector may use up the CPU time first. So memory is the cause if it ever ran out.
+      // With a full heap, the garbage collector may use up the CPU time. So memory is the cause if it ever ran out.
       const excess = overLimitAttempt?.kind === "memory" ? "memory" : ending.kind;
       const outcome = makeRunawayOutcome(request, excess, ending.location, this.positions, limits, language);
       return { outcome: { ...outcome, cpuMs: (overLimitAttempt?.cpuMs ?? 0) + ending.cpuMs } };
