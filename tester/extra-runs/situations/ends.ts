@@ -63,6 +63,8 @@ const powerCut: End = async (stage) => {
 const kill: End = async (stage, minority) => {
   const { context, situation } = stage;
   const { cluster, rng, servers } = context;
+  // Only new work shows whether the servers that returned can follow.
+  await stage.commit(1, 0);
   if (minority.length > 0) stage.step(`the same fault strikes ${cluster.name(...minority)} again`);
   takeAway(context, minority, situation.minority);
   await stage.finish();

@@ -43,7 +43,9 @@ const FIRST: readonly Combination[] = [
   ...ASPECTS.minority.map((minority): Combination => ({ ...ORDINARY, servers: 5, minority, load: "steady" })),
   // A service has no walk with large values.
   { network: "ordinary", commands: "large", load: "reads" },
-  // A snapshot's size matters only if a server needs one, as a minority that is alone always does.
+  // A snapshot's size matters only if a server needs one, as a minority that is alone always does. One transfer under
+  // loss may be lucky, so two servers need it.
+  { network: "lossy", minority: "alone", snapshot: "large", servers: 7 },
   ...ASPECTS.network.map((network): Combination => ({ network, minority: "alone", snapshot: "large" })),
 ];
 

@@ -40,6 +40,12 @@ export class Stage {
     return cluster.claimant(leaders.filter(isHeard));
   }
 
+  /** Waits until a server leads, and returns it before it has sent anything else. */
+  async nextLeader(): Promise<NodeId | undefined> {
+    await this.context.cluster.waitUpTo(WAIT_MAX_MS, () => this.leader !== undefined);
+    return this.leader;
+  }
+
   /** Waits until the servers have done what they owe now. */
   async settle(): Promise<void> {
     await this.context.cluster.waitUpTo(WAIT_MAX_MS, this.context.cluster.progress.watchDebts());
