@@ -44,7 +44,7 @@ export const grading = {
   labs: { "2a": 100, "2b": 100, "2c": 100, "2d": 100, "3a": 100, "3b": 100 },
   credit: "all",
   safetyCap: "scale",
-  pages: { timelines: "first", showHiddenRuns: false },
+  pages: { timelines: "first" },
   late: { due: {}, percentADay: 0 },
 } satisfies Grading;
 

@@ -75,8 +75,6 @@ export interface Grading {
   pages: {
     /** Which failed runs get a timeline page: the first in each lab part, all, or none. */
     timelines: "first" | "all" | "none";
-    /** Whether students see hidden runs in full. */
-    showHiddenRuns: boolean;
   };
   late: {
     /**

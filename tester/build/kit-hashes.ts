@@ -79,13 +79,11 @@ const VERDICT_ENTRIES = [
 ];
 
 /**
- * The entry points of the code that writes a grading's messages, counterexamples and timelines. Handouts have no
+ * The entry points of the code that writes a grading's messages and timelines. Handouts have no
  * grader, so they lack some.
  */
 const EXPLANATION_ENTRIES = [
   "tester/grade/execute/failure.ts",
-  "tester/grade/execute/add-counterexample.ts",
-  "tester/grade/counterexamples.ts",
   "tester/grade/pages/timelines.ts",
   OUTPUTS["timeline-page.js"].entry,
   OUTPUTS["timeline-page.css"].entry,

@@ -23,8 +23,7 @@ export const GOAL_ATTEMPTS = 4;
 export const SEEDS_MAX = 24;
 
 /**
- * The largest seed. Hidden seeds come from the whole range, so nobody can find one by brute force, during a run or
- * afterward.
+ * The largest seed. A grade's seeds come from the whole range, so a run can't find its own by brute force.
  */
 export const MAX_SEED = Number.MAX_SAFE_INTEGER;
 
@@ -53,14 +52,7 @@ export interface SeedSchedule {
   seeds: readonly number[];
   /** These run one at a time, until they and the last of `seeds` have reached the test's goals. */
   retries?: readonly number[] | undefined;
-  /**
-   * A public seed that runs only after a hidden one has failed, in the hope of a failure that the student can replay.
-   */
-  afterFailure?: number | undefined;
-  /**
-   * With proportional scoring, the test takes further seeds from this list, in order. It skips those that have run. An
-   * empty list says that under every scoring rule, `seeds` alone can earn points.
-   */
+  /** With proportional scoring, the test takes further seeds from this list, in order. It skips those that have run. */
   spares?: readonly number[] | undefined;
 }
 
@@ -116,7 +108,7 @@ export function scheduleFor(choice: SeedChoice, base: number, test: SeedCounts):
   return { seeds, retries: later.slice(0, GOAL_ATTEMPTS - 1), ...(choice.tier === "grade" && { spares: later }) };
 }
 
-function consecutive(first: number, count: number): number[] {
+export function consecutive(first: number, count: number): number[] {
   return Array.from({ length: count }, (_, i) => first + i);
 }
 

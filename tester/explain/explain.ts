@@ -75,7 +75,7 @@ function buildReport({ shown: run, trace, traceExceeds, beginning, states }: Tra
   if (traceExceeds === undefined) {
     return trace === undefined ? runReportOf(run) : reportOnEvents(run, traceOf(run, trace).events, violation, states);
   }
-  if (beginning === undefined) return reportWithoutTrace(run);
+  if (beginning === undefined) return reportWithoutTrace(run, traceExceeds);
   // The beginning of a long trace doesn't reach the violation, so diagnose it as if the run had failed at its end.
   const { events } = Trace.parse(beginning);
   const { n, atUs } = events[events.length - 1];

@@ -29,6 +29,8 @@ export interface Log {
 export interface ObservedState {
   isUp: boolean;
   isPaused: boolean;
+  /** Set after `kill()`. */
+  isKilled?: true;
   /** Whether a partition or a cut link separates the server from at least one other server. */
   isCut: boolean;
   role: Known<ServerRole>;

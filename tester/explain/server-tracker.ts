@@ -36,6 +36,8 @@ export class Servers<S extends ObservedState = ObservedState> {
         return this.boot(id, event.incarnation);
       case "crash":
         return this.changeSharedFields(id, { isUp: false, isPaused: false });
+      case "kill":
+        return this.changeSharedFields(id, { isKilled: true });
       case "pause":
         return this.changeSharedFields(id, { isPaused: true });
       case "resume":

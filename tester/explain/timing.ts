@@ -56,7 +56,7 @@ const ELECTION_DEMANDS: readonly string[] = ["leader", "calm", "same-term"];
 /** With timeouts below this, a server may exceed its budget of terms. */
 const RACING_US = 20_000;
 
-/** The end of a failed run. */
+/** The end of a failed run. Its round trips are those of the last wait, since earlier faults may have slowed others. */
 interface Scene extends ElectionTiming {
   violation: Violation;
   /** How long the cluster had been without a leader, if that is its failure. */
@@ -88,7 +88,7 @@ function spreadOf(timeouts: readonly Timeout[]): number {
 
 /** Finds a follower that ran before the next heartbeat was due, or candidates that give up before any reply is back. */
 function findTooShort(scene: Scene): Verdict | undefined {
-  const { candidacies, attempts, timeouts, heartbeatUs, roundTripUs = 0, violation } = scene;
+  const { candidacies, attempts, timeouts, heartbeatUs, roundTrips, violation } = scene;
   const rule = "timeouts-outlast-heartbeats";
   const witness = candidacies.findLast(
     ({ fire, timeout }) => violation.atUs - fire.atUs < RECENT_US && isEarly(timeout, heartbeatUs),
@@ -102,6 +102,7 @@ function findTooShort(scene: Scene): Verdict | undefined {
     } as const;
     return { rule, witness, fault, isUnplaced: shortestUs >= SHORTEST_US / 2 };
   }
+  const roundTripUs = medianOf(roundTrips.map(({ lengthUs }) => lengthUs)) ?? 0;
   if (attempts.length < SPLITS_MIN || rangeOf(timeouts)[1] >= roundTripUs) return undefined;
   return { rule, witness: attempts.at(-1)!, fault: { kind: "before-votes", roundTripUs } };
 }
@@ -165,6 +166,7 @@ function sceneOf(events: readonly TraceEvent[], violation: Violation): Scene {
   const splits = protocolIn(events).differences?.takesTurns === undefined ? timing.splits : [];
   return {
     ...timing,
+    roundTrips: timing.roundTrips.filter(({ sentAtUs }) => sentAtUs > sinceUs),
     timeouts: timing.timeouts.length > 0 ? timing.timeouts : findLongFirstTimeout(events, timing.candidacies),
     violation,
     waitedUs: violation.atUs - sinceUs,

@@ -1,6 +1,6 @@
 /**
- * Limits what students see of a grade. A run with a hidden seed, which is derived from the course's secret salt, shows
- * only a redacted text. A hidden test shows only its number, verdict and points.
+ * Limits what students see of a grade. A hidden test shows only its number, verdict and points. Any other run is shown
+ * whole, unless it is withheld: until the course releases its results, or for good if the whole class had its seed.
  */
 import { redactViolation } from "../report/redaction";
 import { parseToken } from "../course/token";
@@ -19,70 +19,43 @@ type GradedFailure = NonNullable<TestGrade["failure"]> & { family?: Family | und
 /** The placeholder for a withheld token. It can't be replayed. */
 export const HIDDEN_TOKEN = "hidden";
 
-const HIDDEN_RUN_EXPLANATION = "This run's seed is hidden, and so is everything that the program printed or threw.";
+export const WITHHELD_EXPLANATION =
+  "Your course withholds this run, and everything that the program printed or threw in it.";
+
+/** Returns the grade as the student may see it. @param isReleased whether the course shows its results by now */
+export function forStudents(grade: Grade, isReleased = true): Grade {
+  const shown = (lab: LabGrade): LabGrade => (isReleased && lab.hasOwnSeeds ? lab : withholdRuns(lab, isSalted));
+  return { ...grade, labs: grade.labs.map(shown).map(labWithoutHiddenTests) };
+}
+
+/** Whether a run of this test has a seed from a salt. Public seeds run from 1 to the number of planned seeds. */
+export function isSalted(token: string, { seedsPlanned }: TestGrade): boolean {
+  return (parseToken(token)?.seed ?? 0) > seedsPlanned;
+}
 
 /**
- * Returns whether a test failed on a hidden seed. Public seeds run from 1 to at most the number of planned seeds, so
- * any larger seed is hidden. A hidden seed that happens to be that small is harmless to show.
+ * Keeps only the kit's own text and times of the selected runs, because a program could leak their seeds through its
+ * output, its errors, its numbers, the goals that it misses, or the line where it throws.
  */
-export function failedOnHiddenSeed({ failure, seedsPlanned }: Pick<TestGrade, "failure" | "seedsPlanned">): boolean {
-  return failure !== undefined && isHiddenToken(failure.token, seedsPlanned);
+export function withholdRuns(lab: LabGrade, isWithheld: typeof isSalted): LabGrade {
+  const tests = lab.tests.map((test): TestGrade => {
+    const { failure, cappedBy, warnings, openSeeds, seedsPlanned } = test;
+    const isPublic = !lab.hasOwnSeeds && (openSeeds?.planned ?? seedsPlanned) === seedsPlanned;
+    const hides = ({ token }: { token: string }): boolean => isWithheld(token, test);
+    return {
+      ...test,
+      failure: failure && hides(failure) ? redactFailure(failure) : failure,
+      cappedBy: cappedBy && hides(cappedBy) ? { ...cappedBy, token: HIDDEN_TOKEN } : cappedBy,
+      notExercised: isPublic ? test.notExercised : undefined,
+      warnings: warnings?.flatMap((each) => (hides(each) ? redactWarning(each) : each)),
+    };
+  });
+  return { ...lab, tests };
 }
 
-function isHiddenToken(token: string, seedsPlanned: number): boolean {
-  const seed = parseToken(token)?.seed;
-  return token === HIDDEN_TOKEN || (seed !== undefined && seed > seedsPlanned);
-}
-
-/** A hidden run's warning keeps only the kit's own title of the law, if it is about one. */
-function publicWarning(warning: SeenWarning, { seedsPlanned }: TestGrade): SeenWarning[] {
-  const { law, token } = warning;
-  if (!isHiddenToken(token, seedsPlanned)) return [warning];
+/** Keeps only the kit's own title of the law, if the warning is about one. */
+function redactWarning({ law }: SeenWarning): SeenWarning[] {
   return law === undefined ? [] : [harmlessWarning({ law, title: wordsOfLaw(law).title }, HIDDEN_TOKEN)];
-}
-
-/** Drops what a program could write into the warnings, the missed goals and the times of hidden runs. */
-function withPublicRemarks({ warnings = [], notExercised, curves, ...test }: TestGrade): TestGrade {
-  const publicWarnings = warnings.flatMap((each) => publicWarning(each, test));
-  const isPublic = test.openSeeds?.planned === test.seedsPlanned;
-  return {
-    ...test,
-    ...(publicWarnings.length > 0 && { warnings: publicWarnings }),
-    ...(isPublic && notExercised && { notExercised }),
-  };
-}
-
-/**
- * Returns the grade as the student may see it. A hidden run keeps only the kit's own text and times, because a program
- * could leak the seed through its output, its errors, its numbers, or the line where it throws.
- */
-export function withoutHiddenRuns(grade: Grade): Grade {
-  // Drop the coverage statistics too, because a program could leak the seed through them.
-  const labs = grade.labs.map(({ thoroughness, ...lab }) => ({ ...lab, tests: lab.tests.map(withPublicRemarks) }));
-  return withholdRuns({ ...grade, labs }, failedOnHiddenSeed);
-}
-
-/** Returns the grade with the failures that `isWithheld` selects reduced to their redacted texts. */
-export function withholdRuns<T extends Pick<Grade, "labs">>(grade: T, isWithheld: (test: TestGrade) => boolean): T {
-  const labs = grade.labs.map((lab) => ({
-    ...lab,
-    tests: lab.tests
-      .map((test) =>
-        test.failure !== undefined && isWithheld(test) ? { ...test, failure: redactFailure(test.failure) } : test,
-      )
-      .map(withoutCapToken),
-  }));
-  return { ...grade, labs };
-}
-
-/**
- * The run that triggered the safety cap may have a hidden seed. Hides its token, unless it is the test's reported
- * failure.
- */
-function withoutCapToken(test: TestGrade): TestGrade {
-  const { cappedBy, failure } = test;
-  if (cappedBy === undefined || cappedBy.token === failure?.token) return test;
-  return { ...test, cappedBy: { ...cappedBy, token: HIDDEN_TOKEN } };
 }
 
 /** Returns the family of a failed extra run, or undefined for a test's own run. */
@@ -91,12 +64,9 @@ export function familyOfFailure({ token, family }: GradedFailure): Family | unde
   return edits ? familyOf(edits) : family;
 }
 
-/**
- * Returns the failure without anything that could reveal its seed. The counterexample stays, because it is another run,
- * with a public seed.
- */
+/** A stored counterexample stays, because it is another run, with a public seed. */
 function redactFailure(failure: GradedFailure): GradedFailure {
-  const { violation, outline, cause, counterexample, isRepeated } = failure;
+  const { violation, outline, cause, counterexample } = failure;
   const redacted = redactViolation(violation);
   const text = outline || redacted.title;
   // If the cause is the law's title, use the kit's own copy. The stored one came from the untrusted child process.
@@ -105,12 +75,11 @@ function redactFailure(failure: GradedFailure): GradedFailure {
     family: familyOfFailure(failure),
     violation: redacted,
     outline: text,
-    message: `${text}\n\n  ${HIDDEN_RUN_EXPLANATION}`,
+    message: `${text}\n\n  ${WITHHELD_EXPLANATION}`,
     cause: cause === violation.title ? redacted.title : cause,
     // The true clarity depends on what the submission threw, so it could leak a bit of the seed.
     clarity: cause === violation.title ? "clue" : "cause",
     ...(counterexample && { counterexample }),
-    ...(isRepeated && { isRepeated }),
   };
 }
 
@@ -145,9 +114,4 @@ export function labWithoutHiddenTests(lab: LabGrade): LabGrade {
   const tests = lab.tests.map((test) => (test.hidden ? maskTest(lab, test) : test));
   if (lab.isOpen) return { ...lab, because: "Your instructor has to look at this submission before it gets a grade." };
   return { ...lab, tests, ...(lab.status === "fault" && lab.hasHiddenTests && { because: HIDDEN_FAULT_MESSAGE }) };
-}
-
-/** Masks the hidden tests in a whole grade. No option turns this off. */
-export function withoutHiddenTests<T extends Pick<Grade, "labs">>(grade: T): T {
-  return { ...grade, labs: grade.labs.map(labWithoutHiddenTests) };
 }

@@ -2,7 +2,6 @@
  * Merges the grades of shards, the slices of a class that separate machines graded, after checking that they were
  * graded in the same way. It also splits a class into shards.
  */
-import { withoutCounterexamples } from "./counterexamples";
 import { few } from "../base/text/few";
 import { versionsIn } from "./execute/grader-kit";
 import { findTestMismatch, findVersionMismatch } from "./folder/upgrade/older-shards";
@@ -120,8 +119,9 @@ function conflictingGradeIn(
   { folder, grades }: ShardGrades,
   known: ReadonlyMap<string, ShardGrade>,
 ): string | undefined {
-  // One machine may have run out of time for a counterexample.
-  const textOf = (grade: Grade): string => JSON.stringify(withoutCounterexamples(grade));
+  // In older shards, one machine may have run out of time for a counterexample.
+  const textOf = (grade: Grade): string =>
+    JSON.stringify(grade, (key, value) => (key === "counterexample" ? undefined : value));
   const conflicting = grades.find((grade) => {
     const other = known.get(grade.submission);
     return other !== undefined && textOf(other.grade) !== textOf(grade);

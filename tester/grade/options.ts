@@ -69,7 +69,7 @@ export function within(min: number, max: number): FieldRule {
 }
 
 export const HIDDEN_TESTS_HELP =
-  "when Gradescope shows the results of hidden seeds and hidden tests: visible, hidden, after_due_date, after_published";
+  "when Gradescope shows the results that count, and their runs: visible, hidden, after_due_date, after_published";
 
 const TABLE = {
   labs: {
@@ -215,13 +215,8 @@ const TABLE = {
   },
   timelines: {
     argument: "which",
-    help: "which failed tests get a timeline: first (one or two per lab part), all or none (default: raftlab.config.ts)",
+    help: "which failed tests get a timeline: first (one for each mistake), all or none (default: raftlab.config.ts)",
     text: oneOf(["first", "all", "none"]),
-  },
-  showHiddenRuns: {
-    help: "show students the details of runs with hidden seeds: the seed, the output and exceptions",
-    text: flag,
-    traits: ["assignment"],
   },
   anonymous: { help: "also write OUT/anonymous: the report without names, messages or files", text: flag },
 } as const satisfies Record<string, OptionRow>;

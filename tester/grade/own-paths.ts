@@ -6,7 +6,7 @@
  * repository. Loose TypeScript files count as being in starter/, even if a zip wraps them in a folder. In a language
  * with packages, a loose file counts as being in its package's folder.
  */
-import { DEFAULT_IMPL, implOption, WHERE_TO_RUN, withoutFetching } from "../report/run-commands";
+import { DEFAULT_IMPL, implOption, REPLAY_FIRST, WHERE_TO_RUN, withoutFetching } from "../report/run-commands";
 import type { Grade, LabGrade, TestGrade } from "./result";
 import { HIDDEN_TOKEN } from "./hidden";
 
@@ -31,7 +31,7 @@ export function splitMessage({ message, token }: StoredText): { report: string; 
 function rewriteMessage(failure: StoredText, folder = DEFAULT_IMPL): string {
   const { report, command } = splitMessage(failure);
   if (command === undefined) return rewritePaths(report, folder);
-  return `${rewritePaths(report, folder)}\n\n  ${WHERE_TO_RUN}\n${withoutFetching(command)}${implOption(folder)}`;
+  return `${rewritePaths(report, folder)}\n\n  ${REPLAY_FIRST}\n  ${WHERE_TO_RUN}\n${withoutFetching(command)}${implOption(folder)}`;
 }
 
 export function withOwnPaths(grade: Grade): Grade {

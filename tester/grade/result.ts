@@ -57,15 +57,6 @@ export const latenessSchema = z.object({
   percent: z.number().min(0).max(100),
 }) satisfies z.ZodType<Lateness>;
 
-const counterexampleSchema = z.strictObject({
-  /** The text that replays the run. It has a public seed and a list of steps. */
-  token: z.string(),
-  /** What happens in that run, in sentences. */
-  story: z.array(z.string()),
-});
-
-export type GradedCounterexample = z.infer<typeof counterexampleSchema>;
-
 const failureSchema = z.strictObject({
   token: z.string(),
   violation: violationSchema,
@@ -79,8 +70,8 @@ const failureSchema = z.strictObject({
   clarity: z.enum(CLARITIES),
   /** Set if this extra run did no harm, and counts only because others broke the same law. */
   isRepeated: z.literal(true).optional(),
-  /** A short run that fails in the same way, and that the student may replay. A lab part has at most one. */
-  counterexample: counterexampleSchema.optional(),
+  /** Only in grades from before 0.15: a short run with a public seed that fails in the same way, and its story. */
+  counterexample: z.strictObject({ token: z.string(), story: z.array(z.string()) }).optional(),
 });
 
 const plainTestSchema = z.strictObject({
@@ -109,7 +100,7 @@ const plainTestSchema = z.strictObject({
    * verdict is still `fail`.
    */
   seedsPassed: count,
-  /** The number of public seeds, and how many of them passed with all their audits and walks. A preview has it. */
+  /** Only in grades from before 0.15: the number of public seeds, and how many of them passed. */
   openSeeds: z.strictObject({ planned: count, passed: count }).optional(),
   /** The test's first run that caps or scales the lab part. Scores call it `penalizedBy`. */
   cappedBy: z.strictObject({ token: z.string(), because: z.enum(["safety", "follow-up"]) }).optional(),
@@ -124,7 +115,7 @@ const plainTestSchema = z.strictObject({
   isUnrepeatable: z.literal(true).optional(),
   /** For a test of failovers: their times. */
   curves: z.array(curveSchema).optional(),
-  /** Findings that cost no points. Of those from hidden seeds, students see only the law. */
+  /** Findings that cost no points. */
   warnings: z
     .array(
       z.object({
@@ -188,10 +179,7 @@ const plainLabSchema = z.strictObject({
   hasHiddenTests: z.literal(true).optional(),
   /** Set on a fault if the kit can't test this lab part in this submission, so grading again won't help. */
   isUnsupported: z.literal(true).optional(),
-  /**
-   * Set with `isUnsupported` if the reason is a failed run that the kit may have caused. That run may have had a hidden
-   * seed.
-   */
+  /** Set with `isUnsupported` if the reason is a failed run that the kit may have caused. */
   isInDoubt: z.literal(true).optional(),
   /** Set on a fault if the submission is open. `because` is for the instructor, and may name other students. */
   isOpen: z.literal(true).optional(),
@@ -199,6 +187,8 @@ const plainLabSchema = z.strictObject({
   openKind: z.enum(OPEN_KINDS).optional(),
   /** With `isOpen`, what is wrong with the upload itself. The student may see it. */
   objection: z.string().optional(),
+  /** Set if the salt gave these seeds to this program alone. Other salted seeds are the whole class's, and so secret. */
+  hasOwnSeeds: z.literal(true).optional(),
   /** Set if the instructor entered a total instead. */
   isByHand: z.literal(true).optional(),
   problems: z.array(problemSchema),

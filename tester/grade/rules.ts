@@ -12,7 +12,7 @@ import { chooseScenarios } from "../course/choose-tests";
 import { courseRules } from "../course/registry";
 
 /** The choices that come from the settings unless an option overrides them. */
-export type Defaults = Required<Pick<Choices, "labs" | "credit" | "safetyCap" | "timelines" | "showHiddenRuns">>;
+export type Defaults = Required<Pick<Choices, "labs" | "credit" | "safetyCap" | "timelines">>;
 
 /** Returns a grading command's options, with defaults from the course's settings. @throws UsageError */
 export function withSettings<T extends Choices>(options: T): T & Defaults {

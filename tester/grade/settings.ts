@@ -57,7 +57,7 @@ const settingsSchema = z.object({
     safetyCap: z
       .union([z.int().min(0).max(99), z.enum(["scale", "none"])], { error: 'must be "scale", 0 to 99, or "none"' })
       .exactOptional(),
-    pages: z.strictObject({ timelines: z.enum(["first", "all", "none"]), showHiddenRuns: z.boolean() }),
+    pages: z.strictObject({ timelines: z.enum(["first", "all", "none"]) }),
     late: z.strictObject({
       due: z.record(z.string(), z.string()),
       percentADay: z.number().min(0).max(100),

@@ -163,7 +163,7 @@ function describeTraffic({ bound, unit }: TrafficLimit): string {
 
 /** Returns the violation that an `unmet` event reports. */
 export function violationOfUnmet(event: EventOf<"unmet">): Violation {
-  const { n, atUs, demand, servers, got, traffic, meanwhile } = event;
+  const { n, atUs, demand, servers, got, traffic, meanwhile, debt } = event;
   const { title, source, method, isBeyondLuck = event.isBeyondLuck } = DEMANDS[demand];
   const what = traffic === undefined ? DEMANDS[demand].what : describeTraffic(traffic);
   return {
@@ -180,7 +180,7 @@ export function violationOfUnmet(event: EventOf<"unmet">): Violation {
     got,
     method,
     traffic,
-    ...(meanwhile !== undefined && { meanwhile }),
+    ...(meanwhile !== undefined && { meanwhile, debt }),
     ...(isBeyondLuck && { isBeyondLuck }),
   };
 }

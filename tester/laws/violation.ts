@@ -63,6 +63,8 @@ export const violationSchema = z.object({
   isBeyondLuck: z.literal(true).optional(),
   /** Since when the servers owed what is expected, and which faults and work lasted meanwhile. */
   meanwhile: text().optional(),
+  /** When they began to owe it, and the index of the entry if it is about one. */
+  debt: z.object({ sinceUs: count, index: count.optional() }).optional(),
   /** Further lines of evidence, such as the operations of a history. */
   evidence: texts.optional(),
   /** The event number for each line of `evidence`. */

@@ -42,6 +42,9 @@ export function withoutFetching<Text extends string>(text: Text): Text {
 export const WHERE_TO_RUN =
   "raftlab isn't on npm: get your instructor's handout, run npm ci in it, and run raftlab there. If your code is elsewhere, end the command with --impl and your code's path.";
 
+/** Stands before a graded run's command. */
+export const REPLAY_FIRST = "Replay it before you edit your code, because any edit can change the run.";
+
 /** The folder for the files of failed runs, relative to the kit's folder. */
 export const FAILURES_DIR = `${BUILT}/failures`;
 /** The maximum length of a token that is printed in a command. A longer one is stored in a file. */
@@ -70,8 +73,11 @@ export function ownTestCommand(token: string, impl: string): Shown {
 }
 
 export function replayCommand(token: string, impl: string): Shown {
-  if (!isForMake) return npxReplayCommand(token, impl);
-  return line`make replay${variable("TOKEN", tokenFile(token) ?? token)}${implVariable(impl)}`;
+  return isForMake ? makeReplayCommand(tokenFile(token) ?? token, impl) : npxReplayCommand(token, impl);
+}
+
+export function makeReplayCommand(token: string, impl: string): Shown {
+  return line`make replay${variable("TOKEN", token)}${implVariable(impl)}`;
 }
 
 /** Use this spelling on a page, which may be read without make, and before further options. */

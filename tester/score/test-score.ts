@@ -38,11 +38,9 @@ interface TestRuns {
   runs: readonly ScoredRun[];
   /** The number of runs that the test needs in order to earn all its points. */
   seedsPlanned: number;
-  /** The runs that can cost the lab part, if these are more than `runs`. */
-  charged?: readonly ScoredRun[];
 }
 
-export function scoreTest({ points, runs, seedsPlanned, charged = runs }: TestRuns, rules: PartRules): TestScore {
+export function scoreTest({ points, runs, seedsPlanned }: TestRuns, rules: PartRules): TestScore {
   const seedsPassed = countPassedSeeds(runs, rules);
   const seedsFailed = runs.filter((run) => costsTest(run, rules)).length;
   const isLost = !givesPartialCredit(rules) && seedsFailed > 0;
@@ -50,7 +48,7 @@ export function scoreTest({ points, runs, seedsPlanned, charged = runs }: TestRu
   return {
     points,
     earned: earnedBySeeds({ points, seedsPassed, seedsPlanned }, rules),
-    ...(points > 0 && findPenalties(charged, rules)),
+    ...(points > 0 && findPenalties(runs, rules)),
     lacks: isDecided ? undefined : "runs",
   };
 }

@@ -5,7 +5,7 @@
 import { createHash } from "node:crypto";
 import { courseRules, labPart, scenariosOf } from "../../../tester/course/registry";
 import type { Scenario } from "../../../tester/course/scenario";
-import { planLabs, suiteOptionsOf } from "../../../tester/grade/plan";
+import { planForProgram, planLabs, suiteOptionsOf } from "../../../tester/grade/plan";
 import { Pool } from "../../../tester/run/child/pool";
 import type { SpareChildren } from "../../../tester/run/child/spare-children";
 import type { ScenarioResult } from "../../../tester/run/result";
@@ -44,7 +44,7 @@ export async function gradedTests(
   { kit, signal, children }: CampaignContext,
 ): Promise<ScenarioResult[] | undefined> {
   const key = createHash("sha256").update(`trust ${salt}`).digest();
-  const [plan] = planLabs(tests, { key }, courseRules());
+  const plan = planForProgram(planLabs(tests, { key }, courseRules())[0], "any program");
   const { scenarios, fault } = await runSuiteWith(
     {
       impl: "",

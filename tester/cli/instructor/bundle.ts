@@ -129,16 +129,13 @@ function planImageBundle(options: BundleFlags, refusal: (option: string) => stri
   if (secret !== undefined) throw new UsageError(refusal(secret));
   for (const { id, name } of LANGUAGES)
     if (options[id] !== undefined) throw new UsageError(`--${id} is for Gradescope. This image already has ${name}.`);
-  return buildPlanFromOptions({ ...options, salt: undefined }, printer);
+  return buildPlanFromOptions({ ...options, salt: undefined });
 }
 
 async function bundleForPrairieLearn(zip: string, options: BundleFlags): Promise<number> {
   const plan = planImageBundle(options, (secret) => `Only the bundle for Gradescope takes --${secret}.`);
   const labs = labsIn(plan.labs);
-  const args = [
-    ...buildGraderArgs(options, PLATFORMS.prairielearn),
-    ...(options.showHiddenRuns ? ["--show-hidden-runs"] : []),
-  ];
+  const args = [...buildGraderArgs(options, PLATFORMS.prairielearn)];
   await writeBundle(zip, createZip(await buildPrairieLearnFiles(buildRelease(kitRoot(), labs), args)), options);
   say(line`${shownLine(zip)}: labs ${shown(labs.join(", "))}, with no hidden seeds.`);
   for (const each of [...describeGivenAway({ root: kitRoot(), labs }), PUBLIC_SEEDS]) say(each);
@@ -200,7 +197,7 @@ function publicTestNames({ lab, tests }: LabPlan): string[] {
 
 async function bundleForGradescope(zip: string, options: BundleFlags): Promise<number> {
   const salt = findOrCreateSalt(options.salt, printer);
-  const plan = buildPlanFromOptions({ ...options, salt }, printer);
+  const plan = buildPlanFromOptions({ ...options, salt });
   const hasHiddenTests = testsOf(plan).some(({ isHidden }) => isHidden);
   const args = buildGradescopeArgs(options, salt !== undefined, hasHiddenTests);
   // `--replica` names the course's own Raft, on which services are graded in place of the student's.
@@ -236,11 +233,11 @@ function buildGraderArgs(options: BundleFlags, platform: Platform, { isSalted } 
 }
 
 function buildGradescopeArgs(options: BundleFlags, isSalted: boolean, hasHiddenTests: boolean): string[] {
-  const { hiddenTests = "visible", showHiddenRuns } = options;
+  const { hiddenTests = "visible" } = options;
   const hasSecrets = isSalted || hasHiddenTests;
   // Gradescope provides half a core, and 768 MB for the parent and child processes together.
   const limited = { memory: "512", ...options };
-  const secrets = ["--hidden-tests", hiddenTests, ...(showHiddenRuns ? ["--show-hidden-runs"] : [])];
+  const secrets = ["--hidden-tests", hiddenTests];
   return [
     ...buildGraderArgs(limited, PLATFORMS.gradescope, { isSalted }),
     "--jobs",

@@ -140,7 +140,7 @@ function withChoices(command: Command, names: readonly ChoiceName[]): Command {
 }
 
 /** The options of a grading without a class. A bundle passes them on to its `grade-one`. */
-const WITHOUT_CLASS: readonly ChoiceName[] = [...optionsWithTrait("rule"), "replica", "showHiddenRuns"];
+const WITHOUT_CLASS: readonly ChoiceName[] = [...optionsWithTrait("rule"), "replica"];
 
 function addGradeCommand(raftlab: Command): void {
   const grade = raftlab
@@ -254,9 +254,7 @@ function addMergeCommand(raftlab: Command): void {
     .argument("<grades...>", "folders that raftlab grade --shard wrote")
     .requiredOption("--out <dir>", "output folder for the combined grades")
     .option("--allow-missing", "merge even if some students have no grades");
-  withChoices(merge, ["showHiddenRuns"])
-    .addHelpText("after", GRADE_EXIT_CODES)
-    .action(exitsWith(() => load.grade().merge));
+  merge.addHelpText("after", GRADE_EXIT_CODES).action(exitsWith(() => load.grade().merge));
 }
 
 function addInitCommand(raftlab: Command): void {

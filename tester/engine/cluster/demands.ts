@@ -289,7 +289,7 @@ export class Demands {
     if (hasNewLeader && cluster.hasService && this.hasLeaderChanged) return;
     if (hasNewLeader && initialLeaderTerm >= 0) return void (await this.agree("set post_election"));
     const owed = `${cluster.name(...this.votersAmong(members))} apply everything up to index ${index}`;
-    debt.miss({ servers: findLagging(), owed });
+    debt.miss({ servers: findLagging(), owed, index });
   }
 
   /** Whether more than one term has had a leader. Until then, no election can have lost an entry. */

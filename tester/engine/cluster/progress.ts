@@ -25,7 +25,7 @@ export type Awaited =
 
 /** What is missing when the time is up, and who is to blame. */
 export type Shortfall = { servers: readonly NodeId[] } & (
-  | { owed: string; got?: string; isTie?: true | undefined; law?: string }
+  | { owed: string; index?: number; got?: string; isTie?: true | undefined; law?: string }
   | { leader: NodeId; term: number }
 );
 

@@ -26,6 +26,7 @@ function withoutTransientFields(event: TraceEvent): TraceEvent {
         traffic: undefined,
         isBeyondLuck: undefined,
         meanwhile: undefined,
+        debt: undefined,
       };
     case "throw":
       return { ...event, error: { ...event.error, halt: undefined } };

@@ -53,8 +53,8 @@ export interface ElectionTiming {
   splits: Candidacy[][];
   timeouts: Timeout[];
   heartbeatUs: number | undefined;
-  /** The usual time from a candidate's request to its reply. */
-  roundTripUs: number | undefined;
+  /** The times from a candidate's request to its reply. */
+  roundTrips: { sentAtUs: number; lengthUs: number }[];
 }
 
 interface Wait {
@@ -92,7 +92,7 @@ class TimingReader {
   readonly heartbeatGapsUs: number[] = [];
   /** The delays of the timers that servers set as they became leader, if they set only one. */
   readonly winnerDelaysUs: number[] = [];
-  readonly roundTripsUs: number[] = [];
+  readonly roundTrips: ElectionTiming["roundTrips"] = [];
   private readonly nodes = new Map<NodeId, Node>();
   private readonly requests = new Map<number, Request>();
 
@@ -139,7 +139,8 @@ class TimingReader {
     if (trigger.kind === "resume" || (trigger.kind === "noreply" && armsOf(turn).length > 0)) node.wait = undefined;
     const request = "call" in trigger ? this.requests.get(trigger.call) : undefined;
     if (request === undefined) return;
-    if (trigger.kind === "return") this.roundTripsUs.push(trigger.atUs - request.atUs);
+    if (trigger.kind === "return")
+      this.roundTrips.push({ sentAtUs: request.atUs, lengthUs: trigger.atUs - request.atUs });
     if (trigger.kind === "deliver" && trigger.from !== server && request.term >= node.term)
       this.readRequest(turn, node, request);
   }
@@ -239,7 +240,7 @@ export function readElectionTiming(events: readonly TraceEvent[]): ElectionTimin
     splits: [...Map.groupBy(lost, ({ term }) => term).values()].filter(({ length }) => length > 1),
     timeouts: [...expired, ...resets],
     heartbeatUs,
-    roundTripUs: medianOf(reader.roundTripsUs),
+    roundTrips: reader.roundTrips,
   };
 }
 

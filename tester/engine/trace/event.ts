@@ -317,6 +317,8 @@ export type EventData =
       isBeyondLuck?: true | undefined;
       /** What lasted while the servers owed this, if the monitor of progress found it. A stored trace omits it. */
       meanwhile?: string | undefined;
+      /** When the monitor's clock started, and the index of the entry that was owed. A stored trace omits it. */
+      debt?: { sinceUs: number; index?: number | undefined } | undefined;
     }
   /** The last event of a scenario that ran to completion. */
   | { kind: "end" };

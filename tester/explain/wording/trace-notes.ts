@@ -5,6 +5,7 @@ import { formatSeconds, type TraceEvent } from "../../engine/trace/event";
 import { formatTimeouts } from "../../engine/trace/failover-sample";
 import type { Violation } from "../../laws/violation";
 import { findStartOfWait } from "../../run/order/beginning";
+import { REPLAY_TRACE_MAX } from "../../run/limits";
 import type { RunOutcome } from "../../run/outcome";
 import { eventOfViolation } from "../absent-servers";
 import { type Explanation, NO_EXPLANATION } from "../diagnosis";
@@ -53,9 +54,13 @@ function describeFailovers({ failovers, violation }: RunOutcome): Shown[] {
   ];
 }
 
-export function reportWithoutTrace(run: RunOutcome): RunReport {
+/** @param limit the length that the trace exceeds */
+export function reportWithoutTrace(run: RunOutcome, limit: number): RunReport {
   const report = runReportOf(run);
-  const rule = line`No diagnosis: this run's trace is too large.`;
+  const rule =
+    limit < REPLAY_TRACE_MAX
+      ? line`This run is long. Replay it for a diagnosis.`
+      : line`No diagnosis: this run's trace is too large.`;
   const facts =
     run.stuckClerk === undefined ? [...report.failure!.facts, ...describeFailovers(run)] : [shown(run.stuckClerk)];
   return withChanges(report, { rule, facts });

@@ -20,7 +20,7 @@ import {
 } from "../pages/timelines";
 import { compileIn } from "../../run/gate/compile-in-child";
 import { EXIT } from "../../run/outcome";
-import { GRADED_TRACE_MAX } from "../../run/limits";
+import { REPLAY_TRACE_MAX } from "../../run/limits";
 import { runSuite, WarmProcesses } from "../../run/suite-in-children";
 import type { PlannedScenario } from "../../run/order/tally";
 import { buildCodeContext } from "../../report/code-context";
@@ -60,9 +60,7 @@ export async function drawTimelines(requested: readonly PlannedTimeline[], conte
   const drawnCount = requested.filter(({ file }) => existsSync(join(out, file))).length;
   if (missing.some(({ isCodeOnly }) => !isCodeOnly)) listener.result(formatSummary(drawnCount, requested, out));
   if (drawnCount < handledCount)
-    warning(listener).note(
-      `${counted(handledCount - drawnCount, "run is", "runs are")} too long to draw. A replay with --html draws one.`,
-    );
+    warning(listener).note(`${counted(handledCount - drawnCount, "run is", "runs are")} too long to draw.`);
   for (const { timeline, fault } of missed) {
     const what = `${timeline.token} of ${showName(timeline.submission)}`;
     if (fault === undefined && !timeline.isCodeOnly)
@@ -177,7 +175,7 @@ async function renderTimelinePage(timeline: PlannedTimeline, context: ProgramCon
     edits: run.edits,
     keepGoing: false,
     inspects: "failed",
-    traceMax: GRADED_TRACE_MAX,
+    traceMax: REPLAY_TRACE_MAX,
     confinement,
     signal,
   };
@@ -186,7 +184,7 @@ async function renderTimelinePage(timeline: PlannedTimeline, context: ProgramCon
   const [result] = scenarios;
   // `shown` is the run that the result reports. It must fail with the same message as the graded run did.
   if (result?.shown?.violation?.what !== failure!.violation.what) return undefined;
-  if ((result.trace?.length ?? Infinity) > GRADED_TRACE_MAX) return "";
+  if (result.trace === undefined) return "";
   const parts = readPageParts("timeline-page");
   try {
     const explained = withRunReport(result);

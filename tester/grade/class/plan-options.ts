@@ -2,10 +2,9 @@
  * Turns a command's options into the grading plan, which lists the tests and seeds to run. Also loads `--replica`, the
  * course's own Raft on which the students' services run.
  */
-import { counted } from "../../base/text/counted";
 import { readUserText } from "../../base/user-path";
 import { UsageError } from "../../base/usage-error";
-import { planInEachScope, publicSeedCountOf, planLabs, type GradingPlan, planPreview } from "../plan";
+import { planInEachScope, planLabs, type GradingPlan, planPreview } from "../plan";
 import { deriveSaltKey, fingerprintOf } from "../salt";
 import { chooseScenarios } from "../../course/choose-tests";
 import { labPart, protocolOfLab, runsOnAnyReplica } from "../../course/registry";
@@ -14,7 +13,6 @@ import type { SubmittedFile } from "../candidate/submission";
 import type { Choices, Rules } from "../options";
 import type { Listener } from "../listener";
 import { partRulesOf } from "../../score/rules";
-import { testsOf } from "../result";
 import { protocolOf } from "../../protocols/protocols";
 import { FILE_BYTES_MAX } from "../../submission/source-text";
 import { languageOfFiles, loadLanguages } from "../../submission/languages";
@@ -25,28 +23,19 @@ export interface PlanOptions extends Rules, Pick<Choices, "replica" | "hiddenTes
   salt?: string | undefined;
 }
 
-/** Plans the tests and seeds of the chosen lab parts. The salt is the secret from which hidden seeds are derived. */
-export function buildPlanFromOptions(options: PlanOptions, listener: Listener): GradingPlan {
+/** Plans the tests and seeds of the chosen lab parts. */
+export function buildPlanFromOptions(options: PlanOptions): GradingPlan {
   const { labs = [], salt, seeds = "grade", runAll = false, hiddenTests = "visible" } = options;
   const scenarios = chooseScenarios(labs);
   const key = salt === undefined ? undefined : deriveSaltKey(salt);
   const count = seeds === "grade" ? undefined : seeds;
-  // The platform is to hide results from students for now, and there are hidden seeds or hidden tests to hide.
+  // The platform is to hide results from students for now, and there is a salt or a hidden test.
   const hidesResults = hiddenTests !== "visible" && (key !== undefined || scenarios.some(({ isHidden }) => isHidden));
   const labPlans = planInEachScope(() => planLabs(chooseScenarios(labs), { key, count }, partRulesOf(options)));
   const plan: GradingPlan = { labs: labPlans, runsAll: runAll, salt: key && fingerprintOf(key) };
-  noteMissingPublicSeeds(plan, listener);
   // Students should still see something, so Gradescope shows a preview: runs of public seeds that earn no points.
   const hasPreview = hidesResults && options.format?.includes("gradescope");
   return hasPreview ? { ...plan, preview: planInEachScope(() => planPreview(chooseScenarios(labs))) } : plan;
-}
-
-/** A salt hides at least half of each test's seeds, so a test with only one seed has no public seed. */
-function noteMissingPublicSeeds(plan: GradingPlan, listener: Listener): void {
-  const count = testsOf(plan).filter((test) => !test.isHidden && publicSeedCountOf(test) === 0).length;
-  if (count === 0) return;
-  listener.note(`The salt hides the only seed of ${counted(count, "test")}, so students can't see those runs.`);
-  listener.note("A test needs two or more seeds for students to see any of its runs.");
 }
 
 /** @param typed the value of --credit, if the command line has one */

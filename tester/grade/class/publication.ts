@@ -20,7 +20,7 @@ import { type RememberedOptions, MEMORY_FILE, formatMemoryFile } from "../folder
 import type { SubmissionCopies, EarlierGrading } from "../folder/graded-folder";
 import { Backup, CANVAS_FILE, GRADEBOOK_FILE, GRADES_FILE, Outputs } from "../folder/outputs";
 import { formatClassFiles } from "../formats/class-files";
-import { type FormatContext, canWrite, type FormatName, formatOf, withholdsResults } from "../formats/formats";
+import { type FormatContext, canWrite, type FormatName, formatOf, isReleased } from "../formats/formats";
 import { gradesCsv } from "../formats/grades-csv";
 import { LEDGER_FILE, ledgerCsv } from "../intake/ledger";
 import { describeDifferences } from "../provenance";
@@ -55,7 +55,7 @@ interface PublishedContents {
 }
 
 export interface RequestedOutputs {
-  options: Choices & { out: string; showHiddenRuns: boolean };
+  options: Choices & { out: string };
   memory: RememberedOptions;
   context: FormatContext;
   /** The gradebook export to fill in. Its students are already in the grades' table of students. */
@@ -279,12 +279,12 @@ export class Publication {
       cautions: [...memory.cautions, ...this.log.passing],
       knowsStudents: this.knowsStudents,
     };
-    const options = { showHidden: this.options.showHiddenRuns, absent, facts, version: provenance?.kit.version };
+    const options = { absent, facts, version: provenance?.kit.version };
     const pages = renderReportFiles(grades, this.options.out, {
       ...options,
       outdated,
       maximum: this.memory.assignment?.maximum ?? this.gradebook?.maximum,
-      isWithheld: withholdsResults(this.context),
+      isReleased: isReleased(this.context),
     });
     const memoryFile = [MEMORY_FILE, formatMemoryFile(memory, this.options.out)] as const;
     return new Map([memoryFile, ...this.files, ...[...pages].filter(([path]) => !this.files.has(path))]);
@@ -324,7 +324,7 @@ export class Publication {
   private anonymousFiles(): [string, string][] {
     if (!this.options.anonymous) return [];
     const { grades, absent } = this.graded;
-    const options = { showHidden: false, isAnonymous: true, absent };
+    const options = { isAnonymous: true, absent };
     const nameless = withoutNames(withUnmatchedForNobody(grades, this.knowsStudents));
     const pages = renderReportFiles(nameless, join(this.options.out, ANONYMOUS_FOLDER), options);
     return [...pages].map(([path, text]) => [`${ANONYMOUS_FOLDER}/${path}`, text]);

@@ -125,8 +125,8 @@ function completeOptions(typed: GradeOptions, listed: Assignment | undefined, li
   const hunt = requested.hunt === undefined ? undefined : loadHunt(requested.hunt);
   const seedSource = { ...earlier, folder: earlier === past ? typed.out : typed.compare! };
   const salt = chooseSalt(requested, seedSource, listener);
-  const tests = buildPlanFromOptions({ ...requested, labs: hunt?.labs ?? requested.labs, salt }, warning(listener));
-  savedOptions.check(tests);
+  const tests = buildPlanFromOptions({ ...requested, labs: hunt?.labs ?? requested.labs, salt });
+  savedOptions.check();
   const { options } = savedOptions;
   noteUnusedCredit(typed.credit, options, warning(listener));
   const stated = lateRuleFrom(options, savedOptions.zone);

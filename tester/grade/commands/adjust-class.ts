@@ -6,7 +6,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import * as z from "zod";
 import { isFile } from "../../base/disk";
 import { UsageError } from "../../base/usage-error";
 import { withAdjustments } from "../students/adjustments/apply";
@@ -22,7 +21,7 @@ import { worstExitCode } from "../../run/outcome";
 import { warning, type Listener } from "../listener";
 import { NoticeLog, collectNotices } from "../notices";
 import { CHOICES, pickChoices, flagNameOf } from "../options";
-import { hasTotal, pageNameOf, rowProblemsOf, submissionsOfOtherShards, type Grade, type GradesFile } from "../result";
+import { hasTotal, pageNameOf, rowProblemsOf, submissionsOfOtherShards, type Grade } from "../result";
 import { areSameAdjustments } from "../students/adjustments/adjustments-file";
 import { recipientsOf, splitByMember } from "../students/own-grade";
 import { studentKey } from "../student";
@@ -97,8 +96,7 @@ function adjust(typed: AdjustOptions, baseListener: Listener): number {
     out,
     findUnchangedGrades(splitByMember(grades), splitByMember(stored.grades)),
   );
-  const showHiddenRuns = choices.showHiddenRuns ?? showedHiddenRuns(stored);
-  const outputs = { ...chooseOutputs(memory, grades, { out, env, showHiddenRuns }), book };
+  const outputs = { ...chooseOutputs(memory, grades, { out, env }), book };
   const publication = new Publication({ graded, sent: unchangedPages }, outputs, past, log);
   publication.write();
   const code = reportGrades(grades, out, listener);
@@ -131,15 +129,6 @@ function chooseExportSource(
 ): ExportSource {
   if (gradebook !== undefined || forget?.includes("gradebook")) return { file: gradebook };
   return memory!.exported === undefined ? { file: findWrittenGradebook(out, written) } : { text: memory!.exported };
-}
-
-/**
- * Whether the course's settings at the time showed hidden runs. The folder saves this as an option only if it didn't
- * come from the settings.
- */
-function showedHiddenRuns({ provenance }: GradesFile): boolean {
-  const pages = z.object({ showHiddenRuns: z.literal(true) });
-  return z.object({ grading: z.object({ pages }) }).safeParse(provenance?.settings).success;
 }
 
 /** Returns the grades whose pages can stay as they were sent. */

@@ -10,7 +10,7 @@ import type { StagedSubmission } from "../candidate/staged-submission";
 import { GradeJournal } from "../execute/journal";
 import { LocalExecutor } from "../execute/local";
 import { planForSubmission, type GradingPlan } from "../plan";
-import { type Grade, type LabGrade, exitCodeOf } from "../result";
+import { type Grade, exitCodeOf } from "../result";
 import { stageSubmission } from "../candidate/stage";
 import { faultGrade, type UnitConditions } from "../execute/unit";
 import { inScratchFolder } from "../../base/platform/scratch-folder";
@@ -19,7 +19,7 @@ import { keepOutOfGit } from "../../base/private-files";
 import { graderKit } from "../execute/grader-kit";
 import { labsIn } from "../../course/choose-tests";
 import type { ConfinementChoice } from "../../run/sandbox/choose-confinement";
-import { formatContextFromPlan, type HiddenRunOptions } from "../formats/formats";
+import { formatContextFromPlan } from "../formats/formats";
 import { buildPlanFromOptions, type PlanOptions, loadSubstituteReplica } from "../class/plan-options";
 import { withoutArchiveEnding } from "../../submission/file-name";
 import { type Listener, noteLines } from "../listener";
@@ -29,7 +29,7 @@ import { prepareWeightsAndLateness, objectionToUpload } from "../class/lone-subm
 const RESUBMIT =
   "To get a grade, correct that and submit again, with one version of each file, named as in the starter.";
 
-interface GradeOneOptions extends PlanOptions, HiddenRunOptions {
+interface GradeOneOptions extends PlanOptions {
   targets: readonly ResultTarget[];
   name?: string;
   /** The time of the submission, or the platform's file that has it. */
@@ -57,7 +57,7 @@ export async function gradeOne(
   signal: AbortSignal,
 ): Promise<GradedOne> {
   const { targets, env, confined } = options;
-  const plan = buildPlanFromOptions({ ...options, format: targets.map(({ format }) => format) }, listener);
+  const plan = buildPlanFromOptions({ ...options, format: targets.map(({ format }) => format) });
   const substitute = loadSubstituteReplica(options.replica, plan);
   const addWeightsAndLateness = prepareWeightsAndLateness(options, listener);
   keepOutOfGit(path);
@@ -122,7 +122,7 @@ class SingleGrading {
     }
   }
 
-  /** The preview and the counterexamples come last. If they fail or run out of time, the grade stands. */
+  /** The preview comes last. If it fails or runs out of time, the grade stands. */
   private async runTests(draft: Draft, local: LocalExecutor, signal: AbortSignal): Promise<Grade> {
     const { staged, plan } = this;
     let finishedCount = 0;
@@ -131,8 +131,7 @@ class SingleGrading {
       journal: new GradeJournal(join(this.scratch, "journal.jsonl")),
       atOnce: 1,
       signal,
-      // An empty `toShrink` postpones the search for counterexamples until the grade has been written.
-      execute: (each, lab) => local.execute(each, { ...lab, toShrink: [] }),
+      execute: (each, lab) => local.execute(each, lab),
       counts: () => true,
       done: (unit) => {
         if (this.draft === undefined) return;
@@ -153,11 +152,7 @@ class SingleGrading {
       this.reportMachineError(error);
       return [];
     });
-    if (withPreview !== grade) this.publish(withPreview);
-    const labs: LabGrade[] = [];
-    for (const [i, lab] of plan.labs.entries())
-      labs.push(await local.withCounterexample(staged, lab, withPreview.labs[i]));
-    return { ...withPreview, labs };
+    return withPreview;
   }
 
   /** Reports and returns the sentence for an error of the machine. Rethrows any other error. */

@@ -11,6 +11,7 @@ import { writeWholeFile } from "../../base/whole-file";
 import { withAdjustments } from "../students/adjustments/apply";
 import { argumentsOf, type Choices, pickChoices } from "../options";
 import type { RememberedOptions } from "../folder/memory-file";
+import { isReleased } from "../formats/formats";
 import { graderKit } from "../execute/grader-kit";
 import { mergeGrades, formatMissingNames, type Merged, type ShardGrades } from "../merge";
 import { worstExitCode } from "../../run/outcome";
@@ -46,7 +47,6 @@ import { studentKey } from "../student";
 import { withLossesSettled } from "../students/published";
 
 export interface MergeOptions {
-  showHiddenRuns?: boolean;
   env?: Readonly<NodeJS.ProcessEnv>;
   out: string;
   allowMissing?: boolean;
@@ -54,7 +54,7 @@ export interface MergeOptions {
 
 /** Merges `folders` into `options.out`, and returns the exit code. */
 export function mergeFolders(folders: readonly string[], options: MergeOptions, baseListener: Listener): number {
-  const { out, env = {}, showHiddenRuns: showHidden = false } = options;
+  const { out, env = {} } = options;
   const revision = revisionOf(out);
   const earlierOutput = readEarlierGrading(out, noListener);
   const log = new NoticeLog(baseListener, earlierOutput.memory?.remarks);
@@ -81,9 +81,9 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   const { adjustments, memory } = collectAdjustments(adjustmentSource, list, check, listener);
   const graded = withAdjustments(unadjusted, adjustments);
   const { grades } = graded;
+  const outputs = { ...chooseOutputs(memory, grades, { out, env }), book };
   // Identify the timelines by the kit that graded the shards, because `merge` may be running a different version.
-  const timelines = possibleTimelines(grades, merged.provenance?.kit ?? graderKit(), showHidden);
-  const outputs = { ...chooseOutputs(memory, grades, { out, env, showHiddenRuns: showHidden }), book };
+  const timelines = possibleTimelines(grades, merged.provenance?.kit ?? graderKit(), isReleased(outputs.context));
   folders.forEach(keepOutOfGit);
   createOutputFolder(out);
   const lockedFolder = new LockedFolder(out, listener, revision);
@@ -162,7 +162,7 @@ function mergeSavedOptions(shards: readonly Shard[]): RememberedOptions {
     ...first,
     carriedFrom: undefined,
     remarks: undefined,
-    choices: pickChoices({ ...first.choices, ...matches, shard: undefined, showHiddenRuns: undefined }),
+    choices: pickChoices({ ...first.choices, ...matches, shard: undefined }),
     cautions: [...new Map(cautions.map((lines) => [lines.join("\n"), lines])).values()],
   };
 }

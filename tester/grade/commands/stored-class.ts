@@ -30,7 +30,7 @@ export function chooseOutputs(
   grades: readonly Grade[],
   { env, ...requested }: Choices & { out: string; env: Readonly<NodeJS.ProcessEnv> },
 ): Omit<RequestedOutputs, "book"> {
-  const options = { showHiddenRuns: false, ...memory.choices, ...requested };
+  const options = { ...memory.choices, ...requested };
   const hasHiddenTests = grades.flatMap(testsOf).some(({ hidden }) => hidden);
   const context = buildFormatContext({ hasHidden: memory.salt !== undefined, hasHiddenTests }, options, env);
   return { options, memory, context };

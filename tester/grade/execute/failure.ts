@@ -28,7 +28,7 @@ import { GivenUp, KitError } from "../../base/fault";
 import type { TestGrade } from "../result";
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
-import { isHiddenSeed, type LabPlan } from "../plan";
+import type { LabPlan } from "../plan";
 
 /** The maximum length of a line in a message. Some lines quote text from the submission. */
 const LINE_MAX = 500;
@@ -101,14 +101,12 @@ export async function explainFailureInThread(result: ScenarioResult, sources: st
 }
 
 /**
- * For each broken law, repeats one failing run to get its trace, if that was dropped as too long. It prefers a run that
- * the student may see.
+ * For each broken law, repeats one failing run to get its trace, if that was dropped as too long. It prefers a test
+ * that the student may see.
  */
 export async function withFirstTraces(suite: SuiteResult, { tests }: LabPlan, runner: Runner): Promise<SuiteResult> {
-  const isPublic = ({ scenario, shown }: ScenarioResult): boolean =>
-    tests.some(
-      (test) => test.name === scenario && test.points > 0 && !test.isHidden && !isHiddenSeed(test, shown!.seed),
-    );
+  const isPublic = ({ scenario }: ScenarioResult): boolean =>
+    tests.some((test) => test.name === scenario && test.points > 0 && !test.isHidden);
   const failed = suite.scenarios.filter(({ shown }) => shown?.violation !== undefined);
   const laws = Map.groupBy(failed, ({ shown }) => shown!.violation!.law);
   const firsts = [...laws.values()].map((sameLaw) => sameLaw.find(isPublic) ?? sameLaw[0]);

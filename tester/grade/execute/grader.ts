@@ -244,7 +244,7 @@ export async function verifyByRegrading(
       const lab = plan.labs.find((each) => each.lab === before.lab)!;
       // A lab part that wasn't run or ended in a fault has no grade to compare.
       if (before.status === "not-run" || before.status === "fault" || signal.aborted) continue;
-      const done = await execute(staged, { ...planForSubmission(staged, lab), toShrink: [] }, []);
+      const done = await execute(staged, planForSubmission(staged, lab), []);
       const what = done && describeDifference(before, done.result);
       if (what !== undefined) differences.push({ submission: staged.name, lab: lab.lab, what });
     }
@@ -261,12 +261,10 @@ function describeDifference(before: LabGrade, after: LabGrade): string | undefin
 }
 
 /**
- * Returns the value as the journal stores it, but without counterexamples. A machine-dependent test keeps only its
- * verdict, points and note.
+ * Returns the value as the journal stores it. A machine-dependent test keeps only its verdict, points and note.
  */
 function toComparable(value: unknown): unknown {
-  return JSON.parse(JSON.stringify(value), (key, field: Partial<TestGrade> | null) => {
-    if (key === "counterexample") return undefined;
+  return JSON.parse(JSON.stringify(value), (_, field: Partial<TestGrade> | null) => {
     const { scenario, points, earned, verdict, note } = field ?? {};
     return scenario === undefined || note === undefined ? field : { scenario, points, earned, verdict, note };
   });

@@ -13,11 +13,10 @@ import { whyUntestableInLab, gate, type GateResult } from "../../run/gate/gate";
 import { WarmChecker } from "../../run/gate/warm-checker";
 import { hasSpareMemory } from "../../run/limits";
 import type { Program } from "../../engine/runtime/program";
-import { testsToShrink } from "../counterexamples";
-import { addCounterexample } from "./add-counterexample";
+import { hashCompiledProgram } from "../../run/gate/compiled-hash";
 import type { FinishedPart } from "./grader";
 import type { StagedSubmission } from "../candidate/staged-submission";
-import type { LabPlan } from "../plan";
+import { planForProgram, type LabPlan } from "../plan";
 import type { LabGrade } from "../result";
 import { programIdentityOf, findReusableResult, mergeRerunTests, type EarlierResult } from "./reuse";
 import { faultGrade, NO_COST, runUnit, makeUngraded, unsupportedGrade, type UnitConditions } from "./unit";
@@ -76,30 +75,18 @@ export class LocalExecutor {
   }
 
   /**
-   * Adds a counterexample, a short run that fails in the same way, to a finished result. This is for a caller that has
-   * postponed the search by giving the plan an empty `toShrink`.
-   */
-  async withCounterexample(staged: StagedSubmission, lab: LabPlan, result: LabGrade): Promise<LabGrade> {
-    const tests = testsToShrink(result);
-    if (tests.length === 0) return result;
-    const gateResult = await this.compileOrReject(staged, lab);
-    return "program" in gateResult
-      ? (await addCounterexample(result, tests, gateResult.program, this.conditions)).result
-      : result;
-  }
-
-  /**
    * Compiles the submission, reuses what it can of an earlier result for the same program, and runs the remaining
    * tests.
    */
   private async grade(
     staged: StagedSubmission,
-    lab: LabPlan,
+    shared: LabPlan,
     earlier: readonly EarlierResult[],
   ): Promise<FinishedPart | undefined> {
-    const gateResult = await this.compileOrReject(staged, lab);
+    const gateResult = await this.compileOrReject(staged, shared);
     if (this.conditions.signal.aborted) return undefined;
     if (!("program" in gateResult)) return { result: gateResult, cost: NO_COST };
+    const lab = planForProgram(shared, hashCompiledProgram(gateResult.program));
     const reuse = findReusableResult(gateResult.program, lab, earlier);
     if (reuse === undefined) return this.run(staged, gateResult.program, lab);
     const { kept, rest } = reuse;
@@ -108,10 +95,7 @@ export class LocalExecutor {
     return rerun && { ...mergeRerunTests(lab, kept, rerun), cost: rerun.cost };
   }
 
-  /**
-   * Runs a lab part's tests, and then searches for a counterexample. If the machine may have caused a failure, a
-   * control run must pass before the result counts.
-   */
+  /** Runs a lab part's tests. If the machine may have caused a failure, a control run must pass first. */
   private async run(
     { impl, hash }: StagedSubmission,
     program: Program,
@@ -120,18 +104,9 @@ export class LocalExecutor {
     const unitRun = await runUnit({ impl, hash }, program, lab, this.conditions, this.children);
     if (unitRun?.controlReason !== undefined)
       await this.controlsFor(detectLanguage(impl)).recheck(unitRun.controlReason, dirname(impl));
-    if (unitRun === undefined) return undefined;
-    const beganAtMs = performance.now();
-    const tests = lab.isPreview ? [] : (lab.toShrink ?? testsToShrink(unitRun.result));
-    const { result, cpuMs } = await addCounterexample(unitRun.result, tests, program, this.conditions);
     // After a cancellation, the control run may not have finished, so the result can't be trusted.
-    if (this.conditions.signal.aborted) return undefined;
-    const wallMs = unitRun.cost.wallMs + performance.now() - beganAtMs;
-    return {
-      result,
-      cost: { ...unitRun.cost, cpuMs: unitRun.cost.cpuMs + cpuMs, wallMs },
-      program: programIdentityOf(unitRun, program),
-    };
+    if (unitRun === undefined || this.conditions.signal.aborted) return undefined;
+    return { result: unitRun.result, cost: unitRun.cost, program: programIdentityOf(unitRun, program) };
   }
 
   /**

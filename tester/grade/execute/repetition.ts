@@ -56,7 +56,7 @@ function isComparable({ traceHash }: RunOutcome): boolean {
 /**
  * Repeats a sample of a lab part's runs. If one of them differs, it also repeats one run of every other test.
  *
- * @param key identifies the program; together with the plan's hidden seeds, it selects the sample
+ * @param key identifies the program; together with the plan's seeds, it selects the sample
  * @throws KitError or GivenUp, from the pool
  */
 export async function repeatSampleOfRuns(
@@ -104,7 +104,7 @@ export function planSample(plan: LabPlan, key: string): (scenario: string, seed:
 }
 
 /**
- * Picks runs by a hash, which students can't predict without the hidden seeds. It picks from the later half of the
+ * Picks runs by a hash, which students can't predict without the salt. It picks from the later half of the
  * runs, because the early ones ran in nearly fresh processes anyway.
  */
 function pickSample<Run extends SeedOfTest>(runs: readonly Run[], plan: LabPlan, key: string): Run[] {

@@ -11,7 +11,6 @@
  */
 import type { Program } from "../../engine/runtime/program";
 import { hashCompiledProgram } from "../../run/gate/compiled-hash";
-import { testsToShrink } from "../counterexamples";
 import type { LabPlan } from "../plan";
 import { type Unit, type LabGrade, hasDiagnosis, isLabGraded } from "../result";
 import { faultGrade, gradeSoFar, type UnitRun } from "./unit";
@@ -83,14 +82,14 @@ export function mergeRerunTests(lab: LabPlan, saved: SavedResult, { result, prog
   return { result: { ...whole, ...(result.notes && { notes: result.notes }) }, program: program && saved.program };
 }
 
-/** Returns a plan with only the runs that the result's messages describe. */
+/** Returns a plan with only the runs that the result's messages describe. Their seeds are final. */
 export function planFailingRuns(result: LabGrade, plan: LabPlan): LabPlan {
   const tests = plan.tests.flatMap(({ schedule, ...test }) => {
     const failed = result.tests.find((each) => each.scenario === test.name && hasDiagnosis(each));
     const run = failed && parseToken(failed.failure!.token);
     return run === undefined ? [] : [{ ...test, seeds: [run.seed] }];
   });
-  return { ...plan, tests, toShrink: testsToShrink(result) };
+  return { ...plan, tests, seedKey: undefined };
 }
 
 /** Returns `saved`, with each failure replaced by the one in `rerun` if both are for the same run and the same law. */

@@ -4,7 +4,7 @@ import { curvesOf } from "../../report/performance/curve";
 import { findUnreachedGoals } from "../../run/order/schedule";
 import { collectWarnings, type RunOutcome } from "../../run/outcome";
 import type { ScenarioResult } from "../../run/result";
-import { isHiddenSeed, scheduleOf, type LabPlan, type PlannedTest } from "../plan";
+import type { LabPlan, PlannedTest } from "../plan";
 import type { TestGrade } from "../result";
 import { countPassedSeeds } from "../../score/test-score";
 
@@ -12,7 +12,7 @@ const OUT_OF_TIME = "grading ran out of time";
 
 export function outOfTimeGrade(test: PlannedTest): TestGrade {
   const { name: scenario, title, points, seeds } = test;
-  const counts = { seedsPlanned: seeds.length, seedsRun: 0, seedsPassed: 0, openSeeds: countPublicSeeds([], test) };
+  const counts = { seedsPlanned: seeds.length, seedsRun: 0, seedsPassed: 0 };
   return { scenario, title, points, earned: 0, verdict: "unknown", ...counts, reason: OUT_OF_TIME, hash: hashOf([]) };
 }
 
@@ -34,7 +34,6 @@ export function buildTestGrade(result: ScenarioResult, plan: LabPlan, failure: T
     ...(notExercised.length > 0 && { notExercised }),
     seedsRun: runs.length,
     seedsPassed: countPassedSeeds(runs, plan),
-    openSeeds: countPublicSeeds(runs, planned),
     cappedBy: penalizedBy,
     ...(failedFamilies && { failedFamilies }),
     reason,
@@ -49,18 +48,6 @@ export function buildTestGrade(result: ScenarioResult, plan: LabPlan, failure: T
 function whyPointsUnknown({ runs, lacks }: ScenarioResult): string | undefined {
   if (lacks !== "runs") return undefined;
   return runs.find(({ verdict }) => verdict === "unknown")?.reason ?? OUT_OF_TIME;
-}
-
-/** Counts the test's public (not hidden) seeds, and how many of them passed. */
-function countPublicSeeds(runs: readonly RunOutcome[], test: PlannedTest): TestGrade["openSeeds"] {
-  const { seeds, afterFailure } = scheduleOf(test);
-  // The seed that follows a failure is left out, since its presence would reveal that failure.
-  const playedSeeds = runs.map(({ seed }) => seed).filter((seed) => seed !== afterFailure);
-  const publicSeeds = new Set([...seeds, ...playedSeeds].filter((seed) => !isHiddenSeed(test, seed)));
-  return {
-    planned: publicSeeds.size,
-    passed: runs.filter(({ seed, verdict }) => verdict === "pass" && publicSeeds.has(seed)).length,
-  };
 }
 
 function hashOf(runs: readonly RunOutcome[]): string {

@@ -205,7 +205,7 @@ export function gradeSoFar(plan: LabPlan, finished: readonly TestGrade[]): LabGr
     ...(byName.get(test.name) ?? outOfTimeGrade(test)),
     ...(test.isHidden && { hidden: test.isHidden }),
   }));
-  return scoreLab(plan.lab, tests, plan);
+  return { ...scoreLab(plan.lab, tests, plan), ...(plan.seedKey !== undefined && { hasOwnSeeds: true }) };
 }
 
 /** Returns the result of a lab part whose tests have run. */

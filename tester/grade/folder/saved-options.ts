@@ -19,7 +19,6 @@ import {
 import type { RememberedOptions } from "./memory-file";
 import { ConfirmedMatches, latestMatches, matchableNames, filterMatches } from "../students/match/confirmed";
 import { machineZoneName, zoneNamed } from "../time/zone";
-import type { GradingPlan } from "../plan";
 import type { EarlierGrading } from "./graded-folder";
 import { withSettings, type Defaults, pinDeadline } from "../rules";
 import { courseSettings } from "../settings";
@@ -100,19 +99,12 @@ export class SavedOptions<T extends TypedOptions> {
   }
 
   /** Stops a command that would accidentally drop the folder's roster or bug hunt. @throws UsageError */
-  check(plan: GradingPlan): void {
-    this.dropShownRunsOfOtherSalt(plan);
+  check(): void {
     this.checkUnrecordedFiles();
     if (this.remembered.due !== undefined && this.source.memory!.choices.timeZone === undefined && !this.typed.timeZone)
       warning(this.listener).note(
         `The old grades don't record their time zone. If it wasn't ${this.zoneName}, use --time-zone.`,
       );
-  }
-
-  private dropShownRunsOfOtherSalt({ salt }: GradingPlan): void {
-    if (!this.remembered.showHiddenRuns || salt === this.source.memory!.salt) return;
-    delete this.remembered.showHiddenRuns;
-    this.listener.note("--show-hidden-runs no longer applies, because the salt has changed.");
   }
 
   /** Returns the options that the folder should remember from this command. */

@@ -2,9 +2,8 @@
  * The table of result formats for grading platforms (Gradescope, Autolab, JUnit and others), and the common code that
  * removes hidden details from a grade before it is formatted.
  */
-import { withoutCounterexamples } from "../counterexamples";
 import { withOwnPaths } from "../own-paths";
-import { withoutHiddenRuns, withoutHiddenTests } from "../hidden";
+import { forStudents } from "../hidden";
 import { type Grade, testsOf } from "../result";
 import { formatAutolab } from "./autolab";
 import { formatClassroom50, type Classroom50Context, classroom50Context } from "./classroom50";
@@ -13,34 +12,31 @@ import { formatGradescope, type GradescopeOptions, type Visibility } from "./gra
 import { formatJunit } from "./junit";
 import { formatPrairieLearn } from "./prairielearn";
 import { sheetOf, type GradeSheet } from "../sheet";
-import { type GradingPlan, isHiddenSeed } from "../plan";
+import type { GradingPlan } from "../plan";
 
 export interface FormatContext {
   gradescope: GradescopeOptions;
   classroom50: Classroom50Context;
   /** The submission's folder in its repository, if the platform names it. */
   folder: string | undefined;
-  /** Whether students may see runs with hidden seeds in full, including the seeds, the output and the errors. */
-  showsHiddenRuns: boolean;
 }
 
-export type HiddenRunOptions = { hiddenTests?: Visibility; showHiddenRuns?: boolean };
+type WithholdingOptions = { hiddenTests?: Visibility };
 
 /** Returns the context that the formats need. Classroom 50 identifies the submission in environment variables. */
 export function formatContextFromPlan(
   plan: GradingPlan,
-  options: HiddenRunOptions,
+  options: WithholdingOptions,
   env: NodeJS.ProcessEnv,
 ): FormatContext {
-  const tests = testsOf(plan);
-  const hasHidden = tests.some((test) => test.seeds.some((seed) => isHiddenSeed(test, seed)));
-  return buildFormatContext({ hasHidden, hasHiddenTests: tests.some(({ isHidden }) => isHidden) }, options, env);
+  const hasHiddenTests = testsOf(plan).some(({ isHidden }) => isHidden);
+  return buildFormatContext({ hasHidden: plan.salt !== undefined, hasHiddenTests }, options, env);
 }
 
 /** Like {@link formatContextFromPlan}, but for merging existing grades, where there is no plan. */
 export function buildFormatContext(
   { hasHidden, hasHiddenTests }: { hasHidden: boolean; hasHiddenTests: boolean },
-  options: HiddenRunOptions,
+  options: WithholdingOptions,
   env: NodeJS.ProcessEnv,
 ): FormatContext {
   const { hiddenTests: visibility = "visible" } = options;
@@ -48,7 +44,6 @@ export function buildFormatContext(
     gradescope: { hiddenTests: visibility, hasHiddenTests, ...(hasHidden && { hidden: { visibility } }) },
     classroom50: classroom50Context(env),
     folder: env.RAFTLAB_FOLDER === "" ? "." : env.RAFTLAB_FOLDER,
-    showsHiddenRuns: options.showHiddenRuns ?? false,
   };
 }
 
@@ -105,13 +100,12 @@ export function formatGrade(name: FormatName, grade: Grade, context: FormatConte
 
 /** Removes the details that students must not see. Any of the formats may reach a student. */
 export function redactForStudents(name: FormatName, grade: Grade, context: FormatContext): Grade {
-  // Only Gradescope can keep a counterexample back until it shows the results.
-  const released = withholdsResults(context) && name !== "gradescope" ? withoutCounterexamples(grade) : grade;
-  const redacted = withoutHiddenTests(context.showsHiddenRuns ? released : withoutHiddenRuns(released));
+  // Only Gradescope can keep a run back until it shows the results.
+  const redacted = forStudents(grade, name === "gradescope" || isReleased(context));
   return withOwnPaths({ ...redacted, folder: context.folder ?? grade.folder });
 }
 
-/** Whether there are hidden seeds whose results students shouldn't see yet. */
-export function withholdsResults({ gradescope: { hidden }, showsHiddenRuns }: FormatContext): boolean {
-  return hidden !== undefined && hidden.visibility !== "visible" && !showsHiddenRuns;
+/** Whether students may see the results of the salt's seeds by now. */
+export function isReleased({ gradescope: { hidden } }: FormatContext): boolean {
+  return hidden === undefined || hidden.visibility === "visible";
 }

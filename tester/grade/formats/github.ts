@@ -43,8 +43,8 @@ function escapeMarkdown(text: string): Shown {
   );
 }
 
-function formatDetails({ name, message, counterexample }: ScoreItem): Shown[] {
-  const text = cut(message, MESSAGE_MAX + (counterexample?.length ?? 0));
+function formatDetails({ name, message }: ScoreItem): Shown[] {
+  const text = cut(message, MESSAGE_MAX);
   // The fence must be longer than any run of backticks in the text.
   const fence = shown("`".repeat(Math.max(3, ...[...text.matchAll(/`+/g)].map(([ticks]) => ticks.length + 1))));
   return [line``, line`### ${escapeMarkdown(name)}`, line``, line`${fence}text`, text, fence];

@@ -1,7 +1,7 @@
 /**
  * Gradescope's results.json (gradescope-autograders.readthedocs.io, "Autograder Specifications"). It is built from
- * score items, one for each test or deduction. An item's `open` is its result on the public seeds, which students may
- * see while the results of the hidden seeds are withheld.
+ * score items, one for each test or deduction. While the results are withheld, students see a preview on the public
+ * seeds.
  */
 import { escapeDeep } from "../../base/text/displayed";
 import { formatJsonFile } from "../../base/text/json";
@@ -17,7 +17,7 @@ export type Visibility = (typeof VISIBILITIES)[number];
 
 export interface GradescopeOptions {
   executionSeconds?: number;
-  /** When students may see the results of hidden seeds. Absent if no seed is hidden. */
+  /** When students may see the results of the salt's seeds. Absent without a salt. */
   hidden?: { visibility: Visibility };
   /** When students may see the points of hidden tests. The default is immediately. */
   hiddenTests?: Visibility;
@@ -47,7 +47,7 @@ export function formatGradescope(
   const tests = sheet.parts.flatMap((part, i) => {
     const items = numberItems(partItems(part, grade.labs[i], grade.folder), i);
     if (!isWithheld) return items.map(([number, item]) => toGradescopeTest(number, item, part, visibility));
-    const publicTests = numberItems(previewItems(grade.preview ?? [], part.lab), i).flatMap(([number, item]) =>
+    const publicTests = numberItems(previewItems(grade.preview ?? [], part.lab), i).map(([number, item]) =>
       publicSeedsTest(number, item),
     );
     return [...publicTests, ...items.map(([number, item]) => toDelayedTest(number, item, part, visibility))];
@@ -72,7 +72,7 @@ function numberItems(items: readonly ScoreItem[], part: number): Numbered[] {
 
 function previewItems(preview: readonly LabGrade[], lab: string): ScoreItem[] {
   const items = itemsOf({ labs: preview.filter((each) => each.lab === lab) });
-  return items.map((item) => ({ ...item, open: item.status === "unjudged" ? undefined : item.open }));
+  return items.filter(({ status }) => status !== "unjudged" && status !== "not-run");
 }
 
 /**
@@ -123,13 +123,13 @@ function toDelayedTest(number: string, item: ScoreItem, part: LabSheet, visibili
   return { ...toGradescopeTest(`${number}.2`, item, part, visibility), name: `${item.name} (all seeds)` };
 }
 
-function publicSeedsTest(number: string, { name, lab, open }: ScoreItem): GradescopeTest[] {
-  if (open === undefined) return [];
-  const status = open.status === "passed" ? "passed" : "failed";
+function publicSeedsTest(number: string, { name, lab, status, message }: ScoreItem): GradescopeTest & object {
+  const result =
+    status === "passed" ? { status, output: "Passed with the public seeds." } : { status: "failed", output: message };
   // Without a top-level score, the specification requires a score on every test.
-  const visibleFields = { score: 0, max_score: 0, output: open.message, output_format: "text", visibility: "visible" };
-  const test = { name: `${name} (public seeds)`, number: `${number}.1`, status, ...visibleFields, tags: [lab] };
-  return [test];
+  const visibleFields = { score: 0, max_score: 0, output_format: "text", visibility: "visible", tags: [lab] };
+  const test = { name: `${name} (public seeds)`, number: `${number}.1`, ...result, ...visibleFields };
+  return test;
 }
 
 /** Gradescope adds up the tests, so whatever else changes the total must appear as a test too. */
@@ -156,5 +156,8 @@ function formatSummary(grade: Grade, sheet: GradeSheet, visibility: Visibility):
       line`Some tests have no verdict yet. They count as 0 until the submission is graded again.`,
     ]);
   if (visibility === "visible") return paragraph([...notesOf(grade, sheet), ...escapeDeep(sheetLines(grade, sheet))]);
-  return paragraph([...notes, line`The total and the results of hidden seeds and hidden tests will be shown later.`]);
+  return paragraph([
+    ...notes,
+    line`The total and the results of the grader's own seeds and any hidden tests will be shown later.`,
+  ]);
 }

@@ -7,9 +7,9 @@ import { escapeDeep, type Displayed } from "../../base/text/displayed";
 import { line, paragraph, shown, shownLine, shownLines, type Shown } from "../../base/text/shown";
 import { labName, labTitle } from "../../report/terminal/test-lines";
 import { problemLine } from "../../report/problems";
-import { counterexampleText } from "../counterexamples";
+import { counterexampleLines } from "../folder/upgrade/older-counterexample";
 import { EXTRA_RUN_EXPLANATION } from "../extra-runs";
-import { HIDDEN_TOKEN, failedOnHiddenSeed, HIDDEN_TEST_EXPLANATION } from "../hidden";
+import { HIDDEN_TOKEN, HIDDEN_TEST_EXPLANATION } from "../hidden";
 import { type Grade, type LabGrade, type TestGrade, isOneOfSeveral, isUnsettled } from "../result";
 import { breaksOnlyUnchecked } from "../../score/run";
 import { keepsPoints, sheetOf, type GradeSheet, type LabSheet } from "../sheet";
@@ -32,13 +32,9 @@ export interface ScoreItem {
   points: number;
   /** The feedback in plain text. It is never empty. */
   message: Shown;
-  /** The end of `message`, if that describes a counterexample. Its replay command is useless if it is truncated. */
-  counterexample?: Shown;
   law?: Shown;
-  /** Absent if the run is hidden. */
+  /** Absent if the run is withheld. */
   token?: Shown;
-  /** The result, if any, that students may see while the hidden seeds are still secret. */
-  open?: { status: Status; message: Shown } | undefined;
   isHiddenTest?: true;
 }
 
@@ -85,7 +81,7 @@ function unsettledItem({ lab }: LabSheet, grade: Pick<Grade, "students">): Score
 function testItem({ lab }: Displayed<LabGrade>, test: Displayed<TestGrade>, folder?: string): ScoreItem {
   const status = STATUS[test.verdict];
   const message = withNote(test, testMessage(test));
-  const counterexample = test.failure?.counterexample && counterexampleText(test.failure.counterexample, folder);
+  const counterexample = counterexampleLines(test, folder).map((each) => line`  ${shown(each)}`);
   return {
     lab,
     key: test.scenario,
@@ -93,9 +89,7 @@ function testItem({ lab }: Displayed<LabGrade>, test: Displayed<TestGrade>, fold
     status,
     earned: test.earned,
     points: test.points,
-    message: counterexample === undefined ? message : line`${message}\n\n${counterexample}`,
-    ...(counterexample !== undefined && { counterexample }),
-    open: publicSeedsResult(test, { status, message }),
+    message: counterexample.length === 0 ? message : paragraph([message, line``, ...counterexample]),
     ...(test.hidden && { isHiddenTest: true }),
     ...(test.failure && { law: oneLine(test.failure.violation.title) }),
     ...(test.failure && test.failure.token !== HIDDEN_TOKEN && { token: test.failure.token }),
@@ -104,18 +98,6 @@ function testItem({ lab }: Displayed<LabGrade>, test: Displayed<TestGrade>, fold
 
 function withNote({ note }: Displayed<TestGrade>, message: Shown): Shown {
   return note === undefined ? message : line`${note}\n\n${message}`;
-}
-
-/** Returns the result of the public seeds alone. It is a pass only if there are public seeds and all of them passed. */
-function publicSeedsResult(test: Displayed<TestGrade>, overall: NonNullable<ScoreItem["open"]>): ScoreItem["open"] {
-  const { planned, passed } = test.openSeeds ?? { planned: 0, passed: 0 };
-  // Use only the failure's message. The full message includes the points, which reveal the results of the hidden seeds.
-  if (test.failure !== undefined && !failedOnHiddenSeed(test))
-    return { ...overall, message: withNote(test, test.failure.message) };
-  if (planned === 0) return undefined;
-  if (passed === planned) return { status: "passed", message: line`Passed with the public seeds.` };
-  if (test.failure === undefined) return overall;
-  return { status: "failed", message: line`Did not pass with the public seeds. Run the test yourself to see why.` };
 }
 
 function deductionItems({ lab, deductions }: LabSheet): ScoreItem[] {
@@ -182,9 +164,7 @@ function labItem(grade: Displayed<LabGrade>): ScoreItem {
       ? paragraph([line`Not graded: ${because}`, ...describeNextStep(grade)])
       : paragraph([because, ...problems.map(problemLine)]);
   const result = { status: LAB_STATUS[status as keyof typeof LAB_STATUS], message };
-  // Don't show early that a lab part wasn't run: that could reveal that its prerequisite failed on hidden seeds.
-  const open = status === "not-run" ? undefined : result;
-  return { lab, key: line`lab`, name: labTitle(lab), earned: 0, points, ...result, open };
+  return { lab, key: line`lab`, name: labTitle(lab), earned: 0, points, ...result };
 }
 
 function describeNextStep({ isOpen, isUnsupported }: Displayed<LabGrade>): Shown[] {

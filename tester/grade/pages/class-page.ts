@@ -46,10 +46,11 @@ export function renderClassPage(
   grades: readonly Grade[],
   { script, style, implOf, isAnonymous = false, absent = [], facts = {} }: ClassPageOptions,
 ): string {
+  const { waiting = [] } = facts;
   const tests = buildTestColumns(grades);
   const clusters = clusterFailures(grades);
   const withOwners = withUnmatchedForNobody(grades, facts.knowsStudents);
-  const { title, sentences } = headlineOf(withOwners, absent.length);
+  const { title, sentences } = headlineOf(withOwners, absent.length, waiting.length);
   const namedAbsentees = isAnonymous ? [] : absent;
   const ofStudents = withOwners.filter(({ isForNobody }) => !isForNobody);
   const lead = [
@@ -60,7 +61,7 @@ export function renderClassPage(
   ];
   const all: PageSection[] = [
     ["next", "", isAnonymous ? "" : nextSection(grades, facts)],
-    ["submissions", "Submissions", grades.length === 0 ? "" : submissionsSection(grades)],
+    ["submissions", "Submissions", grades.length === 0 ? "" : submissionsSection(withOwners, namedAbsentees, waiting)],
     ["failovers", "Failovers", failoversSection(ofStudents)],
     ["labs", "Lab parts", labPointsSection(splitByMember(ofStudents))],
     ["tests", "Tests", testsSection(tests)],
@@ -71,7 +72,7 @@ export function renderClassPage(
     ["left-out", "Missing results", leftOutSection(grades)],
     ["absent", "No submission", absentSection(namedAbsentees)],
     ["adjustments", "Adjustments", adjustmentsSection(grades)],
-    // Students may see the anonymous report, and a program could leak a hidden seed through these statistics.
+    // Students may see the anonymous report, and a program could write into these statistics.
     ["thoroughness", "", isAnonymous ? "" : thoroughnessSection(grades)],
   ];
   const sections = all.filter(([, , markup]) => markup !== "");
@@ -94,8 +95,9 @@ ${main}
  * Returns the title and the summary at the top of the class report.
  *
  * @param absent the number of students who submitted nothing
+ * @param waiting the number of those who may own a submission that isn't matched yet
  */
-export function headlineOf(grades: readonly Grade[], absent = 0): { title: string; sentences: string[] } {
+export function headlineOf(grades: readonly Grade[], absent = 0, waiting = 0): { title: string; sentences: string[] } {
   const ofStudents = grades.filter(({ isForNobody }) => !isForNobody);
   const received = splitByMember(ofStudents);
   const graded = received.filter(hasTotal);
@@ -119,5 +121,6 @@ export function headlineOf(grades: readonly Grade[], absent = 0): { title: strin
     );
   if (leftOut.length > 0) sentences.push(`The median leaves out ${leftOut.join(", and ")}.`);
   if (absent > 0) sentences.push(`${counted(absent, "student")} submitted nothing.`);
+  if (waiting > 0) sentences.push(`${counted(waiting, "student waits", "students wait")} for your decision.`);
   return { title, sentences };
 }

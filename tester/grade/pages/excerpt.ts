@@ -1,9 +1,11 @@
 /**
- * An excerpt is the diagnosis that a student's page shows for a failure: a headline, the broken rule, the lines of
- * code, and a hint. It comes from replaying the run, and is stored at the end of the run's timeline file.
+ * An excerpt is the diagnosis that a student's page shows for a failure: a headline, the broken rule, the story,
+ * the lines of code, and a hint. It comes from replaying the run, and is stored at the end of the run's timeline file.
  */
 import { cutShown, line, shownLine } from "../../base/text/shown";
 import { brief } from "../../engine/trace/brief";
+import { formatSeconds } from "../../engine/trace/event";
+import type { NarrativeStep } from "../../report/narrative/step";
 import type { ExplainedResult } from "../../explain/explain";
 import type { RunReport } from "../../explain/run-report";
 import { protocolOfLab } from "../../course/registry";
@@ -16,6 +18,8 @@ import { describeBrokenRule } from "../../report/rule-text";
 export interface Excerpt {
   headline: string;
   rule?: { text: string; source: string };
+  /** The steps that led to the failure, each with its time. */
+  story?: string[];
   frame?: Frame | undefined;
   /** The further sentences of the explanation. */
   facts?: string[];
@@ -40,10 +44,17 @@ export function buildExcerpt(result: ExplainedResult): Excerpt {
   return {
     headline,
     rule: describeBrokenRule(runReport!),
+    story: context.tell?.().steps.map((step) => cutShown(shownLine(describeStep(step)), 2 * TEXT_MAX)) ?? [],
     frame,
     facts: otherMistake ? [...facts, cutShown(shownLine(otherMistake.remark), TEXT_MAX)] : facts,
     hint: context.site?.isWait ? undefined : hintOf(runReport!),
   };
+}
+
+/** "(S1 is paused.) At 2.410 s: S0 accepts a command." The last step also says what failed. */
+function describeStep({ faults, atUs, text, kind, finding = "" }: NarrativeStep): string {
+  const end = kind === "violation" && !text.includes(finding) ? ` ${finding}` : "";
+  return `${faults ? `(${faults.text}) ` : ""}At ${formatSeconds(atUs)}: ${text}${end}`;
 }
 
 /** A README's hint is about one rule, so the page gives it only beside that rule. */

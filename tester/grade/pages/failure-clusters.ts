@@ -1,5 +1,6 @@
 /** Groups a class's failed tests by their cause, so that the class report can show the most common mistakes. */
-import type { Grade, TestGrade } from "../result";
+import { testsOf, type Grade, type TestGrade } from "../result";
+import { causeAmong } from "./cause";
 import { sheetOf } from "../sheet";
 
 /** The failures of one test that have the same cause. */
@@ -45,7 +46,15 @@ function collectFailures(grades: readonly Grade[]): FailedSubmissionTest[] {
     return grade.labs.flatMap(({ lab, tests }) =>
       tests.flatMap((test) =>
         test.verdict === "fail" && test.failure !== undefined
-          ? [{ submission, points, lab, test, failure: test.failure }]
+          ? [
+              {
+                submission,
+                points,
+                lab,
+                test,
+                failure: { ...test.failure, cause: causeAmong(test.failure, testsOf(grade)) },
+              },
+            ]
           : [],
       ),
     );

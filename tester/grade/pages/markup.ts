@@ -23,7 +23,7 @@ export function pageLink(submission: string): string {
 }
 
 /** The warning in the top bar of every instructor-only page. */
-export const INSTRUCTOR_TAG = `<span class="tag cause" role="note" style="white-space:normal">For the instructor only: shows hidden seeds and tests</span>`;
+export const INSTRUCTOR_TAG = `<span class="tag cause" role="note" style="white-space:normal">For the instructor only: may show hidden tests</span>`;
 
 /** Returns a timeline's page, with the instructor-only tag unless it is for students. */
 export function timelineFor(reader: PageAudience, page: string): string {

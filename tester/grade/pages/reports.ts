@@ -7,8 +7,7 @@ import { join } from "node:path";
 import { sha256 } from "../../base/platform/sha256";
 import type { OutputName } from "../../base/outputs";
 import { readBuiltFile } from "../../run/kit-identity";
-import { withoutCounterexamples } from "../counterexamples";
-import { withoutHiddenTests, withholdRuns, labWithoutHiddenTests } from "../hidden";
+import { forStudents, withholdRuns, labWithoutHiddenTests } from "../hidden";
 import { folderName } from "../candidate/folder-name";
 import { isOneOfSeveral, pageNameOf, type Absent, type Grade, type TestGrade, type LabGrade } from "../result";
 import { renderClassPage } from "./class-page";
@@ -20,10 +19,8 @@ import { codeFileFor, readExcerpt, timelineFile } from "./timelines";
 import type { FolderFacts } from "./sections/next-section";
 
 export interface ReportOptions {
-  /** Whether students' pages show the full details of runs with hidden seeds. */
-  showHidden: boolean;
-  /** Whether the course withholds the results of hidden seeds. Students' pages then have no counterexamples. */
-  isWithheld?: boolean;
+  /** False while the course withholds its results. */
+  isReleased?: boolean;
   /** True if the grades have no names. No page is then marked as instructor-only, and no command names a submission. */
   isAnonymous?: boolean;
   /** The students on the roster who submitted nothing. */
@@ -51,16 +48,7 @@ function splitAbsent(absent: readonly Absent[], facts: ReportOptions["facts"], i
 export function renderReportFiles(
   grades: readonly Grade[],
   folder: string,
-  {
-    showHidden,
-    isWithheld = false,
-    isAnonymous = false,
-    absent = [],
-    facts,
-    outdated,
-    version,
-    maximum,
-  }: ReportOptions,
+  { isReleased = true, isAnonymous = false, absent = [], facts, outdated, version, maximum }: ReportOptions,
 ): Map<string, string> {
   const built = (name: OutputName) => readBuiltFile(name).toString("utf8");
   const implOf = (submission: string) =>
@@ -84,13 +72,11 @@ export function renderReportFiles(
           : [file, `${studentFolderLink}${file}`].filter((place) => isCurrent(join(pageDirectory, place)));
       };
       const impl = isInstructor ? implOf(grade.submission) : undefined;
-      const released = isWithheld ? withoutCounterexamples(grade) : grade;
-      const page = renderStudentPage(isInstructor ? grade : withoutHiddenTests(released), {
+      const page = renderStudentPage(isInstructor ? grade : forStudents(grade, isReleased), {
         style,
         version,
         maximum,
         changes: facts?.lastChanges,
-        showHidden: showHidden || isInstructor,
         impl,
         graded: impl === undefined ? undefined : { folder, name: folderName(grade.submission) },
         timelineOf: (test) => placesOf(test).find((place) => existsSync(join(pageDirectory, place))),
@@ -123,12 +109,12 @@ export function withoutNames(grades: readonly Grade[]): Grade[] {
   // A member with her own adjustments gets her own number, so that the median is that of the named report.
   const received = splitByMember(grades);
   const digits = String(received.length).length;
-  const inOrder = received.map(withoutCounterexamples).sort((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1));
+  const inOrder = received.toSorted((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1));
   return inOrder.map(({ labs, lateness, worth, adjustments, students, doubts, isForNobody }, i) => ({
     submission: `student-${String(i + 1).padStart(digits, "0")}`,
     submissionHash: "",
     notes: [],
-    ...withholdRuns({ labs: labs.map(labWithoutHiddenTests).map(withoutReasons) }, () => true),
+    labs: labs.map((lab) => withholdRuns(withoutReasons(labWithoutHiddenTests(lab)), () => true)),
     ...(isOneOfSeveral({ students }) && { students: [PLACEHOLDER_WITH_SEVERAL] }),
     doubts: doubts?.map(({ about, isSettled }) => ({ about, isSettled, text: "" })),
     isForNobody,
@@ -138,11 +124,11 @@ export function withoutNames(grades: readonly Grade[]): Grade[] {
   }));
 }
 
-/**
- * Removes compiler errors, reasons, warnings and missed goals, because they quote code, and name files and hidden
- * seeds.
- */
+/** Removes compiler errors, reasons, warnings, missed goals and counterexamples, which quote code and name files. */
 function withoutReasons({ because, objection, ...lab }: LabGrade): LabGrade {
-  const tests = lab.tests.map(({ warnings, notExercised, ...test }) => test);
+  const tests = lab.tests.map(({ warnings, notExercised, failure, ...test }) => ({
+    ...test,
+    failure: failure && { ...failure, counterexample: undefined },
+  }));
   return { ...lab, tests, problems: [], ...(lab.status === "not-run" ? { because } : {}) };
 }

@@ -5,7 +5,6 @@
 import { counted } from "../../base/text/counted";
 import { DEFAULT_IMPL, implOption, WHERE_TO_RUN } from "../../report/run-commands";
 import { renderDocument, escape, isolate, topBar } from "../../report/markup";
-import { withoutHiddenRuns } from "../hidden";
 import { shortHash } from "../candidate/submission";
 import { hasTotal, isOneOfSeveral, noGradeWords, pageNameOf, testsOf, type Grade } from "../result";
 import { severalSubmissionsInWords } from "../student";
@@ -37,9 +36,8 @@ const COSTS_LINE = `<p>A cost is in points of the total, before any late penalty
 
 const RULES_LINE = `<p>In your handout, <code>docs/students/running-tests.md</code> explains the points under “How you earn points”, and <code>glossary.md</code> beside it explains words such as seed and safety law.</p>`;
 
-/** The page has no script, mentions no other student, and reveals no hidden seed unless `showHidden` is set. */
-export function renderStudentPage(fullGrade: Grade, options: StudentPageOptions): string {
-  const grade = options.showHidden ? fullGrade : withoutHiddenRuns(fullGrade);
+/** The page has no script, and mentions no other student. It shows all of the grade, so see `forStudents`. */
+export function renderStudentPage(grade: Grade, options: StudentPageOptions): string {
   const { labs, folder = DEFAULT_IMPL } = grade;
   const { impl = folder } = options;
   const sheet = sheetOf(grade);

@@ -1,6 +1,7 @@
 /** The class's results on each test, as columns of the class report and as data for its script. */
 import { displayStatusOf } from "../hand-graded";
 import { hasTotal, noGradeWords, testsOf, type Grade, type LabGrade, type TestGrade } from "../result";
+import { causeAmong } from "./cause";
 import type { GradeMark, TestColumn, ClassData, SubmissionData } from "./class-data";
 import type { FailureCluster } from "./failure-clusters";
 import { pageLink, visibleName } from "./markup";
@@ -69,7 +70,7 @@ function submissionData(grade: Grade, tests: readonly TestColumn[], causes: read
     const test = labOf(lab)?.tests.find((each) => each.scenario === scenario);
     if (test?.verdict !== "fail" || test.failure === undefined) return [];
     const run = test.failure.token.slice(`${lab}/${scenario}/`.length);
-    return [[number, causes.indexOf(test.failure.cause), run]];
+    return [[number, causes.indexOf(causeAmong(test.failure, testsOf(grade))), run]];
   });
   return {
     name: visibleName(name),

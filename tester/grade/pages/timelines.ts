@@ -9,11 +9,10 @@ import { basename, dirname, join } from "node:path";
 import { isFile, listFolder } from "../../base/disk";
 import { readPart } from "../../base/read-part";
 import { sha256 } from "../../base/platform/sha256";
-import { LONG_EVENTS } from "../../run/limits";
 import { removeIfEmpty } from "../folder/outputs";
-import { failedOnHiddenSeed } from "../hidden";
+import { forStudents } from "../hidden";
 import { PAGE_FOLDERS, pageFolder, type PageAudience } from "./markup";
-import type { Grade, TestGrade } from "../result";
+import { testsOf, type Grade, type LabGrade, type TestGrade } from "../result";
 import { judgingCodeIdOf, type GraderKit } from "../execute/grader-kit";
 import type { Grading } from "../../settings";
 import { DEFAULT_IMPL } from "../../report/run-commands";
@@ -36,7 +35,7 @@ export interface PlannedTimeline {
   lab: string;
   test: TestGrade;
   token: string;
-  /** Who may see the timeline. Only the instructor may see hidden runs. */
+  /** Who may see the timeline. Only the instructor may see hidden tests and withheld runs. */
   reader: PageAudience;
   /** The path relative to the grades folder. */
   file: string;
@@ -56,57 +55,37 @@ export function timelineFile(token: string): string | undefined {
 }
 
 /**
- * Returns the timelines that a class should have. Those of hidden tests go to the instructor's folder, and so do those
- * of hidden seeds, unless `showHidden` is set. With `none`, a student's first failure still gets its code.
+ * Returns the timelines that a class should have. With `first`, each mistake on a page gets one. With `none`, a lab
+ * part's first failure still gets its code.
  */
 export function planTimelines(
   grades: readonly Grade[],
   kit: GraderKit,
-  { choice, showHidden }: { choice: TimelineChoice; showHidden: boolean },
+  { choice, isReleased }: { choice: TimelineChoice; isReleased: boolean },
 ): PlannedTimeline[] {
-  const isPublic = (test: TestGrade): boolean =>
-    hasTrace(test) && !test.hidden && (showHidden || !failedOnHiddenSeed(test));
   return grades.flatMap((grade) => {
-    const costliest = choice === "first" ? costliestFailure(grade, isPublic) : undefined;
-    return grade.labs.flatMap(({ lab, tests }) => {
-      const withTrace = tests.filter(hasTrace);
-      const publicTests = withTrace.filter(isPublic);
-      const first = bestExplained(publicTests);
-      if (choice === "none") return first ? [codeOnly(planTimeline(grade, lab, first, kit, "students"))] : [];
-      // The instructor also gets the first failure if it is hidden, unless its run is long and a public one is drawn
-      // anyway.
-      const isForInstructorOnly = (test: TestGrade): boolean =>
-        test === withTrace[0] &&
-        !publicTests.includes(test) &&
-        (publicTests.length === 0 || test.failure!.violation.n < LONG_EVENTS);
-      const chosen = withTrace.filter(
-        (test) => choice === "all" || test === first || test === costliest || isForInstructorOnly(test),
+    const visible = new Set(testsOf(forStudents(grade, isReleased)).map(({ failure }) => failure));
+    const isPublic = (test: TestGrade): boolean => hasTrace(test) && visible.has(test.failure);
+    const plan = ({ lab }: LabGrade, test: TestGrade | undefined): PlannedTimeline[] =>
+      test ? [planTimeline(grade, lab, test, kit, isPublic(test) ? "students" : "instructor")] : [];
+    if (choice === "none")
+      return grade.labs.flatMap((lab) => plan(lab, bestExplained(lab.tests.filter(isPublic))).map(codeOnly));
+    if (choice === "all")
+      return grade.labs.flatMap((lab) => lab.tests.filter(hasTrace).flatMap((test) => plan(lab, test)));
+    return groupLosses(grade.labs, sheetOf(grade))
+      .filter((loss) => loss.kind === "tests")
+      .flatMap(({ lab, tests }) =>
+        plan(lab, bestExplained(tests.filter(isPublic)) ?? bestExplained(tests.filter(hasTrace))),
       );
-      return chosen.map((test) =>
-        planTimeline(grade, lab, test, kit, publicTests.includes(test) ? "students" : "instructor"),
-      );
-    });
   });
-}
-
-/**
- * Returns a test of the mistake that costs the student the most, among those that she may see. Returns undefined if a
- * lab part's first failure belongs to a mistake that costs as much, because that one has a timeline anyway.
- */
-function costliestFailure(grade: Grade, isPublic: (test: TestGrade) => boolean): TestGrade | undefined {
-  const losses = groupLosses(grade.labs, sheetOf(grade)).filter((loss) => loss.kind === "tests");
-  const publicLosses = losses.filter(({ tests }) => tests.some(isPublic));
-  const costliest = publicLosses.filter(({ cost }) => cost === publicLosses[0].cost);
-  const isDrawn = costliest.some(({ lab, tests }) => tests.includes(bestExplained(lab.tests.filter(isPublic))!));
-  return isDrawn ? undefined : bestExplained(costliest.at(0)?.tests.filter(isPublic) ?? []);
 }
 
 /**
  * Returns every timeline that any version of the kit may have drawn, since versions may choose a student's first
  * failure differently.
  */
-export function possibleTimelines(grades: readonly Grade[], kit: GraderKit, showHidden: boolean): PlannedTimeline[] {
-  const all = planTimelines(grades, kit, { choice: "all", showHidden });
+export function possibleTimelines(grades: readonly Grade[], kit: GraderKit, isReleased: boolean): PlannedTimeline[] {
+  const all = planTimelines(grades, kit, { choice: "all", isReleased });
   return [...all, ...all.filter(({ reader }) => reader === "students").map(codeOnly)];
 }
 

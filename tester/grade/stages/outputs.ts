@@ -6,6 +6,7 @@ import { graderKit } from "../execute/grader-kit";
 import type { SubmissionCopies } from "../folder/graded-folder";
 import { reportGrades } from "../folder/grades-file";
 import { inheritUploads } from "../folder/uploads-file";
+import { isReleased } from "../formats/formats";
 import { planTimelines } from "../pages/timelines";
 import { reportMatchProblems } from "../students/report-matches";
 import type { ClassGrades } from "./grades";
@@ -21,9 +22,9 @@ export async function writeOutputs(
   copies: SubmissionCopies,
   { confinement, signal, log }: Pick<ExecutorContext, "confinement" | "signal"> & { log: NoticeLog },
 ): Promise<number[]> {
-  const { out, compare, jobs, showHiddenRuns: showHidden, timelines: choice } = grading.options;
+  const { out, compare, jobs, timelines: choice } = grading.options;
   const listener = log.about("outcome");
-  const timelines = planTimelines(graded.grades, graderKit(), { choice, showHidden });
+  const timelines = planTimelines(graded.grades, graderKit(), { choice, isReleased: isReleased(grading.context) });
   const publication = new Publication({ graded, timelines, compared: grading.compared }, grading, grading.past, log);
   publication.write(copies);
   if (compare !== undefined) inheritUploads(compare, out);

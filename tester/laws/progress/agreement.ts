@@ -49,7 +49,7 @@ export class Agreement implements Requirement {
     const isBeyondLuck = elections === 0 && reign === this.run.premise.reign && !period.quality.isLossy;
     const servers = this.lacking(period, index);
     const owed = `${this.run.name(...servers)} apply everything up to index ${index}`;
-    return { demand: "agreement", owed, limitMs, servers, sinceUs, isBeyondLuck };
+    return { demand: "agreement", owed, index, limitMs, servers, sinceUs, isBeyondLuck };
   }
 
   private lacking({ members }: Period, index: number): NodeId[] {
@@ -123,7 +123,7 @@ export class SteadyAgreement implements Requirement {
     const servers = this.inStep.filter((id) => this.run.standing.servers[id].applied < index);
     const isBeyondLuck = !this.run.premise.period!.quality.isLossy;
     const owed = `a majority applies index ${index}, which its steady leader accepted,`;
-    return { demand: "agreement", owed, limitMs, servers, sinceUs, isBeyondLuck };
+    return { demand: "agreement", owed, index, limitMs, servers, sinceUs, isBeyondLuck };
   }
 
   private isPaid(index: number): boolean {

@@ -18,7 +18,7 @@ export function describeBreach(
   run: MonitoredRun,
   found: Found,
 ): Unmet {
-  const { demand, servers, isBeyondLuck } = breach;
+  const { demand, servers, isBeyondLuck, sinceUs, index } = breach;
   return {
     kind: "unmet",
     demand,
@@ -26,6 +26,7 @@ export function describeBreach(
     ...describeMiss(breach, groups, run),
     isBeyondLuck: isBeyondLuck || undefined,
     meanwhile: describeMeanwhile(breach, groups, run, found),
+    debt: { sinceUs, index },
   };
 }
 

@@ -59,6 +59,8 @@ export type Breach = Miss & {
   servers: readonly NodeId[];
   /** When the clock started. */
   sinceUs: number;
+  /** The entry that was owed. */
+  index?: number;
   /** Set if no random timeout or loss can explain it. */
   isBeyondLuck?: boolean;
 };

@@ -12,7 +12,7 @@ export interface ServerAppearance {
   isPaused: boolean;
   reach: Reach;
   role: ServerRole;
-  /** The protocol's word for the role, or `down`. */
+  /** The protocol's word for the role, or `down` or `killed`. */
   title: string;
   note: string;
   term: number | undefined;
@@ -45,7 +45,7 @@ export function collectServers(animation: RunAnimation, place: number, atUs: num
     const serverTimers = timers.filter(({ server }) => server === id);
     const { isUp, isPaused } = state;
     const leader = findNewestLeader(group.map((other) => states[other]));
-    const role = state.role.value ?? "follower";
+    const role = state.isKilled ? "follower" : (state.role.value ?? "follower");
     return {
       id,
       isUp,
@@ -66,7 +66,7 @@ export function collectServers(animation: RunAnimation, place: number, atUs: num
 }
 
 function findNewestLeader(states: readonly ObservedState[]): ObservedState | undefined {
-  const leaders = states.filter(({ isUp, role }) => isUp && role.value === "leader");
+  const leaders = states.filter(({ isUp, isKilled, role }) => isUp && !isKilled && role.value === "leader");
   return leaders.sort((a, b) => (b.term.value ?? 0) - (a.term.value ?? 0)).at(0);
 }
 
@@ -91,6 +91,7 @@ function describeServerNote(animation: RunAnimation, id: NodeId, group: readonly
 
 export function roleTitleOf({ picture }: RunAnimation, state: ObservedState): string {
   if (!state.isUp) return state.term.value === undefined ? "not started" : "down";
+  if (state.isKilled) return "killed";
   return roleWord(picture, state.role.value ?? "follower");
 }
 

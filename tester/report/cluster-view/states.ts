@@ -10,7 +10,7 @@ import { Changes } from "./changes";
 
 function hasSameAppearance(a: ObservedState, b: ObservedState): boolean {
   const isSame = a.role.value === b.role.value && a.term.value === b.term.value;
-  return isSame && a.isUp === b.isUp && a.isPaused === b.isPaused && a.isCut === b.isCut;
+  return isSame && a.isUp === b.isUp && a.isPaused === b.isPaused && a.isCut === b.isCut && a.isKilled === b.isKilled;
 }
 
 function hasSameLog(a: ObservedState, b: ObservedState): boolean {

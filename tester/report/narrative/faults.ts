@@ -1,6 +1,7 @@
 /**
- * Summarizes the faults (crashes, pauses, cut links, held messages) that the tester injected between two numbered steps
- * of a run's narrative, such as "S1 crashes. Only S2 is cut off." A fault that is already over is left out.
+ * Summarizes the faults (crashes, kills, pauses, cut links, held messages) that the tester injected between two
+ * numbered steps of a run's narrative, such as "S1 crashes. Only S2 is cut off." A fault that is already over is left
+ * out.
  *
  * Faults aren't numbered steps, because a run has many that no longer matter.
  */
@@ -21,13 +22,16 @@ const NODE_CHANGES = {
   boot: ["↻", "restarts", "restart"],
   pause: ["‖", "is paused", "are paused"],
   resume: ["▸", "resumes", "resume"],
+  kill: ["■", "gets kill()", "get kill()"],
 } as const;
 
 /** If more links than this are cut, the text gives only their number. */
 const LINKS_MAX = 4;
 
 function isFault(event: TraceEvent): boolean {
-  return event.kind === "boot" ? event.incarnation > 1 : ["fault", "crash", "pause", "resume"].includes(event.kind);
+  return event.kind === "boot"
+    ? event.incarnation > 1
+    : ["fault", "crash", "pause", "resume", "kill"].includes(event.kind);
 }
 
 export class Faults {
@@ -66,6 +70,8 @@ export class Faults {
    */
   private nodeChangeOf(node: NodeId, from: number, to: number): keyof typeof NODE_CHANGES | undefined {
     const nodeFaults = this.faultEvents.filter((event) => "server" in event && event.server === node && event.n < to);
+    if (nodeFaults.findLast(({ n, kind }) => n > from && kind !== "pause" && kind !== "resume")?.kind === "kill")
+      return "kill";
     const kindBefore = nodeFaults.findLast(({ n }) => n <= from)?.kind;
     const kindAfter = nodeFaults.at(-1)?.kind;
     // A crash's `cut` is above 0 if the crash interrupted the handling of an event.

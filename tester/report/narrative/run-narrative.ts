@@ -14,6 +14,7 @@ import { findStartOfWait } from "../../run/order/beginning";
 import { missesRate } from "../../run/outcome";
 import { ClientKinds } from "../cluster-view/client-kinds";
 import { eventsOfActions } from "./actions";
+import { findOwed } from "./debt";
 import { buildDrawing } from "./drawing";
 import { Faults } from "./faults";
 import { buildOperationBars } from "./operations";
@@ -100,11 +101,13 @@ function narratePassingRun(run: NarratedRun): RunNarrative {
 /** Tells a counterexample in full, and any other run by a choice of its events. */
 function narrateFailingRun(run: NarratedRun, runReport: RunReport, context: Context): RunNarrative {
   const blame = findBlame(run, runReport, context.site);
-  const { violation, diagnosis, followsRequest, related } = blame;
+  const { violation, diagnosis, followsRequest, related, owed } = blame;
   const { indexOf, ...narrative } = context.narrative
     ? narrateCounterexample(context.narrative, blame)
     : narrateSelectedEvents(run, blame, context);
   for (const [event, mark] of listMarks(runReport, blame)) Object.assign(narrative.steps[indexOf(event)] ?? {}, mark);
+  const owing = owed && !context.narrative ? narrative.steps[indexOf(owed.event)] : undefined;
+  if (owing) owing.text += ` ${owed!.remark}`;
   const hasLeads = followsRequest || related.length > 1 || narrative.steps.some(({ faults }) => faults);
   const isSparse = diagnosis === undefined || !hasLeads;
   return { ...narrative, isSparse, operations: buildOperationBars(run, violation) };
@@ -128,6 +131,7 @@ function findBlame(run: NarratedRun, runReport: RunReport, site: Site | undefine
     cause: rule ?? (site && findSuspectEvent(run, site, end)),
     code: site && run.events[site.n],
     start: missesRate(runReport.run) ? findStartOfWait(run.events) : undefined,
+    owed: findOwed(run, violation),
     followsRequest,
     related: findRelatedEvents(run, runReport, followsRequest && violation.frames.length === 0),
   };
@@ -150,7 +154,8 @@ function listMarks(runReport: RunReport, { violation, end, rule, cause, code }: 
     marks.push([rule, { n: rule.n, atUs: rule.atUs, kind: kindOfOrigin(failure), finding: `${mistake.what}.` }]);
   if (code) marks.push([code, { hasCode: true }]);
   const nodes = "server" in end ? [end.server] : violation.servers;
-  return [...marks, [end, { n: end.n, atUs: end.atUs, kind: "violation", nodes, finding: failure.violation.what }]];
+  const ending = { n: end.n, atUs: end.atUs, nodes, finding: failure.violation.what };
+  return [...marks, [end, { ...ending, kind: "violation", ...(violation.debt && { isUnmet: true }) }]];
 }
 
 function kindOfOrigin({ origin }: Failure): NarrativeStep["kind"] {

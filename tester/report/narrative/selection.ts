@@ -9,6 +9,7 @@ import { serverOf, type EventOf, type NodeId, type TraceEvent } from "../../engi
 import { parseVoterChange } from "../../engine/trace/voters";
 import type { Diagnosis } from "../../explain/diagnosis";
 import type { Violation } from "../../laws/violation";
+import type { Owed } from "./debt";
 import { findConflictingWrites } from "./operations";
 import type { NarratedRun } from "./narrated-run";
 
@@ -24,6 +25,8 @@ export interface Blame {
   cause: TraceEvent | undefined;
   /** The event in which the code frame's line ran. */
   code: TraceEvent | undefined;
+  /** For a failure of progress, what was owed. */
+  owed: Owed | undefined;
   /** Whether the narrative follows a client's request. */
   followsRequest: boolean;
   /** See related-events.ts. */
@@ -40,10 +43,11 @@ const FILLER_MAX = 20;
 
 /** Returns the events that the narrative needs, the most important first. */
 export function selectEssentialEvents(run: NarratedRun, blame: Blame): TraceEvent[] {
-  const { end, cause, code } = blame;
+  const { end, cause, code, owed } = blame;
   const core = [end, cause, code];
   const events = [
     ...core,
+    owed?.event,
     ...core.map((event) => event && findDistantOrigin(run, event)),
     ...contradictedEvents(run, blame),
     ...citedEvents(run, blame),
@@ -116,8 +120,8 @@ function citedEvents(run: NarratedRun, { violation, diagnosis, cause, related }:
 }
 
 /**
- * Returns the events that explain a lack of progress: what was asked of the cluster, and the last things that the
- * blamed nodes did. `demand` names the missing progress.
+ * Returns the events that explain a lack of progress: the last things that the blamed nodes did. `demand` names the
+ * missing progress.
  *
  * If it concerns elections, these are each server's last change of state, and its last timer that did nothing.
  * Otherwise they are a clerk's last call and its outcome, or a follower's last reply, and the last election.
@@ -136,7 +140,6 @@ function eventsOfStuckRun(run: NarratedRun, { demand, servers }: EventOf<"unmet"
       : [run.last(node, "answer")];
   };
   return [
-    demand === "agreement" ? run.eventsOf("started").findLast(({ isLeader }) => isLeader) : undefined,
     ...nodes.flatMap((node) => (node < run.servers ? serverEvents(node) : clerkEvents(node))),
     isElection ? undefined : run.states.findLast(({ isLeader }) => isLeader),
     ...(isElection ? nodes.map(lastIdleTimer) : []),

@@ -52,6 +52,8 @@ export interface NarrativeStep extends NarrativeRow, Pick<PlayerStep, "kind" | "
   finding?: string | undefined;
   /** Set if the line in the code frame ran in this step. */
   hasCode?: true | undefined;
+  /** Set on the last step if the servers failed to make some progress. */
+  isUnmet?: true | undefined;
 }
 
 /** A clerk's operation, as a bar. Its ends are the numbers and the times of its events. */

@@ -6,7 +6,7 @@ import { renderChart, type Panel } from "./chart";
 import { timersOf, type Curve } from "./curve";
 import { describeHeartbeats, describeTimeouts, formatFailover, formatNumber, formatShare } from "./numbers";
 import type { CostRow, LimitRow, PartFigures } from "./part-figures";
-import { findBestVersion, type Version, type VersionCurve } from "./versions";
+import { findBestVersion, passesAll, type Version, type VersionCurve } from "./versions";
 
 /** What is known about one lab part. */
 export interface PartPerformance {
@@ -44,7 +44,8 @@ function describeVerdicts(version: Version, { versions, tests }: PartPerformance
   const unrun = tests.filter((test) => !passed.includes(test)).length;
   if (failed.length > 0) return { text: `✕ fails ${counted(failed.length, "test")}`, look: "fail" };
   if (unrun > 0) return { text: `${counted(unrun, "test")} not run`, look: "" };
-  const isBest = versions.length > 1 && version === findBestVersion(versions, tests);
+  const isBest =
+    versions.filter((each) => passesAll(each, tests)).length > 1 && version === findBestVersion(versions, tests);
   return { text: isBest ? "✓ the fastest that passes" : "✓ passes", look: "" };
 }
 

@@ -40,6 +40,10 @@ export function joinVerdicts(all: readonly Verdicts[]): Verdicts {
   return { passed: [...new Set(all.flatMap((each) => each.passed)).difference(failed)], failed: [...failed] };
 }
 
+export function passesAll({ verdicts }: Pick<Version, "verdicts">, tests: readonly string[]): boolean {
+  return tests.every((test) => verdicts.passed.includes(test));
+}
+
 /** Returns the version with the shortest median among those that pass all of `tests`. In a tie, the newest wins. */
 export function findBestVersion<V extends Omit<Version, "series">>(
   versions: readonly V[],
@@ -47,7 +51,7 @@ export function findBestVersion<V extends Omit<Version, "series">>(
 ): V | undefined {
   const medianOf = ({ curves }: V): number => (curves.find(({ links }) => links === "ordinary") ?? curves[0]).medianMs;
   return versions
-    .filter(({ verdicts }) => tests.every((test) => verdicts.passed.includes(test)))
+    .filter((version) => passesAll(version, tests))
     .toSorted((a, b) => medianOf(a) - medianOf(b))
     .at(0);
 }
@@ -82,7 +86,8 @@ function joinTests(earlier: Version, tested: Omit<Version, "series">): Omit<Vers
 /**
  * Returns the versions with the latest one first. It replaces one with the same program, and one whose curves it
  * repeats, as after an edit that doesn't touch elections. If there are too many, the oldest one whose timers a newer
- * one has too is dropped, so that work on other things doesn't push out her experiments. The best version stays.
+ * one has too is dropped, so that work on other things doesn't push out her experiments. The best version stays, and
+ * so does the newest whose timers needed no advice.
  *
  * @param tests the names of the tests that a version must pass to be the best
  */
@@ -106,9 +111,16 @@ export function addVersion(
 }
 
 /** Returns the older version that makes way for the latest. */
-function chooseDropped(older: readonly Version[], latest: Measured, best: Measured | undefined): Version | undefined {
+function chooseDropped(
+  older: readonly Version[],
+  latest: Omit<Version, "series">,
+  best: Measured | undefined,
+): Version | undefined {
   const isSuperseded = (version: Version): boolean =>
     [latest, ...older.slice(0, older.indexOf(version))].some((newer) => hasSameTimers(version, newer));
-  const spare = older.filter((version) => version !== best);
+  const unadvised = [latest, ...older].find(
+    ({ advice, verdicts }) => advice === undefined && verdicts.failed.length === 0,
+  );
+  const spare = older.filter((version) => version !== best && version !== unadvised);
   return spare.findLast(isSuperseded) ?? spare.at(-1);
 }

@@ -98,6 +98,9 @@ ${renderCodeCard(report)}
 </main>`;
 }
 
+/** The first stop of the Tab key. It shows only while it has the focus. */
+const SKIP_BUTTON = '<button id="skip">Skip to your code</button>';
+
 /** The dialog that opens when the reader clicks the name of a field. */
 const WRITES_DIALOG = `<dialog id="writes" aria-labelledby="writes-title">
 <form method="dialog" class="head"><h2 id="writes-title"></h2><button class="end" autofocus>Close</button></form>
@@ -108,7 +111,13 @@ const WRITES_DIALOG = `<dialog id="writes" aria-labelledby="writes-title">
 /** Returns a run's timeline page, as one self-contained HTML file. */
 export function renderTimelinePage(report: TimelineReport, parts: PageParts): string {
   const { numbers = RAFT_NUMBERS } = pictureOf(report.data.protocol);
-  const body = [renderTopBar(report), renderMain(numbers, report), renderHelp(numbers), WRITES_DIALOG].join("\n");
+  const body = [
+    SKIP_BUTTON,
+    renderTopBar(report),
+    renderMain(numbers, report),
+    renderHelp(numbers),
+    WRITES_DIALOG,
+  ].join("\n");
   const data = deflate(packTimeline(report.data));
   const title = `${report.isFailure ? "✕" : "✓"} ${report.token}`;
   const packedData = `<script type="application/octet-stream" id="data">${data}</script>`;

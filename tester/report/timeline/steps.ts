@@ -14,8 +14,12 @@ export function toPlayerSteps({ steps, omitted, events }: TimelineData): PlayerS
   }));
 }
 
-/** Returns the step at which a page opens: that of the code frame, or else the first that went wrong, or -1. */
+/**
+ * Returns the step at which a page opens, or -1: that of the code frame, or else the first that went wrong. A failure
+ * of progress opens at its end, unless a rule was certainly broken before.
+ */
 export function findOpeningStep(steps: readonly NarrativeStep[]): number {
+  if (steps.at(-1)?.isUnmet && !steps.some(({ kind }) => kind === "cause")) return steps.length - 1;
   const framed = steps.findIndex(({ hasCode }) => hasCode);
   return framed >= 0 ? framed : steps.findIndex(isBad);
 }

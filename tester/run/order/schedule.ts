@@ -1,13 +1,11 @@
 /**
  * Decides from a test's runs so far whether it needs another seed: a retry, if no run has reached one of the test's
- * goals, or a public seed after a failure. The answer doesn't depend on timing or
- * on other tests.
+ * goals. The answer doesn't depend on timing or on other tests.
  */
 import type { SeedSchedule } from "../../course/tiers";
 import { missedGoals, type GoalResult } from "../../laws/goals/goal";
 import type { RunOutcome } from "../outcome";
 import { COMPLETION_MARK } from "../scenario-error";
-import { isFailure } from "../../score/run";
 
 type Goals = Pick<RunOutcome, "goals" | "auditGoals" | "marks">;
 
@@ -37,15 +35,12 @@ export function findUnreachedGoals(runs: readonly Goals[]): string[] {
  * @param isLost whether a run has cost the test its points
  */
 export function nextSeed(
-  { seeds, retries = [], afterFailure }: SeedSchedule,
+  { seeds, retries = [] }: SeedSchedule,
   runs: readonly RunOutcome[],
   isLost: boolean,
 ): number | undefined {
-  const last = runs.at(-1)!;
-  // `afterFailure` is the public seed, which runs last so that the student may get a failure to replay.
-  if (last.verdict === "unknown" || last.seed === afterFailure) return undefined;
+  if (isLost || runs.at(-1)!.verdict === "unknown") return undefined;
   // Only the last planned seed and the retries so far count toward the goals.
   const runsForGoals = runs.slice(seeds.length - 1);
-  const retry = isLost || !hasOpenGoal(runsForGoals) ? undefined : retries.at(runsForGoals.length - 1);
-  return retry ?? (runs.some(isFailure) ? afterFailure : undefined);
+  return hasOpenGoal(runsForGoals) ? retries.at(runsForGoals.length - 1) : undefined;
 }

@@ -2,20 +2,15 @@
  * Decides how many spare (additional) seeds each test runs, once its lab part has failed somewhere. This applies under
  * "the scale", the scoring in which a test earns points in proportion to the seeds that pass.
  *
- * With a single seed, the score would depend on the luck of the hidden seeds. So each further one goes where it lowers
+ * With a single seed, the score would depend on its luck. So each further one goes where it lowers
  * the score's variance most for its cost. Costs ("work") are counted in events, and each decision waits for all earlier
  * runs, so neither the machine nor the number of jobs matters.
  *
- * A schedule's `afterFailure` is the test's public seed. It runs only after a hidden seed has failed, in the hope of a
- * failure that the student can replay.
- *
- * Passing tests get spare seeds too, because a test that fails half the time passes its first seed half the time. Spare
- * seeds are hidden. Public ones would remove the salt's effect, but an unused call of `Math.random` would still move
- * the score.
+ * Passing tests get spare seeds too, because a test that fails half the time passes its first seed half the time.
  */
 import { sumBy } from "../../base/sum";
 import { SEEDS_MAX, type SeedSchedule } from "../../course/tiers";
-import { breaksOnlyUnchecked, isFailedFollowUp, isFailure, passesCheckedLaws } from "../../score/run";
+import { isFailedFollowUp, isFailure } from "../../score/run";
 import { workOf, type RunOutcome } from "../outcome";
 import { isOutOfControl } from "./early-stop";
 
@@ -55,16 +50,10 @@ export function shouldEndTest(run: RunOutcome): boolean {
   return isOrdinaryFailure(run) && (run.verdict === "not-started" || run.traceHash === "" || isOutOfControl(run));
 }
 
-/** Whether a test has failed, but hasn't yet tried the public seed, whose failure the student could replay. */
-function lacksPublicRun({ afterFailure }: SeedSchedule, runs: readonly RunOutcome[]): boolean {
-  return afterFailure !== undefined && runs.some(isFailure) && runs.every(({ seed }) => seed !== afterFailure);
-}
-
 /** Returns the next spare seed of a test, or undefined if it can have no more. */
 export function nextSpareSeed(schedule: SeedSchedule, runs: readonly RunOutcome[]): number | undefined {
   if (runs.length >= SEEDS_MAX || runs.some(({ verdict }) => verdict === "unknown")) return undefined;
-  if (lacksPublicRun(schedule, runs)) return schedule.afterFailure;
-  const isNew = (seed: number): boolean => seed !== schedule.afterFailure && runs.every((run) => run.seed !== seed);
+  const isNew = (seed: number): boolean => runs.every((run) => run.seed !== seed);
   return runs.some(shouldEndTest) ? undefined : schedule.spares?.find(isNew);
 }
 
@@ -121,14 +110,9 @@ function extraWorkOf({ runs, planned }: SampledTest): number {
   );
 }
 
-function hasPublicFailure({ schedule, runs }: SampledTest): boolean {
-  return runs.some((run) => run.seed === schedule.afterFailure && isFailure(run) && !breaksOnlyUnchecked(run));
-}
-
 /**
  * Returns the number of seeds that each test of a lab part should have after the next round. A round at most doubles
- * a test's seeds, so that its results can guide the next one. The public seeds of failed tests come first, and they go
- * on beyond the budget until the student has one failure to replay.
+ * a test's seeds, so that its results can guide the next one.
  *
  * @param eventWeight the cost of an event in the program's language
  */
@@ -143,33 +127,15 @@ export function planSeedCounts(tests: readonly SampledTest[], eventWeight: numbe
         : varianceOf(test, partPassRate),
     work: sumBy(test.runs, workOf) / test.runs.length,
   }));
-  // First, give each failed test its public seed. Then spend the remaining work on steadying the score.
-  let workLeft = EXTRA_WORK_MAX / eventWeight - sumBy(tests, extraWorkOf);
-  let needsPublicFailure = !tests.some(hasPublicFailure);
-  for (const [i, { schedule, runs }] of tests.entries()) {
-    if ((workLeft <= 0 && !needsPublicFailure) || !lacksPublicRun(schedule, runs)) continue;
-    needsPublicFailure = false;
-    plans[i].seeds++;
-    workLeft -= plans[i].work;
-  }
+  const workLeft = EXTRA_WORK_MAX / eventWeight - sumBy(tests, extraWorkOf);
   if (tests.some(({ runs }) => runs.some(isFailure))) allocateSeeds(plans, workLeft);
   return plans.map(({ seeds }, i) => Math.min(seeds, 2 * tests[i].runs.length));
 }
 
 /**
- * Returns the runs that count toward a test's share of its points, and the number of seeds that the share is out of.
- *
- * Among hidden seeds, the public one counts only if it fails, because students tune their code to it. It doesn't count
- * if its own run breaks only unchecked laws. If a run has ended a test whose other seeds passed, those that it didn't
- * run count as failed. Otherwise, giving up early could pay.
+ * Whether the seeds that a test didn't run count as failed. They do if a run has ended it although others passed, since
+ * giving up early could otherwise pay.
  */
-export function selectScoredRuns(
-  { spares, afterFailure }: SeedSchedule,
-  all: readonly RunOutcome[],
-): { runs: RunOutcome[]; seeds?: number } {
-  // `spares` is undefined if the schedule has no spare seeds. Every run then counts.
-  const runs = all.filter((run) => spares === undefined || run.seed !== afterFailure || !passesCheckedLaws(run));
-  return spares !== undefined && runs.some(shouldEndTest) && !runs.every(isOrdinaryFailure)
-    ? { runs, seeds: SEEDS_MAX }
-    : { runs };
+export function forfeitsSpares({ spares }: SeedSchedule, runs: readonly RunOutcome[]): boolean {
+  return spares !== undefined && runs.some(shouldEndTest) && !runs.every(isOrdinaryFailure);
 }

@@ -3,15 +3,14 @@
  * report and computes the result. A seed's "position" is its index in the test's list of seeds. A run's "work" is its
  * cost in events.
  *
- * The list can grow. A test gets a retry if its runs have missed a goal, and its
- * public seed (`afterFailure`) if a hidden seed has failed. Under "the scale", where points are proportional to the
- * seeds that pass, it may also get spare seeds to steady its score (spare-seeds.ts).
+ * The list can grow. A test gets a retry if its runs have missed a goal. Under "the scale", where points are
+ * proportional to the seeds that pass, it may also get spare seeds to steady its score (spare-seeds.ts).
  *
  * A passing run may be followed by audits and walks, which are extra runs with injected faults. A tally's "twin" plays
  * the same seeds without them, only to find a failure sooner.
  */
 import { sumBy } from "../../base/sum";
-import type { SeedSchedule, SeedCounts } from "../../course/tiers";
+import { SEEDS_MAX, type SeedSchedule, type SeedCounts } from "../../course/tiers";
 import type { RunReply } from "../child/child-messages";
 import { workOf, type RunOutcome } from "../outcome";
 import type { ScenarioCard, ScenarioResult } from "../result";
@@ -22,11 +21,11 @@ import {
   shouldEndTest,
   isOrdinaryFailure,
   planSeedCounts,
-  selectScoredRuns,
+  forfeitsSpares,
   nextSpareSeed,
   type SampledTest,
 } from "./spare-seeds";
-import { breaksOnlyUnchecked, isFailedFollowUp, isFailure, costsTest } from "../../score/run";
+import { breaksOnlyUnchecked, isFailure, costsTest } from "../../score/run";
 import { scoreTest, type TestScore } from "../../score/test-score";
 import type { PartRules } from "../../score/rules";
 
@@ -47,7 +46,7 @@ interface TallyOptions {
   notesAbstractStates?: boolean | undefined;
   /** Whether the test waits for the rest of its lab part, and then runs the scale's spare seeds. */
   takesSpares?: boolean | undefined;
-  /** Whether a later seed is shown if it fails in a simpler way. It must then have a trace, and be no secret. */
+  /** Whether a later seed is shown if it fails in a simpler way. It must then have a trace. */
   showsSimplest?: boolean | undefined;
 }
 
@@ -207,19 +206,12 @@ export class Tally {
     if (this.isIdle) this.end();
   }
 
-  /**
-   * Whether the run that has just been handed out gets audits and walks. A spare seed gets them only if no run has had
-   * them, or if it may give the student a failed one to replay.
-   */
-  shouldFollowUp(seed: number): boolean {
-    if (this.spares === undefined) return !this.isUnaudited;
-    const runs = this.countedRuns();
-    const { afterFailure } = this.schedule;
-    if (seed === afterFailure) return runs.some(isFailedAuditOrWalk);
-    return runs.every((run) => isOrdinaryFailure(run) || run.seed === afterFailure);
+  /** Whether the next run gets audits and walks. A spare seed gets them only if no run has had them. */
+  get shouldFollowUp(): boolean {
+    return this.spares === undefined ? !this.isUnaudited : this.countedRuns().every(isOrdinaryFailure);
   }
 
-  /** Whether a grade spends its larger budget of walks on this seed. With a salt, that seed is hidden. */
+  /** Whether a grade spends its larger budget of walks on this seed. */
   hasLargerWalkBudget(seed: number): boolean {
     return seed === this.schedule.seeds.at(-1);
   }
@@ -230,10 +222,10 @@ export class Tally {
   }
 
   /** Whether the run that has just been handed out is a spare one that can't become the run to show. */
-  isOnlyCounted(seed: number): boolean {
+  get isOnlyCounted(): boolean {
     const outcome = this.runToShow?.reply.outcome;
     const isShown = outcome?.verdict === "fail" && this.isDecisive(outcome);
-    return this.spares !== undefined && isShown && seed !== this.schedule.afterFailure;
+    return this.spares !== undefined && isShown;
   }
 
   /** Whether all the runs that are known to be needed have finished. */
@@ -262,8 +254,7 @@ export class Tally {
       return isNeeded ? nextSpareSeed(this.schedule, runs) : undefined;
     }
     const isLost = runs.some((run) => this.isDecisive(run));
-    // Under the scale, the public seed is a spare one, and so counts toward their limit.
-    return nextSeed(this.takesSpares ? { ...this.schedule, afterFailure: undefined } : this.schedule, runs, isLost);
+    return nextSeed(this.schedule, runs, isLost);
   }
 
   private countedRuns(): RunOutcome[] {
@@ -294,7 +285,7 @@ export class Tally {
 
   /**
    * Prefers a run that costs the test its points, then the worse verdict, a law that the course checks, the simpler
-   * failure, and the public or earlier seed.
+   * failure, and the earlier seed.
    */
   private isBetterToShow(position: number, run: RunOutcome): boolean {
     if (this.runToShow === undefined) return true;
@@ -303,7 +294,7 @@ export class Tally {
     if (run.verdict !== current.verdict) return worstVerdict([run.verdict, current.verdict]) === run.verdict;
     if (breaksOnlyUnchecked(run) !== breaksOnlyUnchecked(current)) return breaksOnlyUnchecked(current);
     const order = this.options.showsSimplest ? bySimplicity(run, current) : 0;
-    return order === 0 ? position < this.runToShow.position || run.seed === this.schedule.afterFailure : order < 0;
+    return order === 0 ? position < this.runToShow.position : order < 0;
   }
 
   /**
@@ -323,20 +314,16 @@ export class Tally {
   }
 
   result(): ScenarioResult {
-    const all = this.countedRuns();
-    const isComplete = all.length === this.total;
+    const runs = this.countedRuns();
+    const { total } = this;
+    const isComplete = runs.length === total;
     const { rules, takesSpares } = this.options;
-    const hasOneVerdict = this.schedule.spares?.length === 0;
-    const { runs, seeds } = takesSpares || hasOneVerdict ? selectScoredRuns(this.schedule, all) : { runs: all };
-    // The public seed is left out of the score if it passes.
-    const uncounted = all.length - runs.length;
-    const seedsPlanned = seeds ?? this.seeds.length - uncounted;
-    const total = this.total - uncounted;
+    const seedsPlanned = takesSpares && forfeitsSpares(this.schedule, runs) ? SEEDS_MAX : this.seeds.length;
     // The score is out of all planned seeds only if a run has cost the test its points. A test that stopped at a failed
     // audit has passed all the seeds that it needs, and an estimate counts only the seeds that ran.
     const isEstimate = rules.safetyCap === "scale" && !takesSpares;
     const needed = !isEstimate && runs.some((run) => costsTest(run, rules)) ? seedsPlanned : total;
-    const score = scoreTest({ points: this.scenario.points, runs, seedsPlanned: needed, charged: all }, rules);
+    const score = scoreTest({ points: this.scenario.points, runs, seedsPlanned: needed }, rules);
     return {
       ...cardOf(this.scenario),
       ...judgeRuns(runs, total),
@@ -364,14 +351,6 @@ export class Tally {
     if (isComplete && runs.some(shouldEndTest) && runs.every(({ verdict }) => verdict !== "unknown")) return undefined;
     return missing ?? (this.takesSpares ? undefined : "spare seeds");
   }
-}
-
-/**
- * Whether an audit or a walk failed. `isFailedFollowUp` alone also accepts a test's own run (one without edits) that
- * broke only laws that the course's original tests don't check.
- */
-function isFailedAuditOrWalk(run: RunOutcome): boolean {
-  return isFailedFollowUp(run) && (run.edits !== "" || !breaksOnlyUnchecked(run));
 }
 
 function cardOf({ lab, name, title, points }: PlannedScenario): ScenarioCard {

@@ -127,7 +127,7 @@ export class SeedRuns {
 
   private followUpPlan(tally: Tally, seed: number): FollowUpPlan | undefined {
     const { edits, seeds, walksLess, takesSpares } = this.options;
-    if (edits !== undefined || !tally.shouldFollowUp(seed)) return undefined;
+    if (edits !== undefined || !tally.shouldFollowUp) return undefined;
     const isGrade = seeds.kind === "tier" && seeds.tier === "grade" && !walksLess;
     return {
       audits: takesSpares ? "all" : "until one fails",
@@ -137,8 +137,8 @@ export class SeedRuns {
     };
   }
 
-  private needsNoTrace(tally: Tally, seed: number): boolean {
-    return tally.isOnlyCounted(seed) || this.options.needsOnlyScore?.() === true;
+  private needsNoTrace(tally: Tally): boolean {
+    return tally.isOnlyCounted || this.options.needsOnlyScore?.() === true;
   }
 
   private buildRequest(tally: Tally, seed: number): RunRequest {
@@ -153,7 +153,7 @@ export class SeedRuns {
       branches,
       skipsHash: this.skipsHash(scenario, seed),
     };
-    if (this.needsNoTrace(tally, seed)) return { ...run, trace: "never" };
+    if (this.needsNoTrace(tally)) return { ...run, trace: "never" };
     const abstractStates = (notesAbstractStates && tally.needsAbstractStates) || undefined;
     const traceMax = this.options.traceMax ?? languageOf(this.runnable.program)?.traceMax;
     return { ...run, abstractStates, ...(traceAlways ? { trace: "always" } : { trace: "unless passed", traceMax }) };

@@ -8,7 +8,7 @@ import { chooseScenarios } from "../../../../tester/course/choose-tests";
 import { labPart, protocolOfLab } from "../../../../tester/course/registry";
 import type { Scenario } from "../../../../tester/course/scenario";
 import type { Program } from "../../../../tester/engine/runtime/program";
-import { planLabs, scheduleOf } from "../../../../tester/grade/plan";
+import { planForProgram, planLabs, scheduleOf } from "../../../../tester/grade/plan";
 import { compile } from "../../../../tester/run/gate/compile";
 import { Tally } from "../../../../tester/run/order/tally";
 import type { RunOutcome } from "../../../../tester/run/outcome";
@@ -95,12 +95,9 @@ export function testRunner(entry: Entry, child: WarmChild): RunTest {
     const { lab, name: scenario } = test;
     if (!programs.has(lab)) programs.set(lab, await programOf(entry, lab));
     const program = programs.get(lab)!;
-    const [planned] = planLabs([test], { key: createHash("sha256").update(salt).digest() }, { credit: "all" })[0].tests;
-    const tally = new Tally(
-      planned,
-      { ...scheduleOf(planned), afterFailure: undefined },
-      { rules: { credit: "all" }, stopsAt: "any failure" },
-    );
+    const [plan] = planLabs([test], { key: createHash("sha256").update(salt).digest() }, { credit: "all" });
+    const [planned] = planForProgram(plan, "any program").tests;
+    const tally = new Tally(planned, scheduleOf(planned), { rules: { credit: "all" }, stopsAt: "any failure" });
     for (let next = tally.take(); next !== undefined; next = tally.take()) {
       const run = { lab, scenario, seed: next.seed, edits: "", branches: taken && (true as const) };
       const walks = tally.hasLargerWalkBudget(next.seed) ? "grade" : "quick";

@@ -4,7 +4,6 @@ import { adjustClass } from "../../../grade/commands/adjust-class";
 import { gradeClass } from "../../../grade/commands/grade-class";
 import type { GradeOptions } from "../../../grade/class/resolve-options";
 import { mergeFolders, type MergeOptions } from "../../../grade/commands/merge-folders";
-import { withSettings } from "../../../grade/rules";
 import { interruptSignal } from "../../interrupt";
 import { parseForgetOption, parseResources, type ResourceOptions, parseOptionValues } from "./options";
 import { printer } from "./printer";
@@ -29,5 +28,5 @@ export async function grade(folder: string | undefined, rawOptions: RawGradeOpti
 }
 
 export function merge(folders: readonly string[], options: MergeOptions): number {
-  return mergeFolders(folders, { ...withSettings(options), env: process.env }, printer);
+  return mergeFolders(folders, { ...options, env: process.env }, printer);
 }

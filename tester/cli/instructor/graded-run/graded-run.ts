@@ -31,13 +31,7 @@ import { say, sayToStderr } from "../../say";
 import type { SubmissionOptions } from "../../submission";
 import { findGradedCopy, findUngradedCopy } from "./copy";
 import { describeDifferences } from "./differences";
-import {
-  describeDisagreement,
-  findCounterexample,
-  isCounterexample,
-  describeRecordedResults,
-  type TestName,
-} from "./verdicts";
+import { describeDisagreement, findCounterexample, describeRecordedResults, type TestName } from "./verdicts";
 
 const RECORDS_MAX = 8;
 
@@ -80,9 +74,7 @@ export async function useGradedRun(command: Command): Promise<void> {
   const labs = labsIn(tests.length > 0 ? tests : grade.labs);
   printMessages(await describeChangedConditions(provenance, impl, labs));
   useDialect(command, provenance?.submissions.find((each) => each.name === grade.submission)?.dialect, labs);
-  // The replay of a student's counterexample may be sent to the student, so it must not name the secret run behind it.
-  if (!isCounterexample(grade, command.processedArgs[0]))
-    printMessages(few(describeRecordedResults(grade, tests), RECORDS_MAX));
+  printMessages(few(describeRecordedResults(grade, tests), RECORDS_MAX));
   command.setOptionValue("compareWithGrade", createGradeComparer(command, grade));
 }
 

@@ -3,7 +3,7 @@
  * has just made disagree with it.
  */
 import { parseToken } from "../../../course/token";
-import { failedOnHiddenSeed } from "../../../grade/hidden";
+import { forStudents } from "../../../grade/hidden";
 import { testsOf, type Grade, type TestGrade } from "../../../grade/result";
 import { isHarmless, type RunOutcome } from "../../../run/outcome";
 import { isFailure } from "../../../score/run";
@@ -34,11 +34,6 @@ export function describeRecordedResults(grade: Grade, names: readonly TestName[]
   ];
 }
 
-/** Whether `token` is that of a counterexample (a shrunk failing run) that the grade shows to the student. */
-export function isCounterexample(grade: Grade, token: unknown): boolean {
-  return testsOf(grade).some(({ failure }) => failure?.counterexample && failure.counterexample.token === token);
-}
-
 /** Returns the token of the counterexample that the grade has for a failed run. */
 export function findCounterexample(grade: Grade, token: string): string | undefined {
   return testsOf(grade).find(({ failure }) => failure?.token === token)?.failure?.counterexample?.token;
@@ -59,17 +54,18 @@ function describeRecordedResult(grade: Grade, name: TestName): string | undefine
   if (part.status !== "graded") return `In the grading, no test of ${lab} counted. ${part.because ?? ""}`.trim();
   const test = testIn(grade, name);
   if (test === undefined) return `${title} wasn't graded in this folder.`;
-  if (test.verdict !== "pass") return `In the grading, ${title} ${describeNonPass(test)}`;
+  const isSecret = testIn(forStudents(grade), name)?.failure !== test.failure;
+  if (test.verdict !== "pass") return `In the grading, ${title} ${describeNonPass(test, isSecret)}`;
   return test.warnings && `In the grading, ${title} passed with a warning, which cost no points.`;
 }
 
-function describeNonPass(test: TestGrade): string {
+function describeNonPass(test: TestGrade, isSecret: boolean): string {
   const { verdict, failure, note = "" } = test;
   if (verdict === "not-started") return "reached code that isn't written yet.";
   if (verdict !== "fail") return "got no verdict.";
   if (failure === undefined) return `failed. ${note}`.trim();
   const token = failure.token.length > TOKEN_MAX ? "the failure's token in grades.json" : failure.token;
-  const caution = test.hidden || failedOnHiddenSeed(test) ? " The next token is secret, so keep it from students." : "";
+  const caution = isSecret ? " The next token is secret, so keep it from students." : "";
   const why = failure.isRepeated ? ` ${describeHarm({ harm: "repeated" })}` : "";
   return `failed (${failure.violation.title}).${why}${caution} The grade shows the run ${token}. ${note}`.trim();
 }
@@ -84,15 +80,11 @@ export function describeDisagreement(grade: Grade, runs: readonly RunVerdict[]):
     return runs.some((run) => isFailure(run) && !isHarmless(run))
       ? `This result differs from the grade. In the grading, ${testName.lab}/${testName.scenario} passed on all its seeds.`
       : undefined;
-  // From here on, the test didn't pass in the grading. Case 1: the grade's counterexample passes here.
-  const counterexampleToken = test?.failure?.counterexample?.token;
-  if (runs.some(({ token, verdict }) => token === counterexampleToken && verdict === "pass"))
-    return "This result differs from the grade. In the grading, this counterexample failed.";
-  // Case 2: the grade's failing run passes here, or breaks a different law.
+  // The test didn't pass in the grading, but its failing run passes here, or breaks a different law.
   const rerunOfFailure = runs.find(({ token }) => token === test?.failure?.token);
   if (rerunOfFailure !== undefined && rerunOfFailure.violation?.law !== test!.failure!.violation.law)
     return `This result differs from the grade, although the token is the same. ${describeRecordedResult(grade, testName)} The student's report page has its message.`;
-  // Case 3: other runs all passed, which the instructor could mistake for the graded result.
+  // Other runs all passed, which the instructor could mistake for the graded result.
   const hasPassed = runs.every(({ verdict }) => verdict === "pass");
   return hasPassed ? `This pass is not the graded result. ${describeRecordedResult(grade, testName)}` : undefined;
 }

@@ -15,7 +15,6 @@ import {
   WORK_PER_SECOND,
   type ShrinkResult,
 } from "../../../extra-runs/search/shrink/counterexample";
-import { sayToStderr } from "../../say";
 
 /** After Ctrl-C, the smallest list so far is still confirmed and explained. That may take this long. */
 export const FINISH_MS = 60_000;
@@ -42,8 +41,6 @@ export async function findCounterexample(
   const time = SearchBudget.ofCpuTime(Infinity, cpuMs);
   const progress = (): void => bar.update(Math.round(work.spent / WORK_PER_SECOND), seconds);
   const shrunk = await shrinkRun(name, { run, budgets: [work, time], progress, signal }).finally(() => bar.clear());
-  if (shrunk.counterexample?.isPublic === false)
-    sayToStderr(line`This counterexample reveals its seed. Don't share it if that seed is secret.`);
   return { ...shrunk, cpuMs: time.spent, isInterrupted: signal.aborted };
 }
 

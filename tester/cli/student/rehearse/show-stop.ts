@@ -23,6 +23,8 @@ import { defaultConfinement } from "../../../run/sandbox/sandbox";
 import { chooseRun } from "../../choose";
 import { saveLongToken, writeTimeline } from "../../failure-files";
 import { failuresFolder, saveFailure } from "../../saved-failure";
+import { savePerformance } from "../../saved-performance";
+import { hashCompiledProgram } from "../../../run/gate/compiled-hash";
 import { saveRun } from "../../student-suite/saved-runs";
 import { failureFiles, offersHint, printRuns } from "../../output";
 import { rerunInChild } from "../../rerun";
@@ -53,6 +55,7 @@ async function showFailure(trial: Shown, failure: ScenarioResult, setup: TrialSe
   saveFailure(impl, failure, program);
   saveRun(impl, token);
   saveLastShown({ token, impl });
+  savePerformance({ impl, scenarios: [failure], compiled: new Map([[failure.lab, hashCompiledProgram(program)]]) });
   ignoreMachineErrors(() => saveLongToken(token, failuresFolder()));
   const width = widthOfOutput();
   const heading = fitToWidth(line`${trial} FAILED: ${failureName(failure.title, failure.shown!)}`, width);

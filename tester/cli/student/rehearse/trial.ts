@@ -12,7 +12,7 @@ import { UsageError } from "../../../base/usage-error";
 import { chooseScenarios } from "../../../course/choose-tests";
 import { courseRules } from "../../../course/registry";
 import type { Program } from "../../../engine/runtime/program";
-import { planLabs, suiteOptionsOf, type LabPlan } from "../../../grade/plan";
+import { planForProgram, planLabs, suiteOptionsOf, type LabPlan } from "../../../grade/plan";
 import { noProgress, type Progress } from "../../../report/terminal/progress";
 import { labName } from "../../../report/terminal/test-lines";
 import { Pool } from "../../../run/child/pool";
@@ -37,7 +37,7 @@ export interface TrialSetup {
 export function planTrial(lab: string, key: Buffer): LabPlan {
   const tests = chooseScenarios([lab]).filter(({ points }) => points > 0);
   if (tests.length === 0) throw new UsageError(`Lab ${labName(lab)} has no graded test that you can rehearse.`);
-  return planLabs(tests, { key }, courseRules())[0];
+  return planForProgram(planLabs(tests, { key }, courseRules())[0], "any program");
 }
 
 /**

@@ -29,7 +29,6 @@ import { proposeLists, isListable, isStuck, type FailedRun } from "./first-lists
 import type { Pacing } from "./recorder";
 import { PUBLIC_SEEDS, Shrinker, type FailingList } from "./shrinker";
 import { OutOfBudget, Trials, type ShrinkPlan } from "./trials";
-import { hasExactTime } from "./reductions";
 
 export interface Counterexample {
   list: StepList;
@@ -37,8 +36,6 @@ export interface Counterexample {
   reply: RunReply;
   /** The requests and replies that its steps deliver. */
   messages: number;
-  /** False if it needs the original seed, which may be secret, or exact times that come from it. */
-  isPublic: boolean;
 }
 
 export interface ShrinkResult {
@@ -187,7 +184,6 @@ class CounterexampleSearch {
           list,
           reply,
           messages: list.steps.filter(isDelivery).length,
-          isPublic: seeds[0] <= PUBLIC_SEEDS && !list.steps.some(hasExactTime),
         };
     }
     return undefined;

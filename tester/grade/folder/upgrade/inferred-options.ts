@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { fullName } from "../../../course/choose-tests";
 import { isLab, scenariosOf } from "../../../course/registry";
 import { FORMAT_NAMES } from "../../formats/formats";
-import { failedOnHiddenSeed } from "../../hidden";
+import { isSalted } from "../../hidden";
 import { failedPrerequisitesOf } from "../../plan";
 import type { Provenance } from "../../provenance";
 import { type Grade, type GradesFile, type TestGrade, testsOf } from "../../result";
@@ -33,7 +33,10 @@ export function inferSavedOptions(file: GradesFile, folder: string, outputs: rea
   return {
     choices,
     fromSettings: choices.safetyCap === "none" ? ["safetyCap"] : [],
-    salt: provenance === undefined && tests.some(failedOnHiddenSeed) ? UNKNOWN_SALT : provenance?.salt,
+    salt:
+      provenance === undefined && tests.some((test) => isSalted(test.failure?.token ?? "", test))
+        ? UNKNOWN_SALT
+        : provenance?.salt,
     unnamed: isHunt ? ["hunt"] : hasRoster ? ["roster"] : [],
   };
 }

@@ -9,11 +9,11 @@ interface StoredChoices {
 }
 
 /**
- * Versions up to 0.8 kept a second list of matches for the gradebook. A folder from before the safety cap stays
- * uncapped, until the instructor passes `--forget safety-cap`.
+ * Versions up to 0.8 kept a second list of matches for the gradebook, and up to 0.14 whether to show secret runs. A
+ * folder from before the safety cap stays uncapped, until the instructor passes `--forget safety-cap`.
  */
 export function upgradeChoices({
-  choices: { gradebookMatch, ...choices },
+  choices: { gradebookMatch, showHiddenRuns: _, ...choices },
   fromSettings,
 }: StoredChoices): StoredChoices {
   const { match = [] } = choices;

@@ -49,13 +49,15 @@ function isAbout(loss: Loss, lab: string, test: string | undefined): boolean {
 }
 
 /**
- * Moves the best-explained failed test's loss to the front. Only a test that has points and a stored failure qualifies.
- * The other losses keep their order.
+ * Moves the best-explained failed test's loss to the front. Only a public test that has points and a stored failure
+ * qualifies. The other losses keep their order.
  */
 function bestExplainedFirst(losses: readonly Loss[], options: FailedTestOptions): Loss[] {
   const groups = losses.filter((loss) => loss.kind === "tests");
   const best = easiestToStudy(
-    groups.flatMap(({ tests }) => tests).filter(({ points, failure }) => points > 0 && failure !== undefined),
+    groups
+      .flatMap(({ tests }) => tests)
+      .filter(({ points, failure, hidden }) => points > 0 && failure !== undefined && !hidden),
     options,
   );
   return [...new Set([...groups.filter(({ tests }) => tests.includes(best)), ...losses])];
@@ -110,10 +112,7 @@ export function warningsSection(labs: readonly LabGrade[], impl: string, folder:
   const replayableFirst = all.toSorted((a, b) => Number(a.token === HIDDEN_TOKEN) - Number(b.token === HIDDEN_TOKEN));
   const items = distinctWarnings(replayableFirst).map(({ part, file, line, text, token }) => {
     const place = file === undefined ? escape(part) : `<code>${escape(`${ownPath(folder, file)}:${line}`)}</code>`;
-    const replay =
-      token === HIDDEN_TOKEN
-        ? "This run’s seed is hidden. A rehearsal may find a similar failure."
-        : `Replay: ${replayMarkup(token, impl)}`;
+    const replay = token === HIDDEN_TOKEN ? "Your course withholds this run." : `Replay: ${replayMarkup(token, impl)}`;
     return `<p>${place}: ${isolate(text)}<br>${replay}</p>`;
   });
   return items.length === 0 ? [] : [section("warnings", "Warnings", "<p>These cost no points.</p>", ...items)];

@@ -4,6 +4,7 @@
 import { sumBy } from "../../../base/sum";
 import { isHandGraded } from "../../hand-graded";
 import { type LabGrade, type TestGrade, isPending } from "../../result";
+import { causeAmong } from "../cause";
 import type { GradeSheet, LabSheet } from "../../sheet";
 
 /** The failed tests of one lab part that have the same cause. */
@@ -43,7 +44,7 @@ function groupLossesInLab(lab: LabGrade, part: LabSheet): Loss[] {
     deduction,
     by: deduction.tests.flatMap((name) => failed.filter(({ scenario }) => scenario === name)),
   }));
-  return [...Map.groupBy(failed, keyOf).values()].map((tests): FailedTests => {
+  return [...Map.groupBy(failed, (test) => keyOf(test, failed)).values()].map((tests): FailedTests => {
     const caused = causes.filter(({ by: causingTests }) => causingTests.some((test) => tests.includes(test)));
     const countedHere = caused.filter(({ by: causingTests }) => tests.includes(causingTests[0]));
     const lost =
@@ -59,9 +60,11 @@ function groupLossesInLab(lab: LabGrade, part: LabSheet): Loss[] {
   });
 }
 
-/** A test with no failure, or with its own note, gets its own group. */
-function keyOf({ failure, note, scenario, verdict }: TestGrade): string {
-  return failure === undefined || note !== undefined ? `test ${scenario}` : `${verdict} ${failure.cause}`;
+/** A hidden test gets its own group on the instructor's page too, so that both pages number the groups alike. */
+function keyOf({ failure, note, hidden, scenario, verdict }: TestGrade, all: readonly TestGrade[]): string {
+  return failure === undefined || note !== undefined || hidden
+    ? `test ${scenario}`
+    : `${verdict} ${causeAmong(failure, all)}`;
 }
 
 function untestedLabs(labs: readonly LabGrade[], parts: readonly LabSheet[]): UntestedLabs[] {

@@ -5,6 +5,7 @@ import { statusOf } from "../../formats/grades-csv";
 import { TEAM_SEPARATOR } from "../../submission-names";
 import { hasTotal, isLabGraded, noGradeWords, pageNameOf, type Grade, type LabGrade } from "../../result";
 import { nameLink, visibleName, section, faint } from "../markup";
+import type { Student } from "../../student";
 import { hasAllPoints, sheetOf } from "../../sheet";
 import { cell, headCells, numberCell, scrollable, sortHead, tableRow } from "./section";
 import { describeAdjustment } from "../../../score/corrections";
@@ -12,7 +13,12 @@ import { plainSpellingsOf } from "../../../base/text/plain-spellings";
 import { labelOf } from "../../students/match/match";
 import { recipientsOf, splitByMember } from "../../students/own-grade";
 
-export function submissionsSection(stored: readonly Grade[]): string {
+/** Students without a submission get a row too, so that the search finds everybody. */
+export function submissionsSection(
+  stored: readonly Grade[],
+  absent: readonly Student[],
+  waiting: readonly Student[],
+): string {
   const grades = splitByMember(stored);
   const labs = grades[0].labs.map(({ lab, points }) => ({ title: lab, most: points }));
   const columns = [{ title: "total", most: sheetOf(grades[0]).points }, ...labs];
@@ -24,22 +30,26 @@ export function submissionsSection(stored: readonly Grade[]): string {
     ...(hasSections ? [sortHead("section", "")] : []),
     ...(hasLate ? [sortHead("days late", "number")] : []),
   ];
+  const others = [
+    ...absent.map((student) => ({ student, kind: "no submission" })),
+    ...waiting.map((student) => ({ student, kind: "waiting" })),
+  ];
+  const kinds = [...grades.map(kindsOf), ...others.map(({ kind }) => [kind])];
   const controls = `<div class="controls">
 <label>Name, id or login <input type="search" id="filter-name" autocomplete="off" spellcheck="false"></label>
-<label>Show <select id="filter-status">${filterOptions(grades)}</select></label>
+<label>Show <select id="filter-status">${filterOptions(kinds)}</select></label>
 <span id="filter-count" class="faint" aria-live="polite"></span>
 </div>`;
   const head = [sortHead("name", "", "", "ascending"), ...heads, sortHead("status", ""), ...extraHeads].join("");
-  const rows = table(
-    'class="sortable lines" id="submissions-table"',
-    head,
-    grades.map((grade) => rowOf(grade, extraCells)),
-  );
+  const rows = table('class="sortable lines" id="submissions-table"', head, [
+    ...grades.map((grade) => rowOf(grade, extraCells)),
+    ...others.map(({ student, kind }) => emptyRow(student, kind, columns.length, extraCells.length)),
+  ]);
   return section("submissions", "Points per submission", controls, scrollable("Submissions", rows));
 }
 
-function filterOptions(grades: readonly Grade[]): string {
-  const kinds = grades.flatMap((grade) => ["all", ...kindsOf(grade)]);
+function filterOptions(kindsOfRows: readonly string[][]): string {
+  const kinds = kindsOfRows.flatMap((own) => ["all", ...own]);
   return [...Map.groupBy(kinds, String)]
     .map(([kind, same]) => `<option value="${kind}">${kind} (${same.length})</option>`)
     .join("");
@@ -50,7 +60,7 @@ function kindsOf(grade: Grade): string[] {
   const isPartlyRun = grade.labs.some(({ status }) => status === "not-run");
   return [
     hasTotal(grade) ? statusOf(grade) : noGradeWords(grade),
-    ...(hasAllPoints(grade) ? ["full points"] : []),
+    ...(hasAllPoints(grade) && hasTotal(grade) && !grade.isForNobody ? ["full points"] : []),
     ...(isPartlyRun ? ["labs not run"] : []),
     ...remarksOn(grade),
   ];
@@ -61,7 +71,11 @@ function remarksOn({ lateness, adjustments, isForNobody }: Grade): string[] {
 }
 
 /** Returns everything by which the search finds a submission, in lowercase and without accents. */
-function searchTextOf({ submission, students = [], submitters = [] }: Grade): string {
+function searchTextOf({
+  submission,
+  students = [],
+  submitters = [],
+}: Pick<Grade, "submission" | "students" | "submitters">): string {
   const people = [...students, ...submitters].flatMap(({ name, id, login }) => [name, id, login]);
   const texts = [visibleName(submission), ...people, ...students.flatMap(({ aliases = [] }) => aliases)];
   return [...new Set(texts.flatMap(plainSpellingsOf))].join(" ");
@@ -89,6 +103,18 @@ function rowOf(grade: Grade, extraCells: readonly ((grade: Grade) => string)[]):
   const student = studentsOf(grade);
   const name = `<td class="name" data-value="${escape(`${visibleName(grade.submission)} ${student}`.trim())}">${nameLink(grade.submission, pageNameOf(grade))}${student === "" ? "" : ` ${faint(student)}`}</td>`;
   return `<tr data-kinds="${kinds.join(",")}" data-search="${escape(searchTextOf(grade))}">${name}${total}${grade.labs.map(labCell).join("")}<td>${[kinds[0], ...remarksOn(grade)].join(", ")}</td>${extraCells.map((cellOf) => cellOf(grade)).join("")}</tr>`;
+}
+
+/** @param numbers the columns before the status @param extras those after it */
+function emptyRow(student: Student, kind: string, numbers: number, extras: number): string {
+  const search = escape(searchTextOf({ submission: "", students: [student] }));
+  const cells = [
+    cell(isolate(labelOf(student)), "name"),
+    numberCell(-1, "").repeat(numbers),
+    cell(kind),
+    cell("").repeat(extras),
+  ];
+  return `<tr data-kinds="${kind}" data-search="${search}">${cells.join("")}</tr>`;
 }
 
 function labCell(lab: LabGrade): string {

@@ -124,8 +124,11 @@ class TimelinePage {
   /** Shows a write to a field: its line if the page has whole files, or else its step, or its row in the chart. */
   private openWrite(place: number, line: FileLine | undefined): void {
     this.select({ place, ...(line && { line }) }, "centre");
-    if (this.code === undefined) this.tabs.open(this.cluster.player.step === undefined ? "lines" : "story");
-    else this.openCode();
+    if (this.code !== undefined) return this.openCode();
+    const tab = this.cluster.player.step === undefined ? "lines" : "story";
+    this.tabs.open(tab);
+    // The field that opened the dialog has been drawn again, so the focus can't return to it.
+    find(`tab-${tab}`).focus();
   }
 
   /** Selects an event, and keeps the selected step, whose message may have its other end there. */

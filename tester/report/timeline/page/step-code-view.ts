@@ -23,6 +23,17 @@ export class StepCodeView {
     });
     // The focus moves when the mouse goes down. A pane that grew then would move the target away from the click.
     for (const event of ["click", "keyup"]) this.card.addEventListener(event, () => this.enlargeFocusedPane());
+    find("skip").hidden = this.card.hidden;
+    find("skip").addEventListener("click", () => this.focusSuspect());
+  }
+
+  /** Focuses the first field in the marked line, or else the lines that ran. */
+  private focusSuspect(): void {
+    const selectors = [".marked .field", ".frame .field", ".ran-lines"];
+    selectors
+      .flatMap((selector) => this.card.querySelector<HTMLElement>(selector) ?? [])
+      .at(0)
+      ?.focus();
   }
 
   show(step: number): void {
