@@ -71,7 +71,7 @@ async function writePages(): Promise<void> {
   writeFileSync(join(folder, "failure.html"), failure);
   const { stdout } = await raftlab(["test", "2a", "--impl", folders.add(CORRECT)]);
   cpSync(join(kitRoot(), /^Performance: (.+)$/m.exec(stdout)![1]), join(folder, "performance.html"));
-  writeReports(CLASS, folder, { showHidden: true });
+  writeReports(CLASS, folder, {});
   await raftlab(["check-history", "tester/history/read/samples/c01-bad.txt", "--html", join(folder, "history.html")]);
   cpSync((await buildSite(kitRoot(), undefined, "2a")).folder, join(folder, "site"), { recursive: true });
   writeFileSync(join(folder, "broken.html"), renderDocument({ title: "", style: "", body: "", script: "missing();" }));

@@ -134,7 +134,6 @@ const CONTEXT: FormatContext = {
     datetime: "2026-11-25T03:04:05Z",
   },
   folder: "starter",
-  showsHiddenRuns: true,
 };
 
 function terminalOf(text: string): string {
@@ -160,7 +159,7 @@ function terminalOf(text: string): string {
 }
 
 const PLAIN = createPaint(false);
-const HIDDEN = { style: "", showHidden: false, timelineOf: () => undefined };
+const HIDDEN = { style: "", timelineOf: () => undefined };
 const implOf = (text: string): string => text;
 const unit = (text: string) => ({
   submission: text,

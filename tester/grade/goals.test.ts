@@ -1,10 +1,10 @@
 /** Tests how a grade spends its runs on a test with goals, from the plan to the pages. */
 import { planMismatch } from "./execute/journal";
 import { gradeWith } from "./grade.fixture";
-import { failedOnHiddenSeed, withoutHiddenRuns } from "./hidden";
+import { forStudents } from "./hidden";
 import { withoutNames } from "./pages/reports";
 import { goalsSection } from "./pages/sections/left-out-section";
-import { planHash, planLabs, type SeedPlan } from "./plan";
+import { planForProgram, planHash, planLabs, type SeedPlan } from "./plan";
 import { playLab, type PlayedEnding } from "./played.fixture";
 import { gradesFileSchema } from "./result";
 
@@ -14,7 +14,7 @@ const HIT = "reaches its goal";
 const MISS = "misses its goal";
 
 function gradeEndings(seeds: SeedPlan, endings: PlayedEnding[]) {
-  const [plan] = planLabs([TEST], seeds, { credit: "all", safetyCap: 80 });
+  const plan = planForProgram(planLabs([TEST], seeds, { credit: "all", safetyCap: 80 })[0], "c0de");
   const lab = playLab(plan, (_, position) => endings[position]);
   const grade = gradeWith([lab], { submission: "<ada>" });
   expect(planMismatch(lab, plan)).toBeUndefined();
@@ -30,19 +30,13 @@ test.each<[string, SeedPlan, PlayedEnding[], number]>([
   ["a run has no verdict", {}, [MISS, "unknown"], 0],
   ["a hidden run reaches it", SALTED, [HIT], 10],
   ["no hidden run reaches it", SALTED, [MISS, MISS, MISS, MISS], 10],
-  ["the public run doesn't make up for a hidden one", SALTED, ["slow", HIT], 0],
-  ["a hidden audit fails", SALTED, ["audit fails", MISS], 10],
+  ["a hidden audit fails", SALTED, ["audit fails"], 10],
 ])("a test takes exactly the runs that its goal needs: %s", (_, seeds, endings, earned) => {
   expect(gradeEndings(seeds, endings).result).toMatchObject({ seedsRun: endings.length, earned });
 });
 
 test("a retry that runs out of time leaves the test undecided", () => {
   expect(gradeEndings({}, [MISS, "missing"]).result).toMatchObject({ verdict: "unknown", earned: 0 });
-});
-
-test("after a hidden failure, the student gets the public run if that fails too", () => {
-  expect(gradeEndings(SALTED, ["slow", "slow"]).result.failure!.token).toBe("2a/duel/1");
-  expect(failedOnHiddenSeed(gradeEndings(SALTED, ["slow", HIT]).result)).toBe(true);
 });
 
 test.each([
@@ -64,7 +58,7 @@ test("the class report lists a goal only if no run reached it", () => {
   expect(goalsSection([gradeEndings({}, [MISS, MISS, MISS, MISS]).grade])).toMatch(/2a\/duel.*a duel.*&lt;ada&gt;/);
 });
 
-test("students don't learn what hidden runs missed or warned of", () => {
+test("students don't learn what withheld runs missed or warned of", () => {
   const [open, hidden] = [{}, SALTED].map((seeds) => gradeEndings(seeds, [MISS, MISS, MISS, MISS]));
   hidden.result.warnings = [1, 7_654_321].map((seed) => ({
     file: "a.go",
@@ -72,9 +66,9 @@ test("students don't learn what hidden runs missed or warned of", () => {
     text: "",
     token: `2a/duel/${seed}`,
   }));
-  expect(JSON.stringify(withoutHiddenRuns(open.grade))).toContain("notExercised");
-  expect(JSON.stringify([withoutHiddenRuns(hidden.grade), withoutNames([open.grade])])).not.toMatch(
+  expect(JSON.stringify(forStudents(open.grade))).toContain("notExercised");
+  expect(JSON.stringify([forStudents(hidden.grade, false), withoutNames([open.grade])])).not.toMatch(
     /notExercised|7654321/,
   );
-  expect(withoutHiddenRuns(hidden.grade).labs[0].tests[0].warnings).toHaveLength(1);
+  expect(forStudents(hidden.grade, false).labs[0].tests[0].warnings).toHaveLength(1);
 });

@@ -6,10 +6,8 @@ import { createPaint } from "../report/terminal/paint";
 import type { Provenance } from "./provenance";
 import type { Grade, LabGrade, TestGrade } from "./result";
 
-/** Returns a passed test, with `changes` applied. If it passes one of several seeds, then that one is public. */
+/** Returns a passed test, with `changes` applied. */
 export function testWith(changes: Partial<TestGrade> = {}): TestGrade {
-  const { seedsPlanned = 100, seedsPassed = 100, verdict } = changes;
-  const publicSeeds = seedsPlanned > 1 && seedsPassed > 0 && verdict !== "unknown" ? 1 : 0;
   return {
     scenario: "initial-election",
     title: "initial election",
@@ -19,7 +17,6 @@ export function testWith(changes: Partial<TestGrade> = {}): TestGrade {
     seedsPlanned: 100,
     seedsRun: 100,
     seedsPassed: 100,
-    openSeeds: { planned: publicSeeds, passed: publicSeeds },
     hash: "ab12",
     ...changes,
   };

@@ -3,7 +3,7 @@ import { FAILED, resultWith, VIOLATION } from "../run/result.fixture";
 import { explainFailure } from "./execute/failure";
 import { formatClassFiles } from "./formats/class-files";
 import { FORMAT_NAMES, type FormatContext } from "./formats/formats";
-import { withoutHiddenRuns, failedOnHiddenSeed } from "./hidden";
+import { forStudents } from "./hidden";
 import { renderReportFiles, withoutNames } from "./pages/reports";
 import { renderStudentPage } from "./pages/student-page";
 import type { Grade, TestGrade } from "./result";
@@ -50,82 +50,78 @@ const CONTEXT: FormatContext = {
     datetime: "2026-11-25T03:04:05Z",
   },
   folder: "starter",
-  showsHiddenRuns: false,
 };
-const PAGE = { style: "", showHidden: false, timelineOf: () => "timelines/x.html" };
+const PAGE = { style: "", timelineOf: () => "timelines/x.html" };
 
 /** Returns every output that a student gets, with its name. */
 function outputsOf(grade: Grade, context = CONTEXT): [string, string][] {
   const files = FORMAT_NAMES.map((name): [string, string] => [name, formatClassFiles(name, [grade], context)[0].text]);
   const split = { ...context, gradescope: { hidden: { visibility: "after_due_date" as const } } };
-  const page = renderStudentPage(grade, { ...PAGE, showHidden: context.showsHiddenRuns });
+  const page = renderStudentPage(forStudents(grade), PAGE);
   return [...files, ["gradescope, later", formatClassFiles("gradescope", [grade], split)[0].text], ["page", page]];
 }
 
 const HIDDEN = gradeOf(failedOn(SEED));
 
-test.each(outputsOf(HIDDEN))("%s shows nothing that was printed or thrown in a hidden run", (_, output) => {
-  // A short spelling could occur by chance, so search only for the longer ones.
-  for (const spelling of SPELLINGS.filter((each) => each.length > 5)) expect(output).not.toContain(spelling);
-  expect(output).toContain("At most one leader per term");
-});
+test.each(outputsOf(HIDDEN))(
+  "%s shows nothing that was printed or thrown in a run whose seed the class shared",
+  (_, output) => {
+    // A short spelling could occur by chance, so search only for the longer ones.
+    for (const spelling of SPELLINGS.filter((each) => each.length > 5)) expect(output).not.toContain(spelling);
+    expect(output).toContain("At most one leader per term");
+  },
+);
 
 test.each(outputsOf(gradeOf(failedOn(7))).filter(([name]) => name !== "gradescope, later"))(
   "%s shows the full details of a run with a public seed",
   (_, output) => expect(output).toContain(SECRET),
 );
 
-test.each(outputsOf(HIDDEN, { ...CONTEXT, showsHiddenRuns: true }).filter(([name]) => name !== "prairielearn"))(
-  "%s shows the full details of a hidden run if the instructor asks for them",
-  (_, output) => expect(output).toContain(SECRET),
-);
+const OWN = gradeWith([labWith([failedOn(SEED)], { hasOwnSeeds: true })]);
+
+test.each(outputsOf(OWN))("%s shows all of a run whose seed only this program has", (_, output) => {
+  expect(output).toContain(SECRET);
+  expect(output).toContain(`2a/re-election/${SEED}`);
+  expect(output).toContain("before you edit");
+});
+
+test("no token is shown before the results are", () => {
+  const namesWithIt = (outputs: Iterable<[string, string]>) =>
+    [...outputs].filter(([, text]) => text.includes(String(SEED))).map(([name]) => name);
+  const context: FormatContext = { ...CONTEXT, gradescope: { hidden: { visibility: "after_due_date" } } };
+  const files = new Map(outputsOf(OWN, context).slice(0, FORMAT_NAMES.length));
+  expect(namesWithIt(files)).toEqual(["gradescope"]);
+  const { tests, ...rest } = JSON.parse(files.get("gradescope")!) as { tests: { visibility: string }[] };
+  const parts = tests.map((each): [string, string] => [each.visibility, JSON.stringify(each)]);
+  expect(namesWithIt([...parts, ["summary", JSON.stringify(rest)]])).toEqual(["after_due_date"]);
+  const pages = renderReportFiles([OWN], "nowhere", { isReleased: false });
+  expect(namesWithIt(pages)).toEqual(["report.html", "instructor/ada/index.html"]);
+  expect(JSON.stringify(withoutNames([OWN]))).not.toContain(String(SEED));
+});
 
 test("a law is described in the kit's wording, whatever the run's process reports", async () => {
   await fc.assert(
     fc.property(fc.string(), fc.string(), (law, text) => {
       const words = { title: `<${text}>`, source: `<${text}>`, often: `<${text}>` };
-      const [test] = withoutHiddenRuns(gradeOf(failedOn(SEED, { law, ...words }))).labs[0].tests;
+      const [test] = forStudents(gradeOf(failedOn(SEED, { law, ...words }))).labs[0].tests;
       expect(JSON.stringify(test)).not.toContain(JSON.stringify(`<${text}>`).slice(1, -1));
     }),
   );
 });
 
-test("a run is recognized as hidden by its seed, both before and after redaction", () => {
-  const open = failedOn(7);
-  const hidden = failedOn(SEED);
-  expect([failedOnHiddenSeed(open), failedOnHiddenSeed(hidden)]).toEqual([false, true]);
-  const [first, second] = withoutHiddenRuns(gradeOf(open, hidden)).labs[0].tests;
-  expect(first).toEqual(open);
-  expect(failedOnHiddenSeed(second)).toBe(true);
-  expect(withoutHiddenRuns(withoutHiddenRuns(gradeOf(hidden)))).toEqual(withoutHiddenRuns(gradeOf(hidden)));
-});
-
-describe("a counterexample", () => {
-  const token = `2a/re-election/1+y3.0.1500${"_x0".repeat(1_500)}`;
+describe("an older folder's counterexample", () => {
+  const token = `2a/re-election/1+y3.0.1500${"_x0".repeat(100)}`;
   const failed = failedOn(SEED);
   const counterexample = { token, story: ["S0 crashes <i>again"] };
   const shrunk = { ...failed, failure: { ...failed.failure!, counterexample } };
   const grade = gradeOf({ ...failed, scenario: "churn" }, shrunk);
-  const namesWithIt = (outputs: Iterable<[string, string]>): string[] =>
-    [...outputs].filter(([, text]) => text.includes(token)).map(([name]) => name);
 
   test.each(outputsOf(grade).filter(([name]) => name !== "github-annotations"))("is whole in %s", (name, output) => {
     expect(output).toContain(`npx --no-install raftlab replay ${token}`);
-    expect(output).toMatch(/run npm ci in it.* end the command with --impl/);
     expect(output).not.toMatch(/npx(<[^>]*>| )+raftlab/);
     expect(output).toContain("S0 crashes");
     expect(output).not.toContain(String(SEED));
     if (name === "page") expect(output).not.toContain("<i>");
-  });
-
-  test("is withheld with the results", () => {
-    const context: FormatContext = { ...CONTEXT, gradescope: { hidden: { visibility: "after_due_date" } } };
-    const files = new Map(outputsOf(grade, context).slice(0, FORMAT_NAMES.length));
-    expect(namesWithIt(files)).toEqual(["gradescope"]);
-    const { tests } = JSON.parse(files.get("gradescope")!) as { tests: { output: string; visibility: string }[] };
-    expect(namesWithIt(tests.map(({ visibility, output }) => [visibility, output]))).toEqual(["after_due_date"]);
-    const pages = renderReportFiles([grade], "nowhere", { showHidden: false, isWithheld: true });
-    expect(namesWithIt(pages)).toEqual(["instructor/ada/index.html"]);
   });
 
   test("is left out of the report without names", () => {

@@ -44,7 +44,7 @@ const grades = [
 ];
 
 function context(hiddenTests: Visibility, hasHidden = false) {
-  return buildFormatContext({ hasHidden, hasHiddenTests: true }, { hiddenTests, showHiddenRuns: true }, {});
+  return buildFormatContext({ hasHidden, hasHiddenTests: true }, { hiddenTests }, {});
 }
 
 test("a hidden test counts toward the grade and appears in full in grades.json", () => {
@@ -53,7 +53,7 @@ test("a hidden test counts toward the grade and appears in full in grades.json",
   expect(stored.grades[0].labs[0].tests[1]).toMatchObject({ hidden: true, failure: { token: "2a/canary-a/7" } });
 });
 
-test.each(FORMAT_NAMES)("%s reveals nothing about a hidden test, even with --show-hidden-runs", (name) => {
+test.each(FORMAT_NAMES)("%s reveals nothing about a hidden test", (name) => {
   for (const each of [context("visible"), context("after_due_date"), context("after_due_date", true)])
     expect(JSON.stringify(formatClassFiles(name, grades, each))).not.toMatch(CANARY);
 });
@@ -76,15 +76,15 @@ test("Gradescope shows its points when --hidden-tests says, and the public tests
 });
 
 test("a hidden test appears only in the instructor's pages and timelines", () => {
-  const pages = renderReportFiles(grades, "nowhere", { showHidden: true });
+  const pages = renderReportFiles(grades, "nowhere", {});
   const telling = [...pages].filter(([, page]) => CANARY.test(page)).map(([path]) => path.split("/")[0]);
   expect(new Set(telling)).toEqual(new Set(["report.html", "instructor"]));
   expect(pages.get("students/ada/index.html")).toContain("hidden test 2");
   expect(pages.get("instructor/ada/index.html")).toContain("Canary (hidden test 1)");
-  const anonymous = renderReportFiles(withoutNames(grades), "nowhere", { showHidden: false, isAnonymous: true });
+  const anonymous = renderReportFiles(withoutNames(grades), "nowhere", { isAnonymous: true });
   expect([...anonymous.values()].join()).not.toMatch(CANARY);
   const kit = { version: "", hash: "", nodeMajor: 22, labs: {}, explanations: "" };
-  expect(planTimelines([grade], kit, { choice: "all", showHidden: true })).toMatchObject([{ reader: "instructor" }]);
+  expect(planTimelines([grade], kit, { choice: "all", isReleased: true })).toMatchObject([{ reader: "instructor" }]);
 });
 
 test("a test that becomes hidden is graded again, so that no stored result shows it", () => {

@@ -66,7 +66,7 @@ export function familyOfFailure({ token, family }: GradedFailure): Family | unde
 
 /** A stored counterexample stays, because it is another run, with a public seed. */
 function redactFailure(failure: GradedFailure): GradedFailure {
-  const { violation, outline, cause, counterexample } = failure;
+  const { violation, outline, cause, counterexample, isRepeated } = failure;
   const redacted = redactViolation(violation);
   const text = outline || redacted.title;
   // If the cause is the law's title, use the kit's own copy. The stored one came from the untrusted child process.
@@ -80,6 +80,7 @@ function redactFailure(failure: GradedFailure): GradedFailure {
     // The true clarity depends on what the submission threw, so it could leak a bit of the seed.
     clarity: cause === violation.title ? "clue" : "cause",
     ...(counterexample && { counterexample }),
+    ...(isRepeated && { isRepeated }),
   };
 }
 

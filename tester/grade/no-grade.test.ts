@@ -14,10 +14,7 @@ test.each<[string, (grade: Grade) => string]>([
     "the list of changes",
     (grade) => formatChangeLines(buildChangeList(undefined, { format: "raftlab/grades/1", grades: [grade] })).join(),
   ],
-  [
-    "the student's page",
-    (grade) => renderStudentPage(grade, { style: "", showHidden: false, timelineOf: () => undefined }),
-  ],
+  ["the student's page", (grade) => renderStudentPage(grade, { style: "", timelineOf: () => undefined })],
   ["the heat map", (grade) => JSON.stringify(buildClassData([grade], [], []))],
 ])('%s says "yet" only if grading again can help', (_, render) => {
   expect(render(gradeOf("ada", [FAULT_LAB]))).toContain("no grade yet");

@@ -1,25 +1,22 @@
 /** For every plan and format, an output says "passed" only if the runs took place and passed. */
 import * as fc from "fast-check";
-import { buildPlanFromOptions } from "./class/plan-options";
 import { FORMAT_NAMES, formatGrade, type FormatContext } from "./formats/formats";
 import { VISIBILITIES } from "./formats/gradescope";
 import { gradesCsv } from "./formats/grades-csv";
 import { gradeWith, labWith, testWith } from "./grade.fixture";
-import { withoutHiddenTests } from "./hidden";
-import { noListener } from "./listener";
+import { forStudents } from "./hidden";
 import { renderStudentPage } from "./pages/student-page";
 import { planLabs, type LabPlan } from "./plan";
 import { playLab, type PlayedEnding } from "./played.fixture";
 import { doneSchema, type Grade } from "./result";
 import { sheetOf } from "./sheet";
 import { shareOf } from "../dev/sample.fixture";
-import { SALT } from "./salt.fixture";
 
 const KEY = Buffer.from("a secret");
 const HIDDEN = { visibility: "after_published" } as const;
 
-function contextWith(gradescope: FormatContext["gradescope"], showsHiddenRuns = false): FormatContext {
-  return { gradescope, classroom50: {} as FormatContext["classroom50"], folder: "", showsHiddenRuns };
+function contextWith(gradescope: FormatContext["gradescope"]): FormatContext {
+  return { gradescope, classroom50: {} as FormatContext["classroom50"], folder: "" };
 }
 
 function planOf(
@@ -47,10 +44,8 @@ const anyPlan: fc.Arbitrary<LabPlan> = fc
 
 const anyVisibility = fc.constantFrom(...VISIBILITIES);
 const anyContext = fc
-  .tuple(fc.option(anyVisibility, { nil: undefined }), anyVisibility, fc.boolean())
-  .map(([visibility, hiddenTests, shows]) =>
-    contextWith({ ...(visibility && { hidden: { visibility } }), hiddenTests }, shows),
-  );
+  .tuple(fc.option(anyVisibility, { nil: undefined }), anyVisibility)
+  .map(([visibility, hiddenTests]) => contextWith({ ...(visibility && { hidden: { visibility } }), hiddenTests }));
 
 const anyBadEndings = fc.array(fc.constantFrom<PlayedEnding>("slow", "unsafe", "not-started", "unknown", "missing"), {
   minLength: 12,
@@ -61,9 +56,8 @@ const anyBadEndings = fc.array(fc.constantFrom<PlayedEnding>("slow", "unsafe", "
 const DENIALS = /Not passed|nor passed|"passed": false|\b0 of \d+( tests?)? passed/g;
 
 function outputsOf(grade: Grade, context: FormatContext): string[] {
-  const page = renderStudentPage(withoutHiddenTests(grade), {
+  const page = renderStudentPage(forStudents(grade), {
     style: "",
-    showHidden: false,
     timelineOf: () => undefined,
   });
   return [...FORMAT_NAMES.map((name) => formatGrade(name, grade, context)), gradesCsv([grade]), page];
@@ -109,17 +103,6 @@ test.each<[PlayedEnding, PlayedEnding, PlayedEnding, "all" | "fraction"]>([
   const seen = seenAtOnce(plan, [open, one]);
   expect(seen).toEqual(seenAtOnce(plan, [open, other]));
   expect(JSON.stringify(seen)).not.toMatch(/keeps its points|seeds passed/);
-});
-
-test("a plan that keeps no public seed says why", () => {
-  const notesOf = (seeds: number): string[] => {
-    const notes: string[] = [];
-    const options = { labs: ["2a/re-election"], seeds, salt: SALT };
-    buildPlanFromOptions(options, { ...noListener, note: (note) => notes.push(note) });
-    return notes;
-  };
-  expect(notesOf(1).join(" ")).toMatch(/hides the only seed of 1 test.*two or more seeds/);
-  expect(notesOf(2)).toEqual([]);
 });
 
 test("a file can't hold a pass without a run", () => {

@@ -9,26 +9,41 @@ import {
   planHash,
   planLabs,
   scheduleOf,
-  seedsOfGrade,
+  planForProgram,
+  type SeedPlan,
   shareOfPrerequisite,
 } from "./plan";
 
 const SCENARIO = { lab: "2a", name: "initial-election", title: "initial election", points: 8, quick: 3, grade: 6 };
 
+const SPRING = { key: Buffer.from("spring") };
+
+function seedsOf(plan: SeedPlan, program = "c0de", scenario = SCENARIO) {
+  return planForProgram(planLabs([scenario], plan, { credit: "all" })[0], program).tests[0].seeds;
+}
+
 test("without a salt the seeds are those of the grade tier", () => {
-  expect(seedsOfGrade(SCENARIO, {})).toEqual([1, 2, 3, 4, 5, 6]);
+  expect(seedsOf({})).toEqual([1, 2, 3, 4, 5, 6]);
 });
 
-test("with a salt the quick tier's seeds stay public, and the others are the salt's own", () => {
-  const seeds = seedsOfGrade(SCENARIO, { key: Buffer.from("spring") });
-  expect(seeds.slice(0, 3)).toEqual([1, 2, 3]);
-  expect(seeds.slice(3)).toHaveLength(3);
-  expect(seeds.slice(3).every((seed) => Number.isInteger(seed) && seed > 6)).toBe(true);
-  expect(seedsOfGrade(SCENARIO, { key: Buffer.from("spring") })).toEqual(seeds);
-  expect(seedsOfGrade(SCENARIO, { key: Buffer.from("autumn") }).slice(3)).not.toEqual(seeds.slice(3));
-  expect(seedsOfGrade({ ...SCENARIO, name: "re-election" }, { key: Buffer.from("spring") }).slice(3)).not.toEqual(
-    seeds.slice(3),
-  );
+test("with a salt, no two salts, programs, lab parts or tests share a seed", () => {
+  const all = [
+    seedsOf({}),
+    seedsOf(SPRING),
+    seedsOf({ key: Buffer.from("autumn") }),
+    seedsOf(SPRING, "c0df"),
+    seedsOf(SPRING, "c0de", { ...SCENARIO, lab: "2b" }),
+    seedsOf(SPRING, "c0de", { ...SCENARIO, name: "re-election" }),
+  ];
+  expect(new Set(all.flat()).size).toBe(6 * all.length);
+});
+
+test("retries and spare seeds are the program's own too", () => {
+  const { lab, name, title, points } = SCENARIO;
+  const [plan] = planLabs([{ lab, name, title, points, goals: [1] }], SPRING, { credit: "all", safetyCap: "scale" });
+  const [{ seeds, schedule }] = planForProgram(plan, "c0de").tests;
+  expect(schedule).toEqual({ seeds: seeds.slice(0, 1), retries: seeds.slice(1, 4), spares: seeds });
+  expect(Math.min(...seeds)).toBeGreaterThan(seeds.length);
 });
 
 test("a lab's hash depends on its seeds, points and credit, but not on other labs", () => {
@@ -80,19 +95,9 @@ test("lab parts depend on each other as the manual says", () => {
     );
 });
 
-test.each([
-  [1, 0],
-  [2, 1],
-  [5, 2],
-  [20, 3],
-])("with a salt and %d seeds, %d are public", (count, open) => {
-  const seeds = seedsOfGrade(SCENARIO, { key: Buffer.from("spring"), count });
-  expect([new Set(seeds).size, seeds.filter((seed) => seed <= count).length]).toEqual([count, open]);
-});
-
-test("a hidden seed is the first 53 bits of an HMAC-SHA256", () => {
-  // Computed with Python's hmac module, from the key "spring" and the text "2a/initial-election/2".
-  expect(seedsOfGrade(SCENARIO, { key: Buffer.from("spring"), count: 2 })).toEqual([1, 7037647050666087]);
+test("a seed is the first 53 bits of an HMAC-SHA256", () => {
+  // Computed with Python's hmac module. The key is the hex HMAC of "own seeds 2a", and the text "c0de initial-election 1".
+  expect(seedsOf({ ...SPRING, count: 1 })).toEqual([5884625780037415]);
 });
 
 test("a student's dialect applies only to Raft's lab parts", () => {
@@ -118,10 +123,10 @@ test("the scale's deductions don't block later lab parts, but a cap does", () =>
   expect(shares).toEqual([0.55, 0.49]);
 });
 
-/** Grades a test that judges a rate, with a salt and ten seeds for each test. Only its hidden run may fail. */
+/** Grades a test that judges a rate, with a salt and ten seeds for each test. */
 function gradeSample(rules: PartRules, verdict: "pass" | "fail") {
   const plan = { key: Buffer.from("spring"), count: 10 };
-  const [test] = planLabs([{ ...SCENARIO, judgesRate: true }], plan, rules)[0].tests;
+  const [test] = planForProgram(planLabs([{ ...SCENARIO, judgesRate: true }], plan, rules)[0], "c0de").tests;
   const stopsAt = rules.credit === "fraction" ? "nothing" : "lost points";
   const tally = new Tally(test, scheduleOf(test), { rules, stopsAt, takesSpares: rules.safetyCap === "scale" });
   const played: string[] = [];
@@ -143,5 +148,5 @@ test.each<PartRules>([
   { credit: "fraction", safetyCap: "scale" },
 ])("under %j, one hidden run decides all the points of a test that judges a rate", (rules) => {
   expect(gradeSample(rules, "pass")).toEqual({ played: ["hidden"], earned: 8 });
-  expect(gradeSample(rules, "fail")).toEqual({ played: ["hidden", "public"], earned: 0 });
+  expect(gradeSample(rules, "fail")).toEqual({ played: ["hidden"], earned: 0 });
 });

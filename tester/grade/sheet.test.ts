@@ -5,9 +5,9 @@ import { planMismatch } from "./execute/journal";
 import { formatGrade, type FormatContext } from "./formats/formats";
 import { gradesCsv } from "./formats/grades-csv";
 import { gradeWith } from "./grade.fixture";
-import { withoutHiddenRuns } from "./hidden";
+import { forStudents } from "./hidden";
 import { renderStudentPage } from "./pages/student-page";
-import { planLabs, type LabPlan } from "./plan";
+import { planForProgram, planLabs, type LabPlan } from "./plan";
 import { playLab, type PlayedEnding } from "./played.fixture";
 import { doneSchema, type LabGrade } from "./result";
 import { deductionsInWords, keepsPoints, sheetLines, sheetOf } from "./sheet";
@@ -18,7 +18,7 @@ const POINTS = [4, 6, 20, 70, 0];
 
 function planOf(credit: Credit, safetyCap: number | undefined, key?: Buffer): LabPlan {
   const tests = POINTS.map((points, i) => ({ lab: "2a", name: `t${i}`, title: `test ${i}`, points }));
-  return planLabs(tests, { count: 2, key }, { credit, safetyCap })[0];
+  return planForProgram(planLabs(tests, { count: 2, key }, { credit, safetyCap })[0], "c0de");
 }
 
 const PLAN = planOf("all", 80);
@@ -63,7 +63,7 @@ const anyPlan = fc
   .tuple(fc.constantFrom<Credit>("all", "fraction"), fc.constantFrom(undefined, 0, 80))
   .map((choices) => planOf(...choices));
 
-const CONTEXT = { gradescope: {}, classroom50: {}, folder: "", showsHiddenRuns: false } as FormatContext;
+const CONTEXT = { gradescope: {}, classroom50: {}, folder: "" } as FormatContext;
 
 test("every grade is read back from a journal", async () => {
   await fc.assert(
@@ -80,7 +80,7 @@ test("a journal line that is missing its cap is rejected", () => {
   expect(planMismatch(forged, PLAN)).toBe("its cap is none, but its test results imply 80");
 });
 
-const PAGE = { style: "", showHidden: false, timelineOf: () => undefined };
+const PAGE = { style: "", timelineOf: () => undefined };
 
 test("every output that shows the points also mentions the cap", () => {
   const grade = gradeWith([gradeOf({ 0: ["unsafe"] })]);
@@ -92,12 +92,12 @@ test("every output that shows the points also mentions the cap", () => {
     expect(text).toContain("earned 96 points, but the score is capped at 80 because a run broke a safety law in");
 });
 
-test("the cap doesn't reveal any hidden seed", () => {
+test("the cap doesn't reveal a withheld seed", () => {
   const plan = planOf("fraction", 80, Buffer.from("a secret"));
   const grade = gradeWith([gradeOf({ 0: ["slow", "audit fails"], 1: ["pass", "unsafe"] }, plan)]);
   for (const { seeds } of plan.tests.slice(0, 2)) {
     expect(JSON.stringify(grade)).toContain(String(seeds[1]));
-    expect(JSON.stringify(withoutHiddenRuns(grade))).not.toContain(String(seeds[1]));
+    expect(JSON.stringify(forStudents(grade, false))).not.toContain(String(seeds[1]));
   }
 });
 

@@ -9,7 +9,6 @@ import { explain } from "../../../tester/explain/explain";
 import { brokenRules } from "../../../tester/explain/explainers";
 import { buildPlanFromOptions, loadSubstituteReplica } from "../../../tester/grade/class/plan-options";
 import { stageSubmission } from "../../../tester/grade/candidate/stage";
-import { noListener } from "../../../tester/grade/listener";
 import { renderFailure } from "../../../tester/report/failure";
 import { createPaint } from "../../../tester/report/terminal/paint";
 import { compile } from "../../../tester/run/gate/compile";
@@ -101,7 +100,7 @@ test("no rule of Raft is broken in a run of several correct groups", async () =>
 });
 
 describe("with the course's Raft", () => {
-  const planOf = (labs: string) => buildPlanFromOptions({ labs: [labs] }, noListener);
+  const planOf = (labs: string) => buildPlanFromOptions({ labs: [labs] });
 
   /** Returns a student's feedback when raft.ts is garbage and the server's constructor ends with this code. */
   function graded(code: string): Promise<string> {

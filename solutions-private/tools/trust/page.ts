@@ -15,7 +15,7 @@ import {
   WALKS_FILE,
 } from "./evidence";
 import { headline } from "./headline";
-import { SALTS, STEADY_POINTS } from "./points";
+import { EDITS, STEADY_POINTS } from "./points";
 import { describeUnseenWork } from "./unseen";
 
 export const PAGE_FILE = "docs/instructors/trust.md";
@@ -56,7 +56,7 @@ export function pointsRowsOf({ programs, steady, tied, fixes, raised, lowered }:
   const row = (name: string, count: number, of: number): string[] =>
     of === 0 ? [name, "not run", "unknown"] : [name, `${count} of ${of}`, `${Math.round((100 * count) / of)} %`];
   return [
-    row(`Steady: ${SALTS} salts move a buggy program by at most ${STEADY_POINTS} points`, steady, programs),
+    row(`Steady: ${EDITS} harmless edits move a buggy program by at most ${STEADY_POINTS} points`, steady, programs),
     row("Rewarding: fixing one of two bugs raises the points", raised, fixes),
     row("Fixing one of two bugs lowers the points", lowered, fixes),
     row("Largest group of buggy programs with the same score", tied, programs),
@@ -113,6 +113,6 @@ ${classText(evidence, walks)}
 
 ${table(["Figure", "Observed", "Share"], pointsRowsOf(points))}
 
-Each program gets [points](how-grades-work.md) in its bug's lab part, and each program with two bugs gives two fixes. The tests were tuned on the bank, so other programs may score less steadily.
+Every edit draws new seeds. Each program gets [points](how-grades-work.md) in its bug's lab part, and each program with two bugs gives two fixes. The tests were tuned on the bank, so other programs may score less steadily.
 `;
 }

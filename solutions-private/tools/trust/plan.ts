@@ -13,7 +13,7 @@ import { ownRunsOf } from "../bank/matrix/part";
 import { WarmChild } from "../bank/warm-child";
 import { countRuns, type Evidence } from "./evidence";
 import { shuffled } from "./order";
-import { pairsOf, sampleFixes, sampleSalts, type CampaignContext } from "./points";
+import { pairsOf, sampleFixes, sampleEdits, type CampaignContext } from "./points";
 import { nameOf, sampleCorrect, sampleFake, sampleWrong, type CorrectPart } from "./samples";
 import type { Measured, Series } from "./schedule";
 import { sampleWalks, walkFiguresOf } from "./walks";
@@ -98,7 +98,7 @@ function pointsSeries(owed: readonly Mutant[], { kit, children }: Omit<CampaignC
       inputs: hashWith(grader, salted),
       share: 3,
       length: salted.length,
-      take: through(salted, (mutant, _, signal) => sampleSalts(mutant, { kit, signal, children })),
+      take: through(salted, (mutant, _, signal) => sampleEdits(mutant, { kit, signal, children })),
     },
     {
       name: "fixes",

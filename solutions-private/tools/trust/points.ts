@@ -1,13 +1,13 @@
 /**
- * Measures whether points follow the program: how far salts move them, whether a fix raises them, and how many programs
- * tie.
+ * Measures whether points follow the program: how far harmless edits move them, whether a fix raises them, and how many
+ * programs tie.
  */
-import { createHash } from "node:crypto";
 import { courseRules, labPart, scenariosOf } from "../../../tester/course/registry";
 import type { Scenario } from "../../../tester/course/scenario";
 import { planForProgram, planLabs, suiteOptionsOf } from "../../../tester/grade/plan";
 import { Pool } from "../../../tester/run/child/pool";
 import type { SpareChildren } from "../../../tester/run/child/spare-children";
+import { hashCompiledProgram } from "../../../tester/run/gate/compiled-hash";
 import type { ScenarioResult } from "../../../tester/run/result";
 import { UNCONFINED } from "../../../tester/run/sandbox/sandbox";
 import { runSuiteWith } from "../../../tester/run/suite/suite";
@@ -17,9 +17,9 @@ import { buildProgram } from "../../programs/build";
 import type { Changed, Mutant } from "../../programs/change";
 import type { Origin, PointsEvidence } from "./evidence";
 
-export const SALTS = 5;
+export const EDITS = 5;
 
-/** A lab part's score is steady if the salts move it by at most this many points. */
+/** A lab part's score is steady if the edits move it by at most this many points. */
 export const STEADY_POINTS = 5;
 
 export interface CampaignContext {
@@ -30,25 +30,30 @@ export interface CampaignContext {
 }
 
 export interface PointsSample {
-  /** A buggy program's score under each salt. */
+  /** A buggy program's score after each harmless edit. */
   scores?: number[];
   /** For a program with two bugs: the points that it gains when one or the other is fixed. */
   gains?: number[];
 }
 
-/** Runs tests of one lab part as the grader does. Returns undefined after an interrupt. */
+/**
+ * Runs tests of one lab part as the grader does, after an edit that only adds an unused statement. Returns undefined
+ * after an interrupt.
+ */
 export async function gradedTests(
   changed: Changed,
   tests: readonly Scenario[],
-  salt: number | string,
+  edit: number | string,
   { kit, signal, children }: CampaignContext,
 ): Promise<ScenarioResult[] | undefined> {
-  const key = createHash("sha256").update(`trust ${salt}`).digest();
-  const plan = planForProgram(planLabs(tests, { key }, courseRules())[0], "any program");
+  const [shared] = planLabs(tests, { key: Buffer.from("trust") }, courseRules());
+  const built = await buildProgram(changed, labPart(shared.lab).role);
+  const gated = { ...built, script: `${built.script}\n;${JSON.stringify(edit)};` };
+  const plan = planForProgram(shared, hashCompiledProgram(gated));
   const { scenarios, fault } = await runSuiteWith(
     {
       impl: "",
-      gated: await buildProgram(changed, labPart(plan.lab).role),
+      gated,
       newRunner: (program) => new Pool(program, 1, UNCONFINED, kit, children),
       ...suiteOptionsOf(plan),
       needsOnlyScore: () => true,
@@ -63,23 +68,23 @@ export async function gradedTests(
   return scenarios;
 }
 
-/** Returns the score of each program with its salt. */
+/** Returns the score of each program after its edit. */
 async function scoresOf(
   gradings: readonly (readonly [Changed, number])[],
   lab: string,
   context: CampaignContext,
 ): Promise<number[] | undefined> {
   const scores: number[] = [];
-  for (const [changed, salt] of gradings) {
-    const tests = await gradedTests(changed, scenariosOf(lab), salt, context);
+  for (const [changed, edit] of gradings) {
+    const tests = await gradedTests(changed, scenariosOf(lab), edit, context);
     if (tests === undefined) return undefined;
     scores.push(scorePart(tests, courseRules()).earned);
   }
   return scores;
 }
 
-export async function sampleSalts(mutant: Mutant, context: CampaignContext): Promise<PointsSample | undefined> {
-  const gradings = Array.from({ length: SALTS }, (_, salt) => [mutant, salt] as const);
+export async function sampleEdits(mutant: Mutant, context: CampaignContext): Promise<PointsSample | undefined> {
+  const gradings = Array.from({ length: EDITS }, (_, edit) => [mutant, edit] as const);
   const scores = await scoresOf(gradings, mutant.lab, context);
   return scores && { scores };
 }

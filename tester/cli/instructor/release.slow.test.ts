@@ -109,7 +109,7 @@ test("the hidden test counts, and only the instructor sees it", async () => {
   cpSync(join(kitRoot(), "solutions-private/reference"), join(submissions, "ada"), { recursive: true });
   const out = join(folderWith({}), "grades");
   const plan = ["--labs", "2a/our-own,2a/xyzzy-test", "--seeds", "1", "--sandbox", "none"];
-  const shown = ["--show-hidden-runs", "--timelines", "all", "--anonymous", "--format", FORMAT_NAMES.join(",")];
+  const shown = ["--timelines", "all", "--anonymous", "--format", FORMAT_NAMES.join(",")];
   expect(await raftlab("grade", submissions, "--out", out, ...plan, ...shown)).toMatchObject({ code: 0 });
   expect(readFileSync(join(out, "students/ada/index.html"), "utf8")).toContain("8 of 8 points");
   expect(readFileSync(join(out, "students/bob/index.html"), "utf8")).toContain("hidden test 1");

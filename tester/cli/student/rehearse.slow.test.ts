@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { readText } from "../../base/read-text";
 import type { Shown } from "../../base/text/shown";
 import type { Program } from "../../engine/runtime/program";
+import { planForProgram } from "../../grade/plan";
 import { buildPlanFromOptions } from "../../grade/class/plan-options";
-import type { Listener } from "../../grade/listener";
 import { withSettings } from "../../grade/rules";
 import { deriveSaltKey, newSalt } from "../../grade/salt";
 import { countRows } from "../../report/terminal/rows";
@@ -24,9 +24,11 @@ afterEach(() => jest.restoreAllMocks());
 
 test("a trial has the grader's plan", () => {
   const salt = newSalt();
-  const listener: Partial<Listener> = { note: () => undefined };
-  const [graded] = buildPlanFromOptions(withSettings({ labs: ["2a"], salt }), listener as Listener).labs;
-  expect(planTrial("2a", deriveSaltKey(salt))).toEqual({ ...graded, testsIn: undefined });
+  const [graded] = buildPlanFromOptions(withSettings({ labs: ["2a"], salt })).labs;
+  expect(planTrial("2a", deriveSaltKey(salt))).toEqual({
+    ...planForProgram(graded, "any program"),
+    testsIn: undefined,
+  });
 });
 
 test("a rehearsal resumes with the trial that didn't pass, and starts over on new seeds after an edit", async () => {

@@ -27,7 +27,7 @@ test("a run whose trace is too large has no timeline or link, and is repeated on
   const tell = jest.fn();
   const context = { atOnce: 1, confinement: UNCONFINED, signal: new AbortController().signal };
   for (const choice of ["none", "first", "first"] as const) {
-    const wanted = planTimelines(GRADES, KIT, { choice, showHidden: false });
+    const wanted = planTimelines(GRADES, KIT, { choice, isReleased: true });
     removeStaleTimelines(wanted, out);
     const listener = { ...noListener, note: tell, result: tell };
     expect(await drawTimelines(wanted, { ...context, out, listener })).toBe(0);
@@ -35,14 +35,12 @@ test("a run whose trace is too large has no timeline or link, and is repeated on
   expect(mockRun).toHaveBeenCalledTimes(2);
   expect(tell.mock.calls.at(-1)!.join()).toMatch(/^1 run is too long to draw/);
   expect(readdirSync(join(out, "students/ada/timelines"))).toEqual(["2a-re-election-7.code"]);
-  expect(renderReportFiles(GRADES, out, { showHidden: false }).get("students/ada/index.html")).not.toContain(
-    "timelines/",
-  );
+  expect(renderReportFiles(GRADES, out, {}).get("students/ada/index.html")).not.toContain("timelines/");
 });
 
 test("only equal files share a program and its children, and each of their runs is repeated once", async () => {
   const { drawTimelines } = jest.requireActual<typeof import("./draw-timelines")>("./draw-timelines");
-  const [first] = planTimelines(GRADES, KIT, { choice: "first", showHidden: false });
+  const [first] = planTimelines(GRADES, KIT, { choice: "first", isReleased: true });
   const differences = [{}, { key: "other run" }, { submission: "twin" }, { submission: "bob", hash: "other files" }];
   const wanted = differences.map((own, i) => ({ ...first, ...own, file: `${i}.html` }));
   const context = { atOnce: 1, confinement: UNCONFINED, signal: new AbortController().signal };
@@ -56,7 +54,7 @@ test("only equal files share a program and its children, and each of their runs 
 
 test("lab parts share a program only if they have the same role", async () => {
   const { drawTimelines } = jest.requireActual<typeof import("./draw-timelines")>("./draw-timelines");
-  const [first] = planTimelines(GRADES, KIT, { choice: "first", showHidden: false });
+  const [first] = planTimelines(GRADES, KIT, { choice: "first", isReleased: true });
   const wanted = ["2a", "3a", "2b"].map((lab) => ({ ...first, lab, file: `${lab}.html` }));
   const context = { atOnce: 1, confinement: UNCONFINED, signal: new AbortController().signal };
   await drawTimelines(wanted, { ...context, out: folderWith(), listener: noListener });

@@ -96,7 +96,6 @@ describe("another assignment", () => {
     [{ gradebookColumn: "Lab 2A" }, "gradebook-column"],
     [{ match: ["x=ada"], roster: rosterOf("login,extension (2A)\nada,3") }, "match"],
     [{ roster: rosterOf("login,extension\nada,3") }, "roster"],
-    [{ showHiddenRuns: true }, "show-hidden-runs"],
   ])("gets option %# only if the command repeats it", (options, names) => {
     const out = gradedFolder(options);
     expect(() => grade(out, "2b")).toThrow(`--forget ${names}.`);

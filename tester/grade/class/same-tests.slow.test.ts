@@ -4,7 +4,6 @@ import { buildRelease } from "../../build/course-sources/release";
 import { withAdded } from "../../course/added";
 import { currentCourse, useCourse, type Course } from "../../course/course";
 import { inScope, scenariosOf } from "../../course/registry";
-import { noListener } from "../listener";
 import { planForSubmission } from "../plan";
 import { buildPlanFromOptions } from "./plan-options";
 
@@ -17,7 +16,7 @@ const pointsOf = (tests: readonly { name: string; points: number }[]): string[] 
 const testedUnder = (scope: string, lab: string): string[] => pointsOf(inScope(scope, () => scenariosOf(lab)));
 
 function listPoints(lab: string, language: "go" | undefined): string[] {
-  const [plan] = buildPlanFromOptions({ labs: [lab] }, noListener).labs;
+  const [plan] = buildPlanFromOptions({ labs: [lab] }).labs;
   return pointsOf(planForSubmission({ language }, plan).tests);
 }
 

@@ -5,10 +5,7 @@ import { join } from "node:path";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { LONE, THREE, toyRaft } from "../../run/toy.fixture";
 import { stageSubmission } from "../candidate/stage";
-import { withoutCounterexamples } from "../counterexamples";
-import { gradeWith } from "../grade.fixture";
-import { withoutHiddenRuns } from "../hidden";
-import { planLabs, type LabPlan } from "../plan";
+import { planLabs } from "../plan";
 import { doneSchema, type Unit } from "../result";
 import { gradeAll } from "./grader";
 import { GradeJournal } from "./journal";
@@ -42,7 +39,7 @@ async function gradeFiles(
   let unit!: Unit;
   await gradeAll(
     [stageSubmission(name, path, `${path}-staged`)],
-    { labs: planLabs(tests, { count: 1 }, { credit: "all" }), runsAll: true },
+    { labs: planLabs(tests, { count: 1, key: Buffer.from("a salt") }, { credit: "all" }), runsAll: true },
     {
       kit: { version: "1", hash: "k1", nodeMajor: 20, labs: {}, explanations: "" },
       journal: new GradeJournal(join(folder, `${journal}.jsonl`)),
@@ -70,6 +67,11 @@ test("a changed server.ts reruns no tests, a moved line is requoted, and the gat
   expect(moved.result.tests[1].failure!.message).toMatch(/raft\.ts:7:[^]*his own/);
   expect(moved.result).toEqual((await gradeFiles("alone", "bob", files)).result);
 
+  expect(moved.result.tests[1].failure!.token).toBe(first.result.tests[1].failure!.token);
+
+  const edited = await gradeFiles("ada", "ada", { "raft.ts": RAFT.replace("too many", "too much") });
+  expect(edited.result.tests[1].failure!.token).not.toBe(first.result.tests[1].failure!.token);
+
   const mistyped = await gradeFiles("ada", "ada", { "raft.ts": RAFT.replace("me: number", "me: string") });
   expect(mistyped.result.status).toBe("rejected");
 });
@@ -88,17 +90,14 @@ test("a lab part that the kit can't test in the submission's language is marked 
   expect(result).toMatchObject({ status: "fault", isUnsupported: true });
 });
 
-test("a failure with a hidden seed gets the same counterexample on every route", async () => {
+test("new messages come from the run that failed, whose seed isn't derived a second time", async () => {
   const path = mkdtempSync(join(folder, "hand-in-"));
   writeFileSync(join(path, "raft.ts"), RAFT);
   const staged = stageSubmission("ada", path, `${path}-staged`);
-  const lab: LabPlan = { lab: "2a", credit: "all", tests: [{ ...THREE, seeds: [3_141_592_653] }] };
+  const [lab] = planLabs([THREE], { count: 1, key: Buffer.from("a salt") }, { credit: "all" });
   const { result } = doneSchema.parse(await executor.execute(staged, lab));
-  expect(result.tests[0].failure!.counterexample!.token).toMatch(/^2a\/initial-election\/1\+y/);
-  expect(JSON.stringify(withoutHiddenRuns(gradeWith([result])))).not.toContain("3141592653");
-
-  const [bare] = withoutCounterexamples(gradeWith([result])).labs;
-  expect(await executor.withCounterexample(staged, lab, bare)).toEqual(result);
-  const again = await executor.execute(staged, planFailingRuns(bare, lab));
-  expect(withMessages(bare, again!.result)).toEqual(result);
+  const [test] = result.tests;
+  const outdated = { ...result, tests: [{ ...test, failure: { ...test.failure!, message: "old words" } }] };
+  const again = await executor.execute(staged, planFailingRuns(outdated, lab));
+  expect(withMessages(outdated, again!.result)).toEqual(result);
 });

@@ -43,12 +43,6 @@ test("without a cap, a failed audit is a failed seed", () => {
   expect(grade).toMatchObject({ earned: 0, seedsPlanned: 3, seedsRun: 2, seedsPassed: 1, cappedBy: undefined });
 });
 
-test("public seeds are counted apart from hidden ones", () => {
-  const plan = planOf("fraction", 80);
-  expect(gradeOf(["pass", "audit fails", "pass"], plan).openSeeds).toEqual({ planned: 2, passed: 1 });
-  expect(gradeOf(["pass", "pass", "slow"], plan).openSeeds).toEqual({ planned: 2, passed: 2 });
-});
-
 const hashOf = (...traces: string[]) =>
   buildTestGrade(
     resultWith(traces.map((traceHash) => outcomeWith({ verdict: "fail", violation: VIOLATION, traceHash }))),
@@ -76,7 +70,6 @@ test("a test that never started has no verdict", () => {
     seedsPlanned: 3,
     seedsRun: 0,
     seedsPassed: 0,
-    openSeeds: { planned: 2, passed: 0 },
     hash: hashOf(),
   });
 });

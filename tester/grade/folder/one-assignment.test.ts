@@ -58,7 +58,6 @@ test.each<Choices>([
   { due: "2026-12-07" },
   { gradebook: "book.csv" },
   { gradebookColumn: "Lab 2A" },
-  { showHiddenRuns: true },
 ])("another assignment doesn't get %j", (reused) => {
   expect(() => checkOf("", "2a", "2b").checkOptions(reused, undefined)).toThrow("--forget");
 });

@@ -9,7 +9,7 @@ import {
   UNJUDGED_GRADE,
   FAILED_TEST,
 } from "../grade.fixture";
-import { withoutHiddenRuns } from "../hidden";
+import { forStudents } from "../hidden";
 import { anyGrade } from "./any-grade.fixture";
 import { golden } from "./golden-file.fixture";
 import { formatGradescope, VISIBILITIES } from "./gradescope";
@@ -25,7 +25,7 @@ test.each([
   ["gradescope.json", MIXED_GRADE, { executionSeconds: 61.4 }],
   [
     "gradescope-hidden.json",
-    { ...withoutHiddenRuns(MIXED_GRADE), preview: withoutHiddenRuns(MIXED_GRADE).labs },
+    { ...forStudents(MIXED_GRADE), preview: forStudents(MIXED_GRADE).labs },
     { hidden: HIDDEN },
   ],
   ["gradescope-unjudged.json", UNJUDGED_GRADE, {}],

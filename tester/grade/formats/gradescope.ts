@@ -156,8 +156,5 @@ function formatSummary(grade: Grade, sheet: GradeSheet, visibility: Visibility):
       line`Some tests have no verdict yet. They count as 0 until the submission is graded again.`,
     ]);
   if (visibility === "visible") return paragraph([...notesOf(grade, sheet), ...escapeDeep(sheetLines(grade, sheet))]);
-  return paragraph([
-    ...notes,
-    line`The total and the results of the grader's own seeds and any hidden tests will be shown later.`,
-  ]);
+  return paragraph([...notes, line`The total and the results of hidden seeds and hidden tests will be shown later.`]);
 }

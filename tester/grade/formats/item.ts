@@ -7,7 +7,7 @@ import { escapeDeep, type Displayed } from "../../base/text/displayed";
 import { line, paragraph, shown, shownLine, shownLines, type Shown } from "../../base/text/shown";
 import { labName, labTitle } from "../../report/terminal/test-lines";
 import { problemLine } from "../../report/problems";
-import { counterexampleLines } from "../folder/upgrade/older-counterexample";
+import { counterexampleLines } from "../older-counterexample";
 import { EXTRA_RUN_EXPLANATION } from "../extra-runs";
 import { HIDDEN_TOKEN, HIDDEN_TEST_EXPLANATION } from "../hidden";
 import { type Grade, type LabGrade, type TestGrade, isOneOfSeveral, isUnsettled } from "../result";

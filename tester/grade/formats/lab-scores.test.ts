@@ -27,7 +27,7 @@ test.each([
 
 describe("a total of 33 after a late penalty and an adjustment", () => {
   const grade = addAdjustment(LATE, "add", -3);
-  const context = { gradescope: {}, classroom50: {}, folder: "", showsHiddenRuns: false } as FormatContext;
+  const context = { gradescope: {}, classroom50: {}, folder: "" } as FormatContext;
   const read = (name: FormatName, more = {}): Record<string, unknown> =>
     JSON.parse(formatGrade(name, grade, { ...context, ...more })) as Record<string, unknown>;
 

@@ -33,7 +33,7 @@ test("anonymizing keeps points and verdicts and removes identities", () => {
     const points = (all: readonly Grade[]): number[] => all.map((grade) => sheetOf(grade).earned).sort();
     expect(points(grades)).toEqual(points(CLASS));
     expect(grades.map(({ submission }) => submission)).toEqual(["student-1", "student-2", "student-3"]);
-    writeReports(grades, folder, { showHidden: false, isAnonymous: true, absent: CLASS[0].students });
+    writeReports(grades, folder, { isAnonymous: true, absent: CLASS[0].students });
     const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".html"));
     expect(files).toHaveLength(7);
     for (const file of files)

@@ -7,7 +7,7 @@ type Failure = NonNullable<TestGrade["failure"]>;
  * other failures of its law, if those have only one cause.
  */
 export function causeAmong(failure: Failure, tests: readonly TestGrade[]): string {
-  const isDiagnosed = ({ cause, violation }: Failure): boolean => cause !== violation.title;
+  const isDiagnosed = ({ clarity }: Failure): boolean => clarity !== "law";
   if (isDiagnosed(failure)) return failure.cause;
   const alike = tests.flatMap((test) =>
     !test.hidden && test.failure?.violation.law === failure.violation.law ? test.failure : [],

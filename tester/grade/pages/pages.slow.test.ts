@@ -34,7 +34,7 @@ describeIf(hasChromium, "no Chromium")("in Chromium", () => {
     mkdirSync(join(own, "timelines"), { recursive: true });
     for (const { token } of failuresOf(failing))
       writeFileSync(join(own, "timelines", `${token.replaceAll("/", "-")}.html`), "<title>here</title>");
-    writeReports(CLASS, folder, { showHidden: true });
+    writeReports(CLASS, folder, {});
     const thoroughness = { runs: 9, situations: 8, once: 7, unseen: 0.1 };
     const curves = [curveWith(300, 600), curveWith(300, 600, { links: "slow", limitMs: 20_000 })];
     const passing: Grade = {
@@ -42,7 +42,7 @@ describeIf(hasChromium, "no Chromium")("in Chromium", () => {
       students: [{ name: "María Sørensen", id: "20417", login: "msoren", section: "" }],
       lateness: { days: 1, percent: 0 },
     };
-    writeReports([passing, MIXED_GRADE, UNJUDGED_GRADE], join(folder, "small"), { showHidden: true });
+    writeReports([passing, MIXED_GRADE, UNJUDGED_GRADE], join(folder, "small"), {});
     browser = await launchChromium(UNOPTIMIZED);
     page = await browser.newPage({ viewport: { width: 1400, height: 900 } });
     page.setDefaultTimeout(120_000);

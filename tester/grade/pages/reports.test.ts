@@ -16,7 +16,7 @@ const pagesIn = (name: string): string[] =>
     .map((file) => readFileSync(join(folder, name, file), "utf8"));
 
 test("only pages with a banner show hidden seeds, and they are stored apart from student pages", () => {
-  writeReports([gradeWith([labWith([THREW_TEST])]), FULL_GRADE], folder, { showHidden: false });
+  writeReports([gradeWith([labWith([THREW_TEST])]), FULL_GRADE], folder, {});
   const students = pagesIn("students");
   const instructors = pagesIn("instructor");
   expect(students.join("")).not.toMatch(new RegExp(`${HIDDEN}|For the instructor only`));
@@ -29,7 +29,7 @@ test("only pages with a banner show hidden seeds, and they are stored apart from
 test("the class page lists students with no submission, and the anonymous page counts them", () => {
   const absent = [{ name: "Dov <b>Tal", id: "4", login: "", section: "" }];
   const pageOf = (isAnonymous: boolean): string =>
-    renderReportFiles([FULL_GRADE], folder, { showHidden: false, isAnonymous, absent }).get("report.html")!;
+    renderReportFiles([FULL_GRADE], folder, { isAnonymous, absent }).get("report.html")!;
   expect(pageOf(false)).toContain("<td><bdi>Dov &lt;b&gt;Tal</bdi></td><td><bdi>4</bdi></td></tr>");
   expect(pageOf(true)).toContain("1 student submitted nothing.");
   expect(pageOf(true)).not.toContain("Dov");
@@ -42,14 +42,13 @@ test.each(["html", "code"])("a page shows the code from a run's .%s file, but no
   const codes = { "2a-re-election-7": "raft.ts:12 --> <b>", [`2a-lone-server-${HIDDEN}`]: "raft.ts:34" };
   for (const [run, code] of Object.entries(codes))
     writeFileSync(join(timelines, `${run}.${ending}`), `${excerptLine(code)}<!-- the key -->\n`);
-  const pages = renderReportFiles([gradeWith([labWith([FAILED_TEST, THREW_TEST])])], out, { showHidden: false });
+  const pages = renderReportFiles([gradeWith([labWith([FAILED_TEST, THREW_TEST])])], out, {});
   expect(pages.get("students/ada/index.html")).toContain("raft.ts:12 --&gt; &lt;b&gt;");
   expect(pages.get("students/ada/index.html")).not.toContain("raft.ts:34");
   expect(pages.get("instructor/ada/index.html")).toContain("raft.ts:34");
 });
 
 test("the same grades give the same bytes", () => {
-  const pages = (): unknown =>
-    renderReportFiles([gradeWith([labWith([THREW_TEST])]), FULL_GRADE], folder, { showHidden: true });
+  const pages = (): unknown => renderReportFiles([gradeWith([labWith([THREW_TEST])]), FULL_GRADE], folder, {});
   expect(pages()).toEqual(pages());
 });

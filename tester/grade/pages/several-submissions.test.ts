@@ -9,7 +9,6 @@ const GRADES = ["ada", "1"].map((name) => ({ ...gradeOf(name), students }));
 
 test.each([false, true])("no page shows a total for a student with two submissions (anonymous: %s)", (isAnonymous) => {
   const files = renderReportFiles(isAnonymous ? withoutNames(GRADES) : GRADES, folderWith(), {
-    showHidden: false,
     isAnonymous,
   });
   const headlines = [...files].flatMap(([, text]) => /<div class="title">.*/.exec(text) ?? []);

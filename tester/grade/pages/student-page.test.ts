@@ -3,10 +3,11 @@ import { anyText } from "../../base/text/any-text.fixture";
 import { withOwnPaths } from "../own-paths";
 import { buildFormatContext, formatGrade } from "../formats/formats";
 import { FAILED_TEST, FULL_GRADE, gradeWith, labWith, REJECTED_LAB, testWith } from "../grade.fixture";
-import { failedOnHiddenSeed, withoutHiddenTests } from "../hidden";
+import { forStudents, isSalted } from "../hidden";
 import type { Grade, TestGrade } from "../result";
 import { ODD_NAMES, sampleGrades } from "./class-grades.fixture";
 import { parseExcerpt } from "../folder/upgrade/older-excerpt";
+import { clusterFailures } from "./failure-clusters";
 import type { Excerpt } from "./excerpt";
 import { renderStudentPage } from "./student-page";
 import { visibleLines } from "./feedback/visible-text.fixture";
@@ -14,11 +15,12 @@ import { visibleLines } from "./feedback/visible-text.fixture";
 const CLASS = sampleGrades(60);
 const failedTests = ({ labs }: Grade): TestGrade[] =>
   labs.flatMap(({ tests }) => tests.filter(({ failure }) => failure !== undefined));
+const failedOnHiddenSeed = (test: TestGrade) => isSalted(test.failure!.token, test);
 /** A grade with failures on both hidden and public seeds. */
 const GRADE = CLASS.find(
   (each) => failedTests(each).some(failedOnHiddenSeed) && !failedTests(each).every(failedOnHiddenSeed),
 )!;
-const OPTIONS = { style: "", showHidden: true, impl: "grades/submissions/x", timelineOf: () => undefined };
+const OPTIONS = { style: "", impl: "grades/submissions/x", timelineOf: () => undefined };
 const seedOf = ({ failure }: TestGrade) => failure!.token.split("/")[2];
 
 test("an instructor's copy has each failure's command, and each cause's message", () => {
@@ -41,14 +43,14 @@ test("a test that keeps its points isn't marked as failed, and the page says whe
   expect(page).toContain("docs/students/running-tests.md");
 });
 
-test("a student's copy shows all public seeds and no hidden seeds", () => {
-  const page = renderStudentPage(GRADE, { ...OPTIONS, showHidden: false, impl: undefined });
+test("a student's copy of an older grade shows all public seeds, and none of the class's secret ones", () => {
+  const page = renderStudentPage(forStudents(GRADE), { ...OPTIONS, impl: undefined });
   const hidden = failedTests(GRADE).filter(failedOnHiddenSeed);
   expect(hidden.length).toBeGreaterThan(0);
   for (const test of hidden) expect(page).not.toContain(seedOf(test));
   for (const test of failedTests(GRADE).filter((each) => !failedOnHiddenSeed(each)))
     expect(page).toContain(test.failure!.token);
-  expect(page).toContain("This run’s seed is hidden");
+  expect(page).toContain("Your course withholds this run");
 });
 
 test("a message keeps its line breaks, and text from the submission stays indented", () => {
@@ -107,21 +109,21 @@ test("nothing runs on the page, whatever a name or a message says, and nobody el
 test("a warning appears once and as text, unless it comes from a hidden test", () => {
   const warned = (line: number) => testWith({ warnings: [{ file: "<b>.go", line, text: "<i>", token: "2a/x/1" }] });
   const grade = gradeWith([labWith([warned(30), warned(30), { ...warned(40), hidden: true }])]);
-  const page = renderStudentPage(withoutHiddenTests(grade), { ...OPTIONS, showHidden: false });
+  const page = renderStudentPage(forStudents(grade), OPTIONS);
   expect(page.match(/\.go:\d+|<b>\.go|<i>/g)).toEqual([".go:30"]);
   expect(renderStudentPage(FULL_GRADE, OPTIONS)).not.toContain("Warnings");
 });
 
 test("a late student's page has the two times that the late days were counted from", () => {
   const times = { submitted: "2026-12-09T04:00:00Z", due: "2026-12-07T23:59:59.999-08:00" };
-  expect(renderStudentPage({ ...FULL_GRADE, times }, { ...OPTIONS, showHidden: false, impl: undefined })).toContain(
+  expect(renderStudentPage({ ...FULL_GRADE, times }, { ...OPTIONS, impl: undefined })).toContain(
     "made on 2026-12-09 at 04:00:00 (UTC). It was due on 2026-12-07 at 23:59:59 (UTC-08:00).",
   );
 });
 
 test("only the instructor's page says that a time is disputed", () => {
   const grade = { ...FULL_GRADE, timeDispute: "late by the download" };
-  const pages = ["ada", undefined].map((impl) => renderStudentPage(grade, { ...OPTIONS, showHidden: false, impl }));
+  const pages = ["ada", undefined].map((impl) => renderStudentPage(grade, { ...OPTIONS, impl }));
   expect(pages.map((page) => page.includes(grade.timeDispute))).toEqual([true, false]);
 });
 
@@ -131,7 +133,7 @@ function failedOn(token: string, cause = FAILED_TEST.failure!.cause): TestGrade 
 }
 
 function ownPage(grade: Grade, excerpt?: Excerpt): string {
-  return renderStudentPage(grade, { ...OPTIONS, impl: undefined, showHidden: false, excerptOf: () => excerpt });
+  return renderStudentPage(forStudents(grade), { ...OPTIONS, impl: undefined, excerptOf: () => excerpt });
 }
 
 function firstHeading(...labs: Grade["labs"]): string {
@@ -140,7 +142,6 @@ function firstHeading(...labs: Grade["labs"]): string {
 
 test.each([
   ["2a/x/1", "2a/x/1"],
-  ["2a/x/2", "2a/vague/1"],
   ["2a/x/1+g3.811633v7", "2a/vague/1"],
 ])("if only %s has a known cause, a page begins with %s", (token, first) => {
   expect(firstHeading(labWith([failedOn("2a/vague/1"), { ...failedOn(token, "a rule"), points: 1 }]))).toContain(first);
@@ -153,12 +154,30 @@ test("a failure of the same law stands in for one without a diagnosis", () => {
   expect(/raftlab replay ([\w/]+)/.exec(visibleLines(page).join())![1]).toBe("2a/alike/2");
 });
 
+test("a long run without a diagnosis joins the one mistake of its law, also in the class report", () => {
+  const long = failedOn("2a/long/1");
+  long.failure!.clarity = "law";
+  const grade = gradeWith([labWith([long, failedOn("2a/rule/2", "a rule")])]);
+  expect(ownPage(grade).match(/<article/g)).toHaveLength(1);
+  expect(clusterFailures([grade]).map(({ cause }) => cause)).toEqual(["a rule"]);
+});
+
+test("the student's and the instructor's page number the failures alike", () => {
+  const hidden = { ...failedOn("2a/secret/1", "a rule"), scenario: "secret", hidden: true as const, points: 5 };
+  const grade = gradeWith([labWith([hidden, failedOn("2a/x/3000000000", "a rule")], { hasOwnSeeds: true })]);
+  const costsOn = (page: string) => page.match(/costs \d+/g);
+  expect([costsOn(ownPage(grade)), costsOn(renderStudentPage(grade, OPTIONS))]).toEqual(
+    Array(2).fill(["costs 30", "costs 5"]),
+  );
+  expect(visibleLines(ownPage(grade)).join()).toContain("make replay TOKEN=2a/x/3000000000");
+});
+
 test.each([1, 3_000_000_000])("a walk on seed %d doesn't get its test's title", (seed) => {
   expect(firstHeading(labWith([failedOn(`2a/x/${seed}+g3.811633v7`)]))).toContain("an extra run with random faults");
 });
 
 test.each([{ points: 0 }, { hidden: true as const }])("a failure with %j doesn't precede a compile error", (change) => {
-  const { labs } = withoutHiddenTests({ labs: [labWith([{ ...FAILED_TEST, ...change }]), REJECTED_LAB] });
+  const { labs } = forStudents(gradeWith([labWith([{ ...FAILED_TEST, ...change }]), REJECTED_LAB]));
   expect(firstHeading(...labs)).toContain("rejected");
 });
 
@@ -168,17 +187,29 @@ test.each(["", "S0 votes twice.\n"])("an older kit's code frame stays whole, aft
   expect(page).toContain(`<h2><bdi>${cause.trim() || FAILED_TEST.failure!.violation.what}</bdi></h2>`);
 });
 
-test("a page leads with the mistake, its rule and its line, all as text", () => {
+test("a page leads with the mistake, its rule, what was expected, its story and its line, all as text", () => {
   const lines = [{ label: "3", text: "<img src=x>", look: "marked", values: "a = <img>", note: "<img>" }] as const;
   const frame = { place: "<img>.ts:3", when: "in <img>", lines: [...lines] };
   const rule = { text: "A server must vote once.", source: "§5.2" };
-  const excerpt = parseExcerpt(JSON.stringify({ headline: "S0 says <img>.", rule, frame, facts: ["<img>"] }));
+  const excerpt = parseExcerpt(
+    JSON.stringify({
+      headline: "S0 says <img>.",
+      rule,
+      frame,
+      facts: ["<img>"],
+      story: ["At 1.000 s: S0 gets <img>."],
+    }),
+  );
   const page = ownPage(gradeWith([labWith([FAILED_TEST])], { folder: "src" }), excerpt);
   expect(page).not.toContain("<img");
-  expect(visibleLines(page).slice(4, 9)).toEqual([
+  expect(visibleLines(page).slice(4, 13)).toEqual([
     "✕ Mistake 1 in “re-election” costs 30 points",
     "S0 says <img>.",
     "Rule A server must vote once. §5.2",
+    expect.stringMatching(/^What failedS2 became leader/),
+    "Expectedone leader in term 3",
+    expect.stringMatching(/^Got/),
+    "At 1.000 s: S0 gets <img>.",
     "Your code src/<img>.ts:3, in <img>",
     "▲ 3<img src=x>a = <img><img>",
   ]);
@@ -225,7 +256,7 @@ test("the folder follows the whole of a wrapped token", () => {
   const message = `${printed}\n\n  Again:     npx raftlab replay 2a/x/1+q32\n             .752`;
   const grade = gradeWith([labWith([{ ...FAILED_TEST, failure: { ...FAILED_TEST.failure!, message } }])]);
   const own = withOwnPaths({ ...grade, folder: "src" }).labs[0].tests[0].failure!.message;
-  expect(own).toMatch(/student printed\n\n.*\n {2}Again: .*\+q32\n +\.752 --impl src$/);
+  expect(own).toMatch(/student printed\n\n.*before you edit.*\n.*\n {2}Again: .*\+q32\n +\.752 --impl src$/);
 });
 
 test("the folder that a platform names is used in messages too", () => {
@@ -247,11 +278,11 @@ test("a page and a platform use the student's own paths", () => {
     for (const part of ["(src/raft.ts:3", "2a/x/1 --impl src"]) expect(text).toContain(part);
 });
 
-test("a hidden run that did no harm says why it costs points", () => {
+test("a run that did no harm says why it costs points", () => {
   const hidden = failedTests(GRADE).find(failedOnHiddenSeed)!;
   const pageWith = (isRepeated?: true) => {
     const labs = [labWith([{ ...hidden, failure: { ...hidden.failure!, isRepeated } }])];
-    return renderStudentPage(gradeWith(labs), { ...OPTIONS, showHidden: false });
+    return renderStudentPage(gradeWith(labs), OPTIONS);
   };
   expect(pageWith(true)).toContain("3 extra runs of one seed broke the same law");
   expect(pageWith()).not.toContain("extra runs of one seed");

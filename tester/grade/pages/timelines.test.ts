@@ -13,59 +13,31 @@ import {
 } from "./timelines";
 
 const KIT = { version: "1", hash: "k1", nodeMajor: 20, labs: {}, explanations: "" };
-/** The first failed test failed on a public seed, and the second on a hidden one. */
+/** The first failed test failed on a public seed, and the second on one of the program's own. */
 const GRADE = gradeWith([
-  labWith([testWith(), FAILED_TEST, UNKNOWN_TEST, THREW_TEST]),
+  labWith([testWith(), FAILED_TEST, UNKNOWN_TEST, THREW_TEST], { hasOwnSeeds: true }),
   labWith([testWith()], { lab: "2b" }),
 ]);
 
-const wantedOf = (choice: "first" | "all" | "none", showHidden = true, grade = GRADE, kit = KIT): PlannedTimeline[] =>
-  planTimelines([grade], kit, { choice, showHidden });
+const wantedOf = (choice: "first" | "all" | "none", isReleased = true, grade = GRADE, kit = KIT): PlannedTimeline[] =>
+  planTimelines([grade], kit, { choice, isReleased });
 const filesOf = (wanted: readonly PlannedTimeline[]): string[] => wanted.map(({ file }) => file);
 
 const FIRST = "students/ada/timelines/2a-re-election-7.html";
 const HIDDEN = "students/ada/timelines/2a-lone-server-3000000000.html";
 
-test("timelines cover the first failed test of each lab part, all failed tests, or only the first one's code", () => {
-  expect(filesOf(wantedOf("first"))).toEqual([FIRST]);
-  expect(filesOf(wantedOf("all"))).toEqual([FIRST, HIDDEN]);
-  expect(filesOf(wantedOf("none"))).toEqual([FIRST.replace(".html", ".code")]);
+test("timelines cover each mistake, all failed tests, or only the first one's code", () => {
+  const again = { ...FAILED_TEST, scenario: "churn", failure: { ...FAILED_TEST.failure!, token: "2a/churn/2" } };
+  const grade = gradeWith([labWith([FAILED_TEST, again, THREW_TEST], { hasOwnSeeds: true })]);
+  expect(filesOf(wantedOf("first", true, grade))).toEqual([FIRST, HIDDEN]);
+  expect(filesOf(wantedOf("all", true, grade))).toEqual([FIRST, "students/ada/timelines/2a-churn-2.html", HIDDEN]);
+  expect(filesOf(wantedOf("none", true, grade))).toEqual([HIDDEN.replace(".html", ".code")]);
 });
 
-test("only the instructor gets hidden-seed timelines; the student gets the first public failure", () => {
-  const instructors = HIDDEN.replace("students", "instructor");
-  expect(filesOf(wantedOf("all", false))).toEqual([FIRST, instructors]);
-  const turned = gradeWith([labWith([THREW_TEST, FAILED_TEST])]);
-  expect(filesOf(wantedOf("first", true, turned))).toEqual([FIRST]);
-  expect(filesOf(wantedOf("none", false, turned))).toEqual([FIRST.replace(".html", ".code")]);
-  expect(filesOf(wantedOf("first", false, turned))).toEqual([instructors, FIRST]);
-});
-
-test("a failure that costs points gets the student's timeline, even after one that costs none", () => {
-  const grade = gradeWith([labWith([{ ...THREW_TEST, points: 0 }, FAILED_TEST])]);
-  expect(filesOf(wantedOf("first", true, grade))).toContain(FIRST);
-});
-
-test("the costliest mistake gets a timeline too, if another one is explained better", () => {
-  const failure = {
-    ...FAILED_TEST.failure!,
-    token: "2a/many-elections/9",
-    cause: "another cause",
-    clarity: "law" as const,
-  };
-  const filesFor = (points: number): string[] => {
-    const other = { ...FAILED_TEST, scenario: "many-elections", points, failure };
-    return filesOf(wantedOf("first", false, gradeWith([labWith([FAILED_TEST, other])])));
-  };
-  expect(filesFor(FAILED_TEST.points)).toEqual([FIRST]);
-  expect(filesFor(1_000)).toEqual([FIRST, "students/ada/timelines/2a-many-elections-9.html"]);
-});
-
-test("a long hidden failure isn't drawn beside a public one", () => {
-  const failure = { ...THREW_TEST.failure!, violation: { ...THREW_TEST.failure!.violation, n: 40_000 } };
-  const long = { ...THREW_TEST, failure };
-  expect(filesOf(wantedOf("first", false, gradeWith([labWith([long, FAILED_TEST])])))).toEqual([FIRST]);
-  expect(wantedOf("first", false, gradeWith([labWith([long])]))).toHaveLength(1);
+test("only the instructor gets a run that is withheld, or whose seed the whole class had", () => {
+  const expected = [FIRST, HIDDEN.replace("students", "instructor")];
+  expect(filesOf(wantedOf("first", false))).toEqual(expected);
+  expect(filesOf(wantedOf("first", true, gradeWith([labWith([FAILED_TEST, THREW_TEST])])))).toEqual(expected);
 });
 
 test("a run killed by the watchdog has no timeline", () => {

@@ -1,6 +1,7 @@
 import { buildFormatContext, formatGrade } from "../formats/formats";
 import { gradeWith, labWith, testWith } from "../grade.fixture";
 import { warningsSection } from "./sections/warnings-section";
+import { forStudents } from "../hidden";
 import { renderStudentPage } from "./student-page";
 
 const TITLE = "A healthy leader stays leader";
@@ -12,11 +13,10 @@ const gradeWarning = (token: string) =>
 
 const VIEWS = {
   page: (token: string) =>
-    renderStudentPage(gradeWarning(token), {
+    renderStudentPage(forStudents(gradeWarning(token)), {
       style: "",
       timelineOf: () => undefined,
       impl: undefined,
-      showHidden: false,
     }),
   platform: (token: string) =>
     formatGrade(

@@ -1,13 +1,12 @@
 /** Tests which submissions are graded again. */
 import { buildPlanFromOptions } from "../class/plan-options";
 import type { RegradeOptions } from "../folder/regrading";
-import { noListener } from "../listener";
 import { Roster } from "../roster/roster";
 import { planGrading } from "./plan";
 import { tableOf } from "../students/table.fixture";
 
 const ROSTER = new Roster("login,team\nada,red\nbob,\ncy,\ndee,red\neve,\n");
-const TESTS = buildPlanFromOptions({ labs: ["2a"], seeds: 1 }, noListener);
+const TESTS = buildPlanFromOptions({ labs: ["2a"], seeds: 1 });
 const submissions = ["ada", "bob", "cy"].map((name) => ({ name, path: name, isLate: false }));
 
 /** Plans the shard that has Ada's and Cy's submissions. */

@@ -141,48 +141,6 @@ describe.each([1, 2, 8])("under the scale, with %i workers", (jobs) => {
     expect(seedsOf(results).slice(0, 2)).toEqual([24, 4]);
   });
 
-  test("failed tests try the public seed only while the limit on work lasts", async () => {
-    const salted = { ...grading, scheduleOf: () => ({ seeds: [91], afterFailure: 1, spares: [1, 91, 92, 93] }) };
-    const results = await suiteOf(() => ({ ...FAILS, stats: { ...FAILED.stats, events: 150_000 } }), salted);
-    expect(seedsOf(results)).toEqual([2, 2, 1, 1, 1]);
-  });
-
-  test("if the planned failures use up that limit, public seeds run only until one fails", async () => {
-    const salted = { ...grading, scheduleOf: () => ({ seeds: [91], afterFailure: 1, spares: [1, 91, 92, 93] }) };
-    const stuck = { ...FAILS, stats: { ...FAILED.stats, events: 400_000 } };
-    const results = await suiteOf((test, seed) => (test === 1 && seed === 1 ? {} : stuck), salted);
-    expect(requests.filter(({ seed }) => seed !== 91).map(({ scenario }) => scenario)).toEqual(["1", "2"]);
-    expect(results.map(({ earned }) => earned)).toEqual([0, 0, 0, 0, 0]);
-  });
-
-  test("a public seed that breaks only unchecked laws is charged, but earns no share and gets no audits", async () => {
-    const salted = { ...grading, scheduleOf: () => ({ seeds: [91], afterFailure: 1, spares: [1, 91, 92, 93] }) };
-    const unchecked: Partial<RunOutcome> = { verdict: "fail", breaksSafety: true, failedFamilies: ["unchecked laws"] };
-    const [tuned, always] = await suiteOf((test, seed) => (test === 1 && seed !== 1 ? FAILS : unchecked), salted);
-    expect(tuned).toMatchObject({ earned: 0, penalizedBy: { because: "safety" }, failedFamilies: ["unchecked laws"] });
-    expect(always).toMatchObject({ verdict: "fail", earned: 10, seedsPlanned: always.runs.length, shown: { seed: 1 } });
-    expect(requests.filter(({ seed, followUpPlan }) => seed === 1 && followUpPlan)).toEqual([]);
-  });
-
-  test("among hidden seeds, the public one counts only if it fails", async () => {
-    const salted = { ...grading, scheduleOf: () => ({ seeds: [91], afterFailure: 1, spares: [1, 91, 92, 93] }) };
-    const [passing, tuned] = await suiteOf(
-      secondTest(FAILS, (seed) => seed === 91 || seed === 92),
-      salted,
-    );
-    const [, untuned] = await suiteOf(
-      secondTest(FAILS, (seed) => seed !== 93),
-      salted,
-    );
-    expect(
-      [passing, tuned, untuned].map(({ runs, earned, lacks }) => [runs.map(({ seed }) => seed).join(), earned, lacks]),
-    ).toEqual([
-      ["91,92,93", 10, undefined],
-      ["91,92,93", 3.33, undefined],
-      ["91,1,92,93", 2.5, undefined],
-    ]);
-  });
-
   test("a program gains nothing by giving up after a seed has passed", async () => {
     const [, result] = await suiteOf(
       (test, seed) => (test === 1 ? FAILS : test === 2 && seed > 1 ? LOOPS : {}),

@@ -3,7 +3,7 @@ import assert from "node:assert";
 import { parse } from "csv-parse/sync";
 import { sumBy } from "../../../base/sum";
 import { gradesCsv } from "../../formats/grades-csv";
-import { withoutHiddenTests } from "../../hidden";
+import { forStudents } from "../../hidden";
 import { gradesFileSchema, type Grade } from "../../result";
 import { sheetOf } from "../../sheet";
 import { renderStudentPage } from "../student-page";
@@ -24,9 +24,7 @@ interface ArithmeticRow {
 }
 
 function renderLines(grade: Grade): string[] {
-  return visibleLines(
-    renderStudentPage(withoutHiddenTests(grade), { style: "", showHidden: false, timelineOf: () => undefined }),
-  );
+  return visibleLines(renderStudentPage(forStudents(grade), { style: "", timelineOf: () => undefined }));
 }
 
 const PAGES = new Map(GRADES.map((grade) => [grade, renderLines(grade)]));
@@ -119,7 +117,7 @@ test("the costs descend after the first, and with the deductions without a cause
     const costs = costsOn(linesOf(grade));
     const { points, of } = csvRowOf({ ...grade, lateness: undefined, adjustments: undefined });
     expect(costs.slice(1)).toEqual(costs.slice(1).sort((a, b) => b - a));
-    const lone = sheetOf(withoutHiddenTests(grade)).parts.flatMap(({ deductions, tests, weight }) =>
+    const lone = sheetOf(forStudents(grade)).parts.flatMap(({ deductions, tests, weight }) =>
       deductions
         .filter((each) => tests.every(({ scenario }) => !each.tests.includes(scenario)))
         .map((each) => each.points * weight),

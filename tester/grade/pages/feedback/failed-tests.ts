@@ -11,7 +11,7 @@ import type { Excerpt } from "../excerpt";
 import { isInPlayground } from "../../../course/registry";
 import { gradedPageCommand, makeReplayCommand, REPLAY_FIRST } from "../../../report/run-commands";
 import { escape, escapeLines, isolate } from "../../../report/markup";
-import { counterexampleLines } from "../../folder/upgrade/older-counterexample";
+import { counterexampleLines } from "../../older-counterexample";
 import { EXTRA_RUN_EXPLANATION, extraRunName } from "../../extra-runs";
 import { rewritePaths, ownPath, splitMessage } from "../../own-paths";
 import { bestExplained } from "../best-explained";
@@ -19,6 +19,7 @@ import { HIDDEN_TOKEN, HIDDEN_TEST_EXPLANATION, isMasked, WITHHELD_EXPLANATION }
 import type { LabGrade, TestGrade } from "../../result";
 import { commandMarkup, fixMarkup, replayMarkup, type GradedSubmission } from "../markup";
 import type { FailedTests } from "./losses";
+import { describeHarm } from "../../../report/harm-note";
 import { markFor, testAnchor } from "./words";
 
 export interface FailedTestOptions {
@@ -155,10 +156,14 @@ function textBlock(text: string): string {
 
 /** Returns the ways to see the run again, followed by its folded report. */
 function renderReplayOptions({ lab }: LabGrade, test: TestGrade, options: FailedTestOptions): string[] {
-  const { token, message, outline } = test.failure!;
-  const extraRunNote =
-    (extraRunName(test) ?? test.failedFamilies) ? [`<p class="faint">${escape(EXTRA_RUN_EXPLANATION)}</p>`] : [];
-  if (token === HIDDEN_TOKEN) return [`<p class="foot">${WITHHELD_EXPLANATION}</p>`, textBlock(outline)];
+  const { token, message, outline, isRepeated } = test.failure!;
+  const remarks = [
+    (extraRunName(test) ?? test.failedFamilies) && EXTRA_RUN_EXPLANATION,
+    isRepeated && describeHarm({ harm: "repeated" }),
+  ].filter(Boolean);
+  const extraRunNote = remarks.length === 0 ? [] : [`<p class="faint">${escape(remarks.join(" "))}</p>`];
+  if (token === HIDDEN_TOKEN)
+    return [...extraRunNote, `<p class="foot">${WITHHELD_EXPLANATION}</p>`, textBlock(outline)];
   const timeline = options.timelineOf(test);
   const button = timeline === undefined ? "" : `<a class="button" href="${escape(timeline)}">See how it happened</a> `;
   const replay = replayMarkup(token, options.impl);

@@ -10,11 +10,12 @@ import {
 } from "../../grade.fixture";
 import { withHandGrades } from "../../hand-graded";
 import type { Grade } from "../../result";
+import { forStudents } from "../../hidden";
 import { renderStudentPage } from "../student-page";
 import { visibleLines } from "./visible-text.fixture";
 
 const pageOf = (grade: Grade): string =>
-  renderStudentPage(grade, { style: "", showHidden: false, timelineOf: () => undefined });
+  renderStudentPage(forStudents(grade), { style: "", timelineOf: () => undefined });
 const linesOf = (grade: Grade): string[] => visibleLines(pageOf(grade));
 /** Returns the first line of each card, which has the cost. */
 const costsOf = (grade: Grade): string[] => linesOf(grade).filter((line) => /^✕ [^|]*$/.test(line));

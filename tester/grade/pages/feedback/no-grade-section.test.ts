@@ -1,13 +1,12 @@
 import { FAULT_LAB, FULL_GRADE, gradeWith, labWith, UNKNOWN_TEST } from "../../grade.fixture";
-import { withoutHiddenTests } from "../../hidden";
+import { forStudents } from "../../hidden";
 import type { Grade, LabGrade } from "../../result";
 import { severalSubmissionsInWords } from "../../student";
 import { renderStudentPage } from "../student-page";
 import { visibleLines } from "./visible-text.fixture";
 
-const OPTIONS = { style: "", showHidden: false, timelineOf: () => undefined };
-const visibleText = (grade: Grade): string =>
-  visibleLines(renderStudentPage(withoutHiddenTests(grade), OPTIONS)).join("\n");
+const OPTIONS = { style: "", timelineOf: () => undefined };
+const visibleText = (grade: Grade): string => visibleLines(renderStudentPage(forStudents(grade), OPTIONS)).join("\n");
 
 const SECRET = "x may belong to Bob Ray, in /srv/grader";
 const faulty = (changes: Partial<LabGrade>): Grade => gradeWith([{ ...FAULT_LAB, because: SECRET, ...changes }]);
@@ -47,8 +46,8 @@ test.each<[string, Grade, string]>([
 });
 
 test("only the instructor's copy has the grader's own reason", () => {
-  expect(renderStudentPage(faulty({}), { ...OPTIONS, showHidden: true, impl: "x" })).toContain(SECRET);
-  expect(renderStudentPage(faulty({}), { ...OPTIONS, showHidden: true })).not.toContain(SECRET);
+  expect(renderStudentPage(faulty({}), { ...OPTIONS, impl: "x" })).toContain(SECRET);
+  expect(renderStudentPage(faulty({}), OPTIONS)).not.toContain(SECRET);
 });
 
 test("without a total, the page shows no sum, and lateness remains a note", () => {

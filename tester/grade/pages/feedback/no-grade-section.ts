@@ -137,7 +137,7 @@ function asSentence(text: string): string {
 
 /**
  * Whether the student may see why the kit can't test this lab part. With `isInDoubt`, the reason would reveal a failed
- * run, which may have had a hidden seed. The other reasons come from the student's files alone.
+ * run, which the course may withhold. The other reasons come from the student's files alone.
  */
 function hasPublicReason({ isUnsupported, hasHiddenTests, isInDoubt }: LabGrade): boolean {
   return isUnsupported === true && !hasHiddenTests && !isInDoubt;

@@ -1,6 +1,5 @@
 import { curveWith } from "../../../report/performance/curves.fixture";
 import type { Curve } from "../../../report/performance/curve";
-import { withoutHiddenRuns } from "../../hidden";
 import type { Grade } from "../../result";
 import { sampleGrades } from "../class-grades.fixture";
 import { withoutNames } from "../reports";
@@ -31,7 +30,6 @@ test("the chart has a line for each program, grouped by the width of its timeout
 
 test("the report for a lecture has the chart, and a student's own grade has no times", () => {
   expect(failoversSection(withoutNames(CLASS)).match(/<polyline/g)).toHaveLength(3);
-  expect(failoversSection(CLASS.map(withoutHiddenRuns))).toBe("");
 });
 
 test("grades without curves have no chart", () => {

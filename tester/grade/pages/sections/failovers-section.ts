@@ -1,9 +1,6 @@
 /**
  * The class report's chart of everybody's failovers. It is made for a lecture, so it names nobody, and its colors show
  * the lesson of Figure 16 in the Raft paper: how widely the timeouts vary.
- *
- * The anonymous report has it too. A program could spell its hidden seed in its curve, but each test has seeds of its
- * own, and these tests judge a rate that hardly depends on the seed.
  */
 import { medianOf } from "../../../base/median";
 import { sumBy } from "../../../base/sum";

@@ -1,4 +1,3 @@
-import { withoutHiddenRuns } from "../../hidden";
 import type { Grade } from "../../result";
 import { thoroughnessSection } from "./thoroughness-section";
 
@@ -11,8 +10,4 @@ function grade(unseen: number, earned = 100): Grade {
 test("a lab part's row has the median and the worst of those who passed", () => {
   const section = thoroughnessSection([grade(0.01), grade(0.02), grade(0.3), grade(0.9, 50)]);
   expect(section.replace(/(<[^>]*>)+/g, "|")).toContain("|2A|3|9|8|7|2.0 %|30.0 %|");
-});
-
-test("students don't see these figures, which a program could use to leak a hidden seed", () => {
-  expect(thoroughnessSection([withoutHiddenRuns(grade(0.01))])).toBe("");
 });

@@ -1,6 +1,6 @@
 /** Words the counterexample that a grade from before 0.15 may have stored in place of a run that she could replay. */
-import { DEFAULT_IMPL, implOption, quoteArgument } from "../../../report/run-commands";
-import type { TestGrade } from "../../result";
+import { DEFAULT_IMPL, implOption, quoteArgument } from "../report/run-commands";
+import type { TestGrade } from "./result";
 
 /** Returns no lines if the test has none. The story may quote the submission. */
 export function counterexampleLines({ failure }: TestGrade, impl = DEFAULT_IMPL): string[] {
