@@ -82,7 +82,7 @@ function addMeasurements(tools: Command): void {
         "wrong",
         "correct",
         "fakes",
-        "salts",
+        "edits",
         "fixes",
         "walks",
       ]),

@@ -2,7 +2,7 @@
 
 export const METHODS: Readonly<Record<string, string>> = {
   trust: `
-Six series share the minutes. salts, fixes and walks end sooner if they have 20
+Six series share the minutes. edits, fixes and walks end sooner if they have 20
 programs, 30 pairs and 50,000 extra runs, which takes up to a few CPU hours.
 \`make trust\` takes MINUTES and ONLY.
 

@@ -94,7 +94,7 @@ function pointsSeries(owed: readonly Mutant[], { kit, children }: Omit<CampaignC
   const salted = owed.slice(0, SALTED_PROGRAMS);
   return [
     {
-      name: "salts",
+      name: "edits",
       inputs: hashWith(grader, salted),
       share: 3,
       length: salted.length,
