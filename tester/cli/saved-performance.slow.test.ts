@@ -53,13 +53,22 @@ test("the page has the curve of each version, also of one that failed, with its 
   );
 });
 
+test("a version is tagged as the fastest only among several that pass", () => {
+  const others = scenariosOf("2a").map(({ name }) => resultOf("2a", name, "pass", {}));
+  save("// a", ...others, failovers("pass", 500, 900));
+  save("// b", failovers("fail", 300, 310));
+  expect(pageText()).not.toContain("✓ the fastest");
+  save("// c", ...others, failovers("pass", 300, 600));
+  expect(pageText()).toMatch(/300 to 600 ms.* ✓ the fastest that passes.*500 to 900 ms.* ✓ passes/);
+});
+
 test("hasty timers have their needless elections, the advice and their failures, from any of her commands", () => {
   const others = scenariosOf("2a").map(({ name }) => resultOf("2a", name, "pass", {}));
   save("// a", ...others, failovers("pass", 300, 600));
   save("// b", resultOf("2a", "re-election", "fail", {}));
   const sample = sampleWith(50, 150, { needlessElections: 41, followerWaitMs: 50 });
   save("// b", resultOf("2a", "failovers", "pass", { failovers: sample }));
-  expect(pageText()).toMatch(/50 to 150 ms.* fails 1 test .* 41 in 16 s .*300 to 600 ms.* the fastest that passes/);
+  expect(pageText()).toMatch(/50 to 150 ms.* fails 1 test .* 41 in 16 s .*300 to 600 ms.* ✓ passes/);
   expect(pageText()).toContain("Advice: Your timeouts of 50 to 150 ms are close to your heartbeat interval");
   save("// b", resultOf("2a", "initial-election", "fail", {}));
   expect(pageText()).toMatch(/fails 2 tests .*Advice/);

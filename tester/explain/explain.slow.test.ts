@@ -20,7 +20,7 @@ async function textWithLimit(traceMax: number): Promise<string> {
 }
 
 test("a failure whose trace was over the limit says why it has no diagnosis", async () => {
-  expect(await textWithLimit(100)).toContain("this run's trace is too large.\n");
+  expect(await textWithLimit(100)).toContain("This run is long. Replay it for a diagnosis.\n");
   expect(await textWithLimit(1_000_000)).not.toContain("too large");
 });
 
@@ -63,7 +63,7 @@ test("a clerk that retries forever is named although the trace is too large", as
   const run = { lab: "3a", scenario: "basic", seed: 1, edits: "", trace: "unless passed", traceMax: 100 } as const;
   const { outcome, ...traced } = await handleRequest(program, run);
   expect(explanationText({ shown: outcome, ...traced })).toMatch(
-    /too large[^]*C0 has waited for its \w+ .* to S1\. S1 last replied/,
+    /run is long[^]*C0 has waited for its \w+ .* to S1\. S1 last replied/,
   );
 });
 

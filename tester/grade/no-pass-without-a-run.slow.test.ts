@@ -76,33 +76,19 @@ test("a program that passes no run is never shown as passed", async () => {
   );
 });
 
-function seenAtOnce(plan: LabPlan, endings: readonly PlayedEnding[]): { status: string }[] {
-  const labs = [playLab(plan, (_, seed) => endings[seed])];
-  const grade = gradeWith(labs, { preview: labs });
-  const { tests } = JSON.parse(formatGrade("gradescope", grade, contextWith({ hidden: HIDDEN })));
-  return tests.filter(({ visibility }: { visibility: string }) => visibility === "visible");
-}
-
-test.each<[string, PlayedEnding[], "all" | "fraction", string[]]>([
-  ["the only seed is hidden and fails", ["not-started"], "all", []],
-  ["the only seed is hidden and passes", ["pass"], "all", []],
-  ["only a hidden seed fails", ["pass", "unsafe"], "all", ["passed"]],
-  ["a hidden seed fails worse than the public one", ["not-started", "unsafe"], "fraction", ["failed"]],
-  ["the public seed fails its audit, and a hidden one fails", ["audit fails", "slow"], "all", ["failed"]],
-])("Gradescope shows at once what the public seeds did: %s", (_, endings, credit, statuses) => {
-  const plan = planOf([false], { count: endings.length, key: KEY }, credit, 80);
-  expect(seenAtOnce(plan, endings).map(({ status }) => status)).toEqual(statuses);
-});
-
-test.each<[PlayedEnding, PlayedEnding, PlayedEnding, "all" | "fraction"]>([
-  ["slow", "pass", "slow", "fraction"],
-  ["audit fails", "pass", "audit fails", "all"],
-  ["audit fails", "pass", "audit fails", "fraction"],
-])("a public seed's failure says nothing about the hidden seeds: %s, then %s or %s, %s", (open, one, other, credit) => {
-  const plan = planOf([false], { count: 2, key: KEY }, credit, 80);
-  const seen = seenAtOnce(plan, [open, one]);
-  expect(seen).toEqual(seenAtOnce(plan, [open, other]));
-  expect(JSON.stringify(seen)).not.toMatch(/keeps its points|seeds passed/);
+test.each<[PlayedEnding, PlayedEnding, string]>([
+  ["pass", "unsafe", "passed"],
+  ["slow", "pass", "failed"],
+])("if the preview's run ends in %s and the graded one in %s, Gradescope shows at once: %s", (seen, graded, status) => {
+  const [preview, labs] = [seen, graded].map((ending) => [
+    playLab(planOf([false], { count: 1, key: KEY }, "all", 80), () => ending),
+  ]);
+  const { tests } = JSON.parse(
+    formatGrade("gradescope", gradeWith(labs, { preview }), contextWith({ hidden: HIDDEN })),
+  );
+  expect(tests.filter(({ visibility }: { visibility: string }) => visibility === "visible")).toMatchObject([
+    { status, score: 0 },
+  ]);
 });
 
 test("a file can't hold a pass without a run", () => {

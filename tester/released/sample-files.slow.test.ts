@@ -16,6 +16,8 @@ import { programOf } from "../engine/runtime/lone-server.fixture";
 import type { Program } from "../engine/runtime/program";
 import { LoadedProgram } from "../engine/runtime/realm";
 import { Trace } from "../engine/trace/trace";
+import { adjustClass } from "../grade/commands/adjust-class";
+import { filesIn, put } from "../grade/folder/files.fixture";
 import { mergeFolders } from "../grade/commands/merge-folders";
 import { loadCourseSource } from "../grade/course-code";
 import { GradeJournal } from "../grade/execute/journal";
@@ -160,6 +162,23 @@ describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals, wal
       const { counterexample, violation } = stored.grades[0].labs[0].tests[0].failure!;
       const program = await programOf({ "raft.ts": jsonOf<Record<string, string>>("rare.json")["dee/raft.ts"] });
       expect((await play(program, counterexample!.token)).outcome.violation?.law).toBe(violation.law);
+    });
+
+    test("an adjustment and a merge show students that counterexample, but not the secret seed behind it", () => {
+      const { token, counterexample } = readGradesFile(at("rare-graded")).grades[0].labs[0].tests[0].failure!;
+      mergeFolders([at("rare-graded")], { out: at("rare-merged") }, noListener);
+      put(at("rare-graded"), { "adjustments.csv": "student,add,reason\ndee,1,effort\n" });
+      adjustClass({ out: at("rare-graded"), format: ["gradescope", "junit"], env: {} }, noListener);
+      for (const path of [
+        "rare-merged/students",
+        "rare-graded/students",
+        "rare-graded/gradescope",
+        "rare-graded/junit",
+      ]) {
+        const text = Object.values(filesIn(at(path))).join();
+        expect(text).toContain(counterexample!.token);
+        expect(text).not.toContain(token.split("/")[2]);
+      }
     });
 
     test("an exported counterexample still breaks the same law", async () => {

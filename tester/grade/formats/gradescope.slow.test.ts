@@ -1,13 +1,14 @@
 import * as fc from "fast-check";
 import {
+  FAILED_TEST,
   FULL_GRADE,
   gradeWith,
   labWith,
   MIXED_GRADE,
+  REJECTED_LAB,
   testWith,
   THREW_TEST,
   UNJUDGED_GRADE,
-  FAILED_TEST,
 } from "../grade.fixture";
 import { forStudents } from "../hidden";
 import { anyGrade } from "./any-grade.fixture";
@@ -25,7 +26,7 @@ test.each([
   ["gradescope.json", MIXED_GRADE, { executionSeconds: 61.4 }],
   [
     "gradescope-hidden.json",
-    { ...forStudents(MIXED_GRADE), preview: forStudents(MIXED_GRADE).labs },
+    { ...forStudents(MIXED_GRADE), preview: [labWith([testWith(), FAILED_TEST]), REJECTED_LAB] },
     { hidden: HIDDEN },
   ],
   ["gradescope-unjudged.json", UNJUDGED_GRADE, {}],

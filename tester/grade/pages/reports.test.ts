@@ -35,6 +35,20 @@ test("the class page lists students with no submission, and the anonymous page c
   expect(pageOf(true)).not.toContain("Dov");
 });
 
+test("the class page's table and headline have those who wait or have no work, and agree on who has full points", () => {
+  const student = { id: "", login: "", section: "" };
+  const absent = [
+    { ...student, name: "Dov" },
+    { ...student, name: "Eve", open: "x may be hers", mayOwn: ["x"] },
+  ];
+  const grades = [FULL_GRADE, { ...FULL_GRADE, submission: "x", isForNobody: true as const }];
+  const page = renderReportFiles(grades, folder, { absent }).get("report.html")!;
+  expect(page).toMatch(
+    /data-kinds="no submission" data-search="[^"]*dov[^]*data-kinds="waiting" data-search="[^"]*eve/,
+  );
+  expect(page).toMatch(/1 has full points\..* 1 student waits for your decision\.[^]*full points \(1\)/);
+});
+
 test.each(["html", "code"])("a page shows the code from a run's .%s file, but not for a hidden seed", (ending) => {
   const out = join(folder, ending);
   const timelines = join(out, "students", "ada", "timelines");

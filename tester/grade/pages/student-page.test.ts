@@ -150,7 +150,9 @@ test.each([
 test("a failure of the same law stands in for one without a diagnosis", () => {
   const long = failedOn("2a/long/1");
   long.failure!.clarity = "law";
-  const page = ownPage(gradeWith([labWith([long, failedOn("2a/rule/2", "a rule"), failedOn("2a/alike/2")])]));
+  const page = ownPage(
+    gradeWith([labWith([long, { ...failedOn("2a/rule/2+g3.1v15", "a rule") }, failedOn("2a/alike/2")])]),
+  );
   expect(/raftlab replay ([\w/]+)/.exec(visibleLines(page).join())![1]).toBe("2a/alike/2");
 });
 

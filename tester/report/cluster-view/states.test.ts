@@ -3,6 +3,8 @@ import type { Fault, EventData } from "../../engine/trace/event";
 import { buildFaultEvent } from "../../engine/trace/fault-text";
 import type { Inspected } from "../../engine/trace/inspected";
 import { Trace } from "../../engine/trace/trace";
+import type { RunAnimation } from "./run-animation";
+import { roleTitleOf } from "./server-appearance";
 import { StatesOverTime } from "./states";
 
 /** Returns a function that gives the servers' states after each event. `inspected` holds the inspected fields. */
@@ -162,4 +164,15 @@ test("disconnected servers, both ends of a cut link and the smaller partition co
     [true, false],
     [false, false],
   ]);
+});
+
+test("a killed leader is shown as killed, until it boots again", () => {
+  const at = after([
+    boot(0),
+    { kind: "state", server: 0, term: 1, isLeader: true },
+    { kind: "kill", server: 0 },
+    boot(0, 2),
+  ]);
+  expect([1, 2, 3].map((place) => at(place)[0].isKilled)).toEqual([undefined, true, undefined]);
+  expect(roleTitleOf({} as RunAnimation, at(2)[0])).toBe("killed");
 });

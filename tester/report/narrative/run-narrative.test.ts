@@ -4,6 +4,7 @@ import type { Violation } from "../../laws/violation";
 import { FAILED, VIOLATION } from "../../run/result.fixture";
 import { RunBuilder } from "../cluster-view/run.fixture";
 import { renderRunSvg } from "../timeline/run-svg";
+import { findOpeningStep } from "../timeline/steps";
 import { buildRunNarrative } from "./run-narrative";
 import { renderStepLines } from "./narrative-text";
 
@@ -52,6 +53,28 @@ test("a story has the earlier event that the broken rule refers to, and the hist
   expect(told({})).not.toMatch(/first|other/);
   expect(told({ earlier })).toContain('S1 applies "first" at index 5.');
   expect(told({ index: 7 })).toContain('S2 applies "other" at index 7.');
+});
+
+test("a failure of progress follows the entry that was owed, and its page opens at the end", () => {
+  const run = new RunBuilder();
+  for (const index of [51, 52, 93])
+    run
+      .wait(1)
+      .add(
+        { kind: "start", server: 1, command: `"c${index}"` },
+        { kind: "started", server: 1, index, term: 1, isLeader: true },
+      );
+  const n = applies(run, 2, "a");
+  run.wait(5_000).add({ kind: "unmet", demand: "agreement", servers: [0], expected: "", got: "" });
+  const { texts, steps } = tell(run, { law: "agreement", debt: { sinceUs: 0, index: 52 } }, { n, isHint: true });
+  expect(texts.filter((text) => text.includes("owed"))).toEqual([
+    expect.stringMatching(/index 52.* This entry is owed\.$/),
+  ]);
+  expect(findOpeningStep(steps)).toBe(steps.length - 1);
+});
+
+test("a story shows a kill", () => {
+  expect(faultsOf((run) => run.add({ kind: "kill", server: 0 }))?.text).toBe("S0 gets kill().");
 });
 
 test("a story has the cause, the event that the failure contradicts and the failure, and at most ten steps", () => {

@@ -50,3 +50,12 @@ test("an edit with the same failovers replaces the best version only if it passe
   expect(programsOf(versionsAfter(tuned("A", 300), tuned("b", 300)))).toBe("bA");
   expect(programsOf(versionsAfter(tuned("A", 300), tuned("b", 300), tuned("C", 300)))).toBe("C");
 });
+
+test("the only version whose timers needed no advice stays", () => {
+  const versions = [..."abcdefg"].reduce<Version[]>((all, program, i) => {
+    const advice = i === 0 ? undefined : "Vary them more.";
+    const curves = [curveWith(900 - 100 * i, 1_000)];
+    return addVersion(all, { program, testedAtMs: i, curves, verdicts: { passed: ["t"], failed: [] }, advice }, ["t"]);
+  }, []);
+  expect(programsOf(versions)).toBe("gfeda");
+});

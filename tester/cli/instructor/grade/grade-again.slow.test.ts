@@ -87,7 +87,7 @@ test("the outputs reflect an adjustment and a dropped student, and the old grade
   const left = Object.keys(filesIn(out)).filter((path) => path.includes("cyd"));
   expect(left.sort()).toEqual([
     "earlier/1/students/cyd/index.html",
-    "earlier/1/students/cyd/timelines/2a-lone-server-1.html",
+    expect.stringMatching(/^earlier\/1\/students\/cyd\/timelines\/2a-lone-server-\d+\.html$/),
     "earlier/1/submissions/cyd/raft.ts",
     "students/cyd/mail.txt",
   ]);

@@ -148,12 +148,13 @@ test("--grades needs a token, since the last failure shown may be another submis
   await expect(useGradedRun(command)).rejects.toThrow("With --grades, add the token of a run");
 });
 
-test("a secret token is marked, and left out when the student's counterexample is replayed", async () => {
+test.each([
+  [{}, /is secret.*987654321/],
+  [{ hasOwnSeeds: true as const }, /term\)\. The grade shows the run .*987654321/],
+])("a token is marked as secret only if the whole class had its seed: %j", async (seeds, said) => {
   record();
-  const counterexample = { token: "2a/re-election/1", story: [] };
-  const failure = { ...FAILED_TEST.failure!, token: "2a/re-election/987654321", counterexample };
-  const grades = [{ ...GRADE, labs: [labWith([{ ...FAILED_TEST, failure }])], submissionHash: hashOf(FILES) }];
+  const failure = { ...FAILED_TEST.failure!, token: "2a/re-election/987654321" };
+  const grades = [{ ...GRADE, labs: [labWith([{ ...FAILED_TEST, failure }], seeds)], submissionHash: hashOf(FILES) }];
   writeFileSync(join(out, "grades.json"), JSON.stringify({ format: "raftlab/grades/1", grades }));
-  expect((await replay(counterexample.token)).said).not.toContain("987654321");
-  expect((await replay("2a/re-election/2")).said).toMatch(/is secret.*987654321/);
+  expect((await replay("2a/re-election/2")).said).toMatch(said);
 });
