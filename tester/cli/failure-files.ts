@@ -70,8 +70,12 @@ function stemOf({ run }: RunReport, impl: string): string {
 /**
  * Returns the page's path with slashes, relative to the user's working directory, or undefined if there is no trace.
  */
-export function timelinePath({ runReport, trace }: ExplainedResult, impl: string, folder: string): string | undefined {
-  if (runReport === undefined || trace === undefined) return undefined;
+export function timelinePath(
+  { runReport, trace, beginning }: ExplainedResult,
+  impl: string,
+  folder: string,
+): string | undefined {
+  if (runReport === undefined || (trace ?? beginning) === undefined) return undefined;
   return relative(process.cwd(), join(folder, `${stemOf(runReport, impl)}.html`)).replaceAll("\\", "/");
 }
 
@@ -84,7 +88,7 @@ export function writeTimeline(
   const { runReport, trace } = result;
   const codeContext = buildCodeContext(result);
   const page = renderRunPage(result, impl, parts(), codeContext);
-  if (runReport === undefined || trace === undefined || page === undefined) return undefined;
+  if (runReport === undefined || page === undefined) return undefined;
   const name = stemOf(runReport, impl);
   try {
     saveLongToken(runReport.run.token, folder);
@@ -100,11 +104,15 @@ export function writeTimeline(
   return timelinePath(result, impl, folder);
 }
 
-function renderFailureLog(runReport: RunReport, trace: string, options: Omit<FailureOptions, "paint">): string {
+function renderFailureLog(
+  runReport: RunReport,
+  trace: string | undefined,
+  options: Omit<FailureOptions, "paint">,
+): string {
   const { run } = runReport;
   const { impl, width } = options;
   const verdict = renderFailure(runReport, { ...options, paint: createPaint(false) }).split("\n");
-  if (trace.length <= LOGGED_MAX)
+  if (trace !== undefined && trace.length <= LOGGED_MAX)
     return renderLog(traceOf(run, trace).events, [shortToken(run.token), ...verdict], { width });
   const command = exportCommand(run.token, impl);
   return [

@@ -3,7 +3,9 @@ import { LoadedProgram } from "../engine/runtime/realm";
 import { renderFailure } from "../report/failure";
 import { createPaint } from "../report/terminal/paint";
 import { handleRequest } from "../extra-runs/handle-request";
+import { renderRunPage } from "../report/timeline/run-page";
 import { FAILED } from "../run/result.fixture";
+import { withRunReport } from "./explain";
 import { explain } from "./explain";
 
 function explanationText(run: Parameters<typeof explain>[0]): string {
@@ -67,7 +69,7 @@ test("a clerk that retries forever is named although the trace is too large", as
   );
 });
 
-test("a stuck run whose trace is too large is diagnosed from its beginning", async () => {
+test("a stuck run whose trace is too large is diagnosed and drawn from its beginning", async () => {
   const members = `begin() { setInterval(() => {}, 10); }
     getState() { return { term: 0, isLeader: false }; }`;
   const program = new LoadedProgram(await programOf({ "raft.ts": raftWith(members) }));
@@ -78,6 +80,8 @@ test("a stuck run whose trace is too large is diagnosed from its beginning", asy
   expect(explanationText({ shown: outcome, ...traced })).toMatch(
     /No server ever asked for a vote.*\n.*these facts are from its first 3\.\d+ s/,
   );
+  const page = renderRunPage(withRunReport({ shown: outcome, ...traced }), "starter", { script: "", style: "" });
+  expect(page).toMatch(/skips from 3\.\d+ s to the failure[^]*5\.\d+ s/);
 });
 
 test("a trace that is missing for another reason isn't called too large", () => {

@@ -3,7 +3,7 @@
  * student's code at fault, and the narrative (the numbered account of what led to the failure).
  */
 import { findCode, type FoundCode, type InspectedResult } from "../explain/locate/find-code";
-import { traceOf } from "../explain/parsed-trace";
+import { eventsToShow } from "../explain/parsed-trace";
 import { isStepListRun } from "./narrative/listed-run";
 import { buildRunNarrative, type RunNarrative } from "./narrative/run-narrative";
 import { buildNarrative, type Narrative } from "./narrative/narrative";
@@ -18,10 +18,11 @@ export interface CodeContext extends FoundCode {
   tell?: (() => RunNarrative) | undefined;
 }
 
-export function buildCodeContext(result: InspectedResult): CodeContext {
-  const { runReport, trace } = result;
-  if (runReport?.failure === undefined || !trace) return {};
-  const { events } = traceOf(runReport.run, trace);
+export function buildCodeContext(result: InspectedResult & { beginning?: string | undefined }): CodeContext {
+  const { runReport } = result;
+  if (runReport?.failure === undefined) return {};
+  const events = eventsToShow(runReport.run, result);
+  if (events === undefined) return {};
   const whole = isStepListRun(runReport.run) ? { narrative: buildNarrative(events, runReport.failure.origin?.n) } : {};
   const context = { ...whole, ...findCode(result) };
   let narrative: RunNarrative | undefined;

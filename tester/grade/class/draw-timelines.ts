@@ -184,7 +184,7 @@ async function renderTimelinePage(timeline: PlannedTimeline, context: ProgramCon
   const [result] = scenarios;
   // `shown` is the run that the result reports. It must fail with the same message as the graded run did.
   if (result?.shown?.violation?.what !== failure!.violation.what) return undefined;
-  if (result.trace === undefined) return "";
+  if ((result.trace ?? result.beginning) === undefined) return "";
   const parts = readPageParts("timeline-page");
   try {
     const explained = withRunReport(result);

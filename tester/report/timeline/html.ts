@@ -4,6 +4,7 @@
  */
 import { deflate } from "../../base/platform/deflate";
 import { pictureOf } from "../../explain/pictures";
+import { formatSeconds } from "../../engine/trace/event";
 import { RAFT_NUMBERS, type Numbers } from "../../engine/trace/numbers";
 import { renderDocument, escape, escapeLines, topBar, type PageParts } from "../markup";
 import { renderRule } from "../rule-text";
@@ -25,9 +26,10 @@ function renderTopBar({ crumbs, isFailure, replay, token }: TimelineReport): str
 }
 
 /** Renders the headline, the broken rule, and a note on anything that the page lacks. */
-function renderHeading({ headline, rule, isFailure, data: { omitted, writes } }: TimelineReport): string {
+function renderHeading({ headline, rule, isFailure, cutAtUs, data: { omitted, writes } }: TimelineReport): string {
   const gaps = [
     omitted > 0 && `This run is long, so the page omits its first ${omitted} events.`,
+    cutAtUs !== undefined && `This run is long, so the page skips from ${formatSeconds(cutAtUs)} to the failure.`,
     isFailure &&
       writes === undefined &&
       "The code that ran was not recorded, so the page can’t list its lines or writes.",

@@ -1,4 +1,4 @@
-import { traceOf } from "../../explain/parsed-trace";
+import { eventsToShow } from "../../explain/parsed-trace";
 import type { ExplainedResult } from "../../explain/explain";
 import { buildCodeContext } from "../code-context";
 import type { PageParts } from "../markup";
@@ -8,14 +8,16 @@ import { buildTimelineReport } from "./page-content";
 
 /** Returns the timeline page for a test's result as HTML, or undefined if the result has no trace. */
 export function renderRunPage(
-  result: Pick<ExplainedResult, "runReport" | "trace" | "states" | "code"> & Pick<DrawnRun, "warnings" | "omitsFiles">,
+  result: Pick<ExplainedResult, "runReport" | "trace" | "beginning" | "states" | "code"> &
+    Pick<DrawnRun, "warnings" | "omitsFiles">,
   impl: string,
   parts: PageParts,
   codeContext = buildCodeContext(result),
 ): string | undefined {
   const { runReport, trace } = result;
-  if (runReport === undefined || trace === undefined) return undefined;
-  const { events } = traceOf(runReport.run, trace);
+  const events = runReport && eventsToShow(runReport.run, result);
+  if (runReport === undefined || events === undefined) return undefined;
   const report = buildTimelineReport({ ...result, runReport, events, codeContext, impl });
+  if (trace === undefined) report.cutAtUs = events.at(-2)!.atUs;
   return renderTimelinePage(report, parts);
 }

@@ -135,6 +135,8 @@ export interface TimelineReport extends Pick<RunNarrative, "operations" | "legen
   crumbs: string[];
   /** The sentence that explains the failure best, or that says that there was none. */
   headline: string;
+  /** Set if the page has no events from this time until the failure. */
+  cutAtUs?: number;
   /** The first broken rule, or else the law, worded as a demand. */
   rule?: { text: string; source: string } | undefined;
   /** The rest of the diagnosis and the warnings, the most useful first. */

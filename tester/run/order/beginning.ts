@@ -31,7 +31,7 @@ export function findStartOfWait(events: readonly TraceEvent[]): TraceEvent | und
 }
 
 /**
- * Returns the run as if it had given up a few seconds into its wait, as JSON Lines. That wait must come after the last
+ * Returns the run as if it had given up a few seconds into its wait, as JSON Lines. If it can, it keeps the last
  * fault, since a fault may explain it. Returns undefined if the text has more than `maxChars` characters.
  */
 export function truncateStuckTrace({ events }: Trace, maxChars: number): string | undefined {
@@ -42,11 +42,14 @@ export function truncateStuckTrace({ events }: Trace, maxChars: number): string 
   // server counts.
   const fault = events.findLast((event) => FAULTS.includes(event.kind) && !(serverOf(event) >= servers));
   const fromUs = Math.max(start.atUs, fault?.atUs ?? 0);
-  for (const waitUs of RETAINED_WAITS_US) {
+  // While one server is stuck, the others may go on. Its own wait then began much earlier.
+  const end = events.at(-1)!;
+  const starts = new Set([fromUs, (end.kind === "unmet" && end.debt?.sinceUs) || fromUs]);
+  for (const untilUs of [...starts].flatMap((startUs) => RETAINED_WAITS_US.map((waitUs) => startUs + waitUs))) {
     const beginning = new Trace();
-    for (const event of events) if (event.atUs <= fromUs + waitUs) beginning.events.push(event);
+    for (const event of events) if (event.atUs <= untilUs) beginning.events.push(event);
     const n = beginning.events.length;
-    beginning.events.push({ ...events.at(-1)!, n, atUs: fromUs + waitUs });
+    beginning.events.push({ ...end, n, atUs: untilUs });
     const jsonl = n < events.length ? beginning.jsonlWithin(maxChars) : undefined;
     if (jsonl !== undefined) return jsonl;
   }
