@@ -73,7 +73,7 @@ export interface Grading {
    */
   safetyCap?: number | "scale" | "none";
   pages: {
-    /** Which failed runs get a timeline page: the first in each lab part, all, or none. */
+    /** Which failed runs get a timeline page: the first of each mistake, all, or none. */
     timelines: "first" | "all" | "none";
   };
   late: {

@@ -124,6 +124,10 @@ describe("an older folder's counterexample", () => {
     if (name === "page") expect(output).not.toContain("<i>");
   });
 
+  test("is withheld with the results", () => {
+    expect(JSON.stringify(forStudents(grade, false))).not.toContain(token);
+  });
+
   test("is left out of the report without names", () => {
     expect(JSON.stringify(withoutNames([grade]))).not.toContain(token);
   });

@@ -24,8 +24,17 @@ export const WITHHELD_EXPLANATION =
 
 /** Returns the grade as the student may see it. @param isReleased whether the course shows its results by now */
 export function forStudents(grade: Grade, isReleased = true): Grade {
-  const shown = (lab: LabGrade): LabGrade => (isReleased && lab.hasOwnSeeds ? lab : withholdRuns(lab, isSalted));
+  const shown = (lab: LabGrade): LabGrade => {
+    if (!isReleased) return withholdRuns(withoutCounterexamples(lab), isSalted);
+    return lab.hasOwnSeeds ? lab : withholdRuns(lab, isSalted);
+  };
   return { ...grade, labs: grade.labs.map(shown).map(labWithoutHiddenTests) };
+}
+
+export function withoutCounterexamples(lab: LabGrade): LabGrade {
+  const without = (test: TestGrade): TestGrade =>
+    test.failure?.counterexample ? { ...test, failure: { ...test.failure, counterexample: undefined } } : test;
+  return { ...lab, tests: lab.tests.map(without) };
 }
 
 /** Whether a run of this test has a seed from a salt. Public seeds run from 1 to the number of planned seeds. */

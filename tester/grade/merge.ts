@@ -6,6 +6,7 @@ import { few } from "../base/text/few";
 import { versionsIn } from "./execute/grader-kit";
 import { findTestMismatch, findVersionMismatch } from "./folder/upgrade/older-shards";
 import { byEntry } from "./intake/ledger";
+import { withoutCounterexamples } from "./hidden";
 import { differenceBetween } from "./provenance";
 import type { GradesFile, Grade } from "./result";
 import { studentKey, type Student } from "./student";
@@ -120,8 +121,7 @@ function conflictingGradeIn(
   known: ReadonlyMap<string, ShardGrade>,
 ): string | undefined {
   // In older shards, one machine may have run out of time for a counterexample.
-  const textOf = (grade: Grade): string =>
-    JSON.stringify(grade, (key, value) => (key === "counterexample" ? undefined : value));
+  const textOf = (grade: Grade): string => JSON.stringify({ ...grade, labs: grade.labs.map(withoutCounterexamples) });
   const conflicting = grades.find((grade) => {
     const other = known.get(grade.submission);
     return other !== undefined && textOf(other.grade) !== textOf(grade);

@@ -32,7 +32,7 @@ export const MEMORY_LIMIT_MB = 1_024;
 export const SHRINK_WITHIN_S = 5;
 /** The longest trace of a failed run, in characters, that is diagnosed and drawn. */
 export const TRACE_MAX = 40_000_000;
-/** The same in a grade. A stuck run is long, and its diagnosis costs several times as much as the run. */
+/** The same for a grade's messages. A stuck run is long, and its diagnosis costs several times as much as the run. */
 export const GRADED_TRACE_MAX = 8_000_000;
 /** The same for a grade's further failures of a law that has already failed. */
 export const FURTHER_TRACE_MAX = 300_000;

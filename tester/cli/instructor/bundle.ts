@@ -135,7 +135,7 @@ function planImageBundle(options: BundleFlags, refusal: (option: string) => stri
 async function bundleForPrairieLearn(zip: string, options: BundleFlags): Promise<number> {
   const plan = planImageBundle(options, (secret) => `Only the bundle for Gradescope takes --${secret}.`);
   const labs = labsIn(plan.labs);
-  const args = [...buildGraderArgs(options, PLATFORMS.prairielearn)];
+  const args = buildGraderArgs(options, PLATFORMS.prairielearn);
   await writeBundle(zip, createZip(await buildPrairieLearnFiles(buildRelease(kitRoot(), labs), args)), options);
   say(line`${shownLine(zip)}: labs ${shown(labs.join(", "))}, with no hidden seeds.`);
   for (const each of [...describeGivenAway({ root: kitRoot(), labs }), PUBLIC_SEEDS]) say(each);

@@ -9,7 +9,7 @@ import { removeStaleTimelines, planTimelines } from "../pages/timelines";
 
 const mockRun = jest.fn(async (..._: unknown[]) => ({ scenarios: [{ shown: FAILED_TEST.failure, traceExceeds: 1 }] }));
 
-const mockCompile = jest.fn(async () => ({ ok: true }));
+const mockCompile = jest.fn(async () => ({ ok: true, program: {} }));
 beforeEach(() => jest.clearAllMocks());
 
 jest.mock("../../run/gate/compile-in-child", () => ({ compileIn: mockCompile }));
@@ -32,7 +32,8 @@ test("a run whose trace is too large has no timeline or link, and is repeated on
     const listener = { ...noListener, note: tell, result: tell };
     expect(await drawTimelines(wanted, { ...context, out, listener })).toBe(0);
   }
-  expect(mockRun).toHaveBeenCalledTimes(2);
+  // Each is tried as a short run, and then as a long one.
+  expect(mockRun).toHaveBeenCalledTimes(2 * 2);
   expect(tell.mock.calls.at(-1)!.join()).toMatch(/^1 run is too long to draw/);
   expect(readdirSync(join(out, "students/ada/timelines"))).toEqual(["2a-re-election-7.code"]);
   expect(renderReportFiles(GRADES, out, {}).get("students/ada/index.html")).not.toContain("timelines/");
@@ -45,9 +46,9 @@ test("only equal files share a program and its children, and each of their runs 
   const wanted = differences.map((own, i) => ({ ...first, ...own, file: `${i}.html` }));
   const context = { atOnce: 1, confinement: UNCONFINED, signal: new AbortController().signal };
   await drawTimelines(wanted, { ...context, out: folderWith(), listener: noListener });
-  expect(mockRun).toHaveBeenCalledTimes(3);
+  expect(mockRun).toHaveBeenCalledTimes(3 * 2);
   expect(mockCompile).toHaveBeenCalledTimes(2);
-  const [ada, adaAgain, bob] = mockRun.mock.calls.map((args) => args[2]);
+  const [ada, , adaAgain, , bob] = mockRun.mock.calls.map((args) => args[2]);
   expect(adaAgain).toBe(ada);
   expect(bob).not.toBe(ada);
 });
@@ -58,6 +59,6 @@ test("lab parts share a program only if they have the same role", async () => {
   const wanted = ["2a", "3a", "2b"].map((lab) => ({ ...first, lab, file: `${lab}.html` }));
   const context = { atOnce: 1, confinement: UNCONFINED, signal: new AbortController().signal };
   await drawTimelines(wanted, { ...context, out: folderWith(), listener: noListener });
-  expect(mockRun).toHaveBeenCalledTimes(3);
+  expect(mockRun).toHaveBeenCalledTimes(3 * 2);
   expect(mockCompile).toHaveBeenCalledTimes(2);
 });

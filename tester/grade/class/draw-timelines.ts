@@ -9,6 +9,7 @@ import { KitError } from "../../base/fault";
 import { describeMachineError } from "../../base/machine-error";
 import { sumBy } from "../../base/sum";
 import { writeWholeFile } from "../../base/whole-file";
+import { languageOf } from "../../submission/languages";
 import { showName } from "../../submission/file-name";
 import {
   missingTimelines,
@@ -20,7 +21,7 @@ import {
 } from "../pages/timelines";
 import { compileIn } from "../../run/gate/compile-in-child";
 import { EXIT } from "../../run/outcome";
-import { REPLAY_TRACE_MAX } from "../../run/limits";
+import { GRADED_TRACE_MAX, REPLAY_TRACE_MAX } from "../../run/limits";
 import { runSuite, WarmProcesses } from "../../run/suite-in-children";
 import type { PlannedScenario } from "../../run/order/tally";
 import { buildCodeContext } from "../../report/code-context";
@@ -133,7 +134,7 @@ async function drawTimelinesOfProgram(
 async function makeTimeline(timeline: PlannedTimeline, context: ProgramContext): Promise<"made" | { fault?: string }> {
   try {
     const key = `${timeline.lab} ${timeline.reader} ${timeline.key}`;
-    if (!context.pages.has(key)) context.pages.set(key, await renderTimelinePage(timeline, context));
+    if (!context.pages.has(key)) context.pages.set(key, await renderOfAnyLength(timeline, context));
     const page = context.pages.get(key);
     if (page === undefined) return {};
     // An empty page means that the trace was too large. A marker is saved in its place, so that the run isn't repeated
@@ -148,11 +149,23 @@ async function makeTimeline(timeline: PlannedTimeline, context: ProgramContext):
   }
 }
 
+/** A long trace takes many times its size in memory, so only one is drawn at a time. */
+const oneAtATime = pLimit(1);
+
+async function renderOfAnyLength(timeline: PlannedTimeline, context: ProgramContext): Promise<string | undefined> {
+  const page = await renderTimelinePage(timeline, context, "short");
+  return page === "" ? oneAtATime(renderTimelinePage, timeline, context, "long") : page;
+}
+
 /**
  * Repeats the run and returns its page. Returns "" if the trace is too large, and undefined if the run doesn't fail in
  * the same way.
  */
-async function renderTimelinePage(timeline: PlannedTimeline, context: ProgramContext): Promise<string | undefined> {
+async function renderTimelinePage(
+  timeline: PlannedTimeline,
+  context: ProgramContext,
+  length: "short" | "long",
+): Promise<string | undefined> {
   const { out, confinement, signal } = context;
   const run = parseToken(timeline.token)!;
   const { title, points, failure } = timeline.test;
@@ -175,7 +188,7 @@ async function renderTimelinePage(timeline: PlannedTimeline, context: ProgramCon
     edits: run.edits,
     keepGoing: false,
     inspects: "failed",
-    traceMax: REPLAY_TRACE_MAX,
+    traceMax: length === "short" ? GRADED_TRACE_MAX : (languageOf(compiled.program)?.traceMax ?? REPLAY_TRACE_MAX),
     confinement,
     signal,
   };
@@ -184,7 +197,7 @@ async function renderTimelinePage(timeline: PlannedTimeline, context: ProgramCon
   const [result] = scenarios;
   // `shown` is the run that the result reports. It must fail with the same message as the graded run did.
   if (result?.shown?.violation?.what !== failure!.violation.what) return undefined;
-  if ((result.trace ?? result.beginning) === undefined) return "";
+  if (result.trace === undefined && (length === "short" || result.beginning === undefined)) return "";
   const parts = readPageParts("timeline-page");
   try {
     const explained = withRunReport(result);

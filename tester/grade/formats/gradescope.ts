@@ -7,7 +7,7 @@ import { escapeDeep } from "../../base/text/displayed";
 import { formatJsonFile } from "../../base/text/json";
 import { line, paragraph, type Shown } from "../../base/text/shown";
 import { sumBy } from "../../base/sum";
-import { type Grade, type LabGrade, testsOf } from "../result";
+import { type Grade, testsOf } from "../result";
 import { sheetLines, sheetOf, type GradeSheet, type LabSheet } from "../sheet";
 import { itemsOf, notesOf, partItems, type ScoreItem } from "./item";
 
@@ -47,9 +47,10 @@ export function formatGradescope(
   const tests = sheet.parts.flatMap((part, i) => {
     const items = numberItems(partItems(part, grade.labs[i], grade.folder), i);
     if (!isWithheld) return items.map(([number, item]) => toGradescopeTest(number, item, part, visibility));
-    const publicTests = numberItems(previewItems(grade.preview ?? [], part.lab), i).map(([number, item]) =>
-      publicSeedsTest(number, item),
-    );
+    const preview = itemsOf({ labs: grade.preview?.filter(({ lab }) => lab === part.lab) ?? [] });
+    const publicTests = numberItems(preview, i)
+      .filter(([, { status }]) => status !== "unjudged" && status !== "not-run")
+      .map(([number, item]) => publicSeedsTest(number, item));
     return [...publicTests, ...items.map(([number, item]) => toDelayedTest(number, item, part, visibility))];
   });
   return formatJsonFile({
@@ -68,11 +69,6 @@ type Numbered = [number: string, item: ScoreItem];
 /** For example, `2.3` is the third item of the second lab part. */
 function numberItems(items: readonly ScoreItem[], part: number): Numbered[] {
   return items.map((item, i) => [`${part + 1}.${i + 1}`, item]);
-}
-
-function previewItems(preview: readonly LabGrade[], lab: string): ScoreItem[] {
-  const items = itemsOf({ labs: preview.filter((each) => each.lab === lab) });
-  return items.filter(({ status }) => status !== "unjudged" && status !== "not-run");
 }
 
 /**

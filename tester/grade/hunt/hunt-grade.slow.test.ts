@@ -1,7 +1,17 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { FAILED_TEST, FAULT_LAB, gradeWith, labWith, REJECTED_LAB, testWith, UNKNOWN_TEST } from "../grade.fixture";
+import {
+  FAILED_TEST,
+  FAULT_LAB,
+  gradeWith,
+  labWith,
+  REJECTED_LAB,
+  testWith,
+  THREW_TEST,
+  UNKNOWN_TEST,
+} from "../grade.fixture";
+import { forStudents } from "../hidden";
 import { countUnmatchedLines, huntGrade, parseNamedRule } from "./hunt-grade";
 import { Roster } from "../roster/roster";
 import { assignExercises, rosterFromKey, type Exercise } from "./hunt-key";
@@ -93,6 +103,14 @@ describe("points", () => {
     expect(fix).toMatchObject({ earned: 0, verdict: "fail", failure: FAILED_TEST.failure });
     expect(fix.note).toBe("1 of 2 tests don't pass.");
     expect(rule.earned).toBe(30);
+  });
+
+  test("the student sees the failed run of her own seed, but never that of a hidden test", () => {
+    const seen = (test: typeof THREW_TEST) =>
+      forStudents(huntGrade(gradeWith([labWith([test], { hasOwnSeeds: true })]), EXERCISE, impl)).labs[0].tests[0]
+        .failure;
+    expect(seen(THREW_TEST)).toEqual(THREW_TEST.failure);
+    expect(seen({ ...THREW_TEST, hidden: true })).toBeUndefined();
   });
 
   test("no points for a different program, even a correct one", () => {

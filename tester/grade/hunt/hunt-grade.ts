@@ -128,7 +128,7 @@ function gradeFix({ lab, tests }: LabGrade, changed: number): TestGrade {
     seedsRun: sumBy(tests, (each) => each.seedsRun),
     seedsPassed: sumBy(tests, (each) => each.seedsPassed),
     ...(verdict === "unknown" ? { reason: unknown?.reason } : {}),
-    failure: isRewrite ? undefined : notPassed.find(({ failure }) => failure !== undefined)?.failure,
+    failure: isRewrite ? undefined : notPassed.find(({ failure, hidden }) => failure !== undefined && !hidden)?.failure,
   };
 }
 
@@ -142,7 +142,12 @@ function gradeHuntLab(lab: LabGrade, exercise: Exercise | undefined, impl: strin
   if (lab.status !== "graded") return { ...lab, points };
   const answer = new Sources(impl).findByName(HUNT_FILE)?.text ?? "";
   const tests = [gradeFix(lab, countUnmatchedLines(exercise.program, impl)), gradeRule(answer, exercise)];
-  return { ...scoreLab(lab.lab, tests, RULES), ...(lab.thoroughness && { thoroughness: lab.thoroughness }) };
+  const { thoroughness, hasOwnSeeds } = lab;
+  return {
+    ...scoreLab(lab.lab, tests, RULES),
+    ...(thoroughness && { thoroughness }),
+    ...(hasOwnSeeds && { hasOwnSeeds }),
+  };
 }
 
 /**

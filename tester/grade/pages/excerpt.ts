@@ -51,10 +51,11 @@ export function buildExcerpt(result: ExplainedResult): Excerpt {
   };
 }
 
-/** "(S1 is paused.) At 2.410 s: S0 accepts a command." The last step also says what failed. */
+/** "At 2.410 s: S0 accepts a command.", after the faults that came before it. The last step says what failed. */
 function describeStep({ faults, atUs, text, kind, finding = "" }: NarrativeStep): string {
   const end = kind === "violation" && !text.includes(finding) ? ` ${finding}` : "";
-  return `${faults ? `(${faults.text}) ` : ""}At ${formatSeconds(atUs)}: ${text}${end}`;
+  const before = faults ? `(${faults.isSpread ? "By" : "At"} ${formatSeconds(faults.atUs)}: ${faults.text}) ` : "";
+  return `${before}At ${formatSeconds(atUs)}: ${text}${end}`;
 }
 
 /** A README's hint is about one rule, so the page gives it only beside that rule. */

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { sha256 } from "../../base/platform/sha256";
 import type { OutputName } from "../../base/outputs";
 import { readBuiltFile } from "../../run/kit-identity";
-import { forStudents, withholdRuns, labWithoutHiddenTests } from "../hidden";
+import { forStudents, withholdRuns, withoutCounterexamples, labWithoutHiddenTests } from "../hidden";
 import { folderName } from "../candidate/folder-name";
 import { isOneOfSeveral, pageNameOf, type Absent, type Grade, type TestGrade, type LabGrade } from "../result";
 import { renderClassPage } from "./class-page";
@@ -126,9 +126,6 @@ export function withoutNames(grades: readonly Grade[]): Grade[] {
 
 /** Removes compiler errors, reasons, warnings, missed goals and counterexamples, which quote code and name files. */
 function withoutReasons({ because, objection, ...lab }: LabGrade): LabGrade {
-  const tests = lab.tests.map(({ warnings, notExercised, failure, ...test }) => ({
-    ...test,
-    failure: failure && { ...failure, counterexample: undefined },
-  }));
+  const tests = withoutCounterexamples(lab).tests.map(({ warnings, notExercised, ...test }) => test);
   return { ...lab, tests, problems: [], ...(lab.status === "not-run" ? { because } : {}) };
 }

@@ -153,8 +153,13 @@ test.each([
   [{ hasOwnSeeds: true as const }, /term\)\. The grade shows the run .*987654321/],
 ])("a token is marked as secret only if the whole class had its seed: %j", async (seeds, said) => {
   record();
-  const failure = { ...FAILED_TEST.failure!, token: "2a/re-election/987654321" };
+  const failure = {
+    ...FAILED_TEST.failure!,
+    token: "2a/re-election/987654321",
+    counterexample: { token: "2a/re-election/1", story: [] },
+  };
   const grades = [{ ...GRADE, labs: [labWith([{ ...FAILED_TEST, failure }], seeds)], submissionHash: hashOf(FILES) }];
   writeFileSync(join(out, "grades.json"), JSON.stringify({ format: "raftlab/grades/1", grades }));
   expect((await replay("2a/re-election/2")).said).toMatch(said);
+  expect((await replay("2a/re-election/1")).said).not.toContain("987654321");
 });

@@ -17,7 +17,7 @@ import { folderName } from "../../../grade/candidate/folder-name";
 import { graderKit } from "../../../grade/execute/grader-kit";
 import { readGradesFile, hasGrades } from "../../../grade/folder/grades-file";
 import { findInstalled } from "../../../grade/execute/language-versions";
-import { submissionsOfOtherShards, type Grade, type GradesFile } from "../../../grade/result";
+import { submissionsOfOtherShards, testsOf, type Grade, type GradesFile } from "../../../grade/result";
 import type { Provenance } from "../../../grade/provenance";
 import { builtFilePath } from "../../../run/kit-identity";
 import { isSubstitute } from "../../../submission/substitute-file";
@@ -74,7 +74,11 @@ export async function useGradedRun(command: Command): Promise<void> {
   const labs = labsIn(tests.length > 0 ? tests : grade.labs);
   printMessages(await describeChangedConditions(provenance, impl, labs));
   useDialect(command, provenance?.submissions.find((each) => each.name === grade.submission)?.dialect, labs);
-  printMessages(few(describeRecordedResults(grade, tests), RECORDS_MAX));
+  // The replay of a student's counterexample may be sent to her, so it must not name the secret run behind it.
+  const isCounterexample = testsOf(grade).some(
+    ({ failure }) => failure?.counterexample?.token === command.processedArgs[0],
+  );
+  if (!isCounterexample) printMessages(few(describeRecordedResults(grade, tests), RECORDS_MAX));
   command.setOptionValue("compareWithGrade", createGradeComparer(command, grade));
 }
 

@@ -169,7 +169,7 @@ function renderReplayOptions({ lab }: LabGrade, test: TestGrade, options: Failed
   const replay = replayMarkup(token, options.impl);
   const replayOptions = options.graded
     ? `${button}Replay it: ${replay}`
-    : `${button}${REPLAY_FIRST}<br>${commandMarkup(makeReplayCommand(token, options.impl))}<br>Without make: ${replay}`;
+    : `${button && `${button}<br>`}${REPLAY_FIRST}<br>${commandMarkup(makeReplayCommand(token, options.impl))}<br>Without make: ${replay}`;
   const browser =
     isInPlayground(lab) && !test.hidden
       ? `<br>In a browser: ${commandMarkup(gradedPageCommand("link", token, options.impl))}`
