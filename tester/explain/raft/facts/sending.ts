@@ -91,13 +91,14 @@ export function findRepeatedSnapshot(_: Ending, { leader, follower, recent }: Fo
   ];
 }
 
-/** Finds a leader that never sent the last command it accepted. */
+/** Finds a leader that never sent the command that is owed, or else the last one that it accepted. */
 export function findUnsentCommand(
   ending: Ending,
   leader: ObservedNode,
   links: readonly FollowerCalls[],
 ): SendingFact[] {
-  const started = findAccepted(ending, leader).at(-1);
+  const accepted = findAccepted(ending, leader);
+  const started = accepted.find(({ index }) => index === ending.violation.debt?.index) ?? accepted.at(-1);
   const start = ending.eventsOf("start", leader.id, 0, started?.n).at(-1);
   if (started === undefined || start === undefined) return [];
   const since = links.flatMap(({ sent }) => sent.filter(({ send }) => send.n > start.n));
