@@ -42,8 +42,7 @@ export const tests: Readonly<Record<string, TestSettings>> = {};
 /** The defaults for `raftlab grade`. Command-line options override them. */
 export const grading = {
   labs: { "2a": 100, "2b": 100, "2c": 100, "2d": 100, "3a": 100, "3b": 100 },
-  credit: "all",
-  safetyCap: "scale",
+  deductions: true,
   pages: { timelines: "first" },
   late: { due: {}, percentADay: 0 },
 } satisfies Grading;

@@ -60,18 +60,8 @@ export interface TestSettings {
 export interface Grading {
   /** The weight of each lab part in the total. A part that isn't listed is graded only if `--labs` names it. */
   labs: Readonly<Record<string, number>>;
-  /**
-   * `all`: every seed must pass; `fraction`: a test earns points in proportion to the seeds that pass. It has no effect
-   * if `safetyCap` is `"scale"`.
-   */
-  credit: "all" | "fraction";
-  /**
-   * What it costs if a run violates a safety law, or an audit or a walk fails. With `"scale"`, each costs a percentage
-   * of the lab part's points, and a test earns the share of its seeds that pass. A number is the lab part's maximum
-   * score, out of 100. With `"none"`, a test earns no points if one of its audits or walks fails. The default is
-   * `"scale"`.
-   */
-  safetyCap?: number | "scale" | "none";
+  /** Whether a safety violation or a failed extra run costs a percentage of the lab part's points. */
+  deductions: boolean;
   pages: {
     /** Which failed runs get a timeline page: the first of each mistake, all, or none. */
     timelines: "first" | "all" | "none";
@@ -97,7 +87,7 @@ export interface CourseSettings {
   raft: RaftRules;
   scope?: Scope;
   tests: Readonly<Record<string, TestSettings>>;
-  grading: Partial<Pick<Grading, "labs" | "credit" | "safetyCap">> & {
+  grading: Partial<Pick<Grading, "labs" | "deductions">> & {
     [Group in "pages" | "late"]?: Partial<Grading[Group]>;
   };
   /** The URL of the course's playground, or "" if it has none. */

@@ -10,7 +10,6 @@ import { workOf, type RunOutcome } from "../../tester/run/outcome";
 import { handleRequest } from "../../tester/extra-runs/handle-request";
 import { runOnce } from "../../tester/run/run-once";
 import { scorePart } from "../../tester/score/part-score";
-import { partRulesOf } from "../../tester/score/rules";
 import { scoreTest } from "../../tester/score/test-score";
 import { UNCHECKED_AT_MIT } from "../../tester/go/skeletons/skeleton";
 import { SKELETONS } from "../../tester/go/skeletons/skeletons";
@@ -91,8 +90,7 @@ async function outcomeOf(program: Program, test: string, followsUp?: true): Prom
 
 /** Returns the score of a lab part whose only test has this run. */
 function scoreOf(run: RunOutcome): number {
-  const rules = partRulesOf({ safetyCap: "scale" });
-  return scorePart([scoreTest({ points: 100, runs: [run], seedsPlanned: 1 }, rules)], rules).earned;
+  return scorePart([scoreTest({ points: 100, runs: [run], seedsPlanned: 1 })], true).earned;
 }
 
 test.each([

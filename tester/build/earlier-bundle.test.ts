@@ -10,7 +10,7 @@ const SALTED = { options: "--labs\n2a\n--salt-file\n-\n--seeds\n3\n", salt: "sec
 
 test.each([
   [SALTED, SALTED, []],
-  [SALTED, { options: "--seeds\n5\n--safety-cap\nnone\n--labs\n2a\n" }, ["--salt", "--seeds 3"]],
+  [SALTED, { options: "--seeds\n5\n--time-zone\nUTC\n--labs\n2a\n" }, ["--salt", "--seeds 3"]],
   [SALTED, { ...SALTED, salt: "another" }, ["--salt"]],
   [{ ...SALTED, "go/VERSION": "" }, SALTED, ["--go"]],
   [{ "autograder.py": 'options = ["--labs", "2a"]' }, { "autograder.py": 'options = ["--labs", "2b"]' }, ["--labs 2a"]],

@@ -1,8 +1,7 @@
 /**
  * A course's lab parts and settings. The entry point passes them in, so the kit itself refers to no particular course.
  */
-import type { ChosenRules } from "../score/rules";
-import type { RaftRules, Scope, TestSettings } from "../settings";
+import type { Grading, RaftRules, Scope, TestSettings } from "../settings";
 import type { LabPart } from "./lab-part";
 
 export interface Course {
@@ -12,8 +11,8 @@ export interface Course {
   raft: RaftRules;
   /** Limits what the tests require. */
   scope: Scope;
-  /** Read the rules with `courseRules`. */
-  grading: ChosenRules;
+  /** Read it with `hasDeductions`. */
+  grading: Partial<Pick<Grading, "deductions">>;
   /** Overrides of a test's points and seeds, keyed by `lab/test`. */
   tests: Readonly<Record<string, TestSettings>>;
   /** The URL of the course's playground, or `""`. */

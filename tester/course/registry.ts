@@ -14,7 +14,7 @@ import { ownTest } from "./own-scenario";
 import { OLD_WALKS, type Scenario } from "./scenario";
 import { rulesOfScope, type LabScope } from "./scope";
 import { AUDITED_QUICK_SEEDS, endsAtGoals } from "./tiers";
-import { LAB_POINTS, partRulesOf, type PartRules } from "../score/rules";
+import { LAB_POINTS } from "../score/rules";
 
 /** The name of a lab part, such as `2a`. */
 export type Lab = string;
@@ -241,9 +241,9 @@ export function everyTestOf(lab: string): readonly Scenario[] {
   return [...counted, ...beyond, ...foreign];
 }
 
-/** Returns the rules by which the course scores a lab part. */
-export function courseRules(): PartRules {
-  return partRulesOf({ safetyCap: "scale", ...currentCourse().grading });
+/** Whether a safety violation or a failed extra run costs a percentage of a lab part's points. */
+export function hasDeductions(): boolean {
+  return currentCourse().grading.deductions ?? true;
 }
 
 /** Returns the points of a lab part's hidden tests, which a handout doesn't include. */

@@ -14,7 +14,7 @@ const HIT = "reaches its goal";
 const MISS = "misses its goal";
 
 function gradeEndings(seeds: SeedPlan, endings: PlayedEnding[]) {
-  const plan = planForProgram(planLabs([TEST], seeds, { credit: "all", safetyCap: 80 })[0], "c0de");
+  const plan = planForProgram(planLabs([TEST], seeds)[0], "c0de");
   const lab = playLab(plan, (_, position) => endings[position]);
   const grade = gradeWith([lab], { submission: "<ada>" });
   expect(planMismatch(lab, plan)).toBeUndefined();
@@ -26,30 +26,27 @@ test.each<[string, SeedPlan, PlayedEnding[], number]>([
   ["the first run reaches it", {}, [HIT], 10],
   ["the third run reaches it", {}, [MISS, MISS, HIT], 10],
   ["no run reaches it", {}, [MISS, MISS, MISS, MISS], 10],
-  ["a retry fails", {}, [MISS, "slow"], 0],
-  ["a run has no verdict", {}, [MISS, "unknown"], 0],
+  ["a run has no verdict", {}, [MISS, "unknown"], 5],
   ["a hidden run reaches it", SALTED, [HIT], 10],
   ["no hidden run reaches it", SALTED, [MISS, MISS, MISS, MISS], 10],
-  ["a hidden audit fails", SALTED, ["audit fails"], 10],
 ])("a test takes exactly the runs that its goal needs: %s", (_, seeds, endings, earned) => {
   expect(gradeEndings(seeds, endings).result).toMatchObject({ seedsRun: endings.length, earned });
 });
 
 test("a retry that runs out of time leaves the test undecided", () => {
-  expect(gradeEndings({}, [MISS, "missing"]).result).toMatchObject({ verdict: "unknown", earned: 0 });
+  expect(gradeEndings({}, [MISS, "missing"]).result).toMatchObject({ verdict: "unknown", earned: 5 });
 });
 
 test.each([
-  ["--seeds", TEST, { count: 3 }, "all", 3],
-  ["a course's own count", { ...TEST, grade: 7 }, {}, "all", 7],
-  ["a test without goals", { ...TEST, goals: [] }, {}, "all", 20],
-  ["partial credit", TEST, {}, "fraction", 4],
-] as const)("with %s, all seeds run", (_, test, seeds, credit, count) => {
-  expect(playLab(planLabs([test], seeds, { credit })[0], () => HIT).tests[0].seedsRun).toBe(count);
+  ["--seeds", TEST, { count: 3 }, 3],
+  ["a course's own count", { ...TEST, grade: 7 }, {}, 7],
+  ["a test without goals", { ...TEST, goals: [] }, {}, 20],
+] as const)("with %s, all seeds run", (_, test, seeds, count) => {
+  expect(playLab(planLabs([test], seeds)[0], () => HIT).tests[0].seedsRun).toBe(count);
 });
 
 test("plans with the same seeds but other runs have other hashes", () => {
-  const plans = [{}, { count: 4 }, SALTED].map((seeds) => planLabs([TEST], seeds, { credit: "all" })[0]);
+  const plans = [{}, { count: 4 }, SALTED].map((seeds) => planLabs([TEST], seeds)[0]);
   expect(new Set(plans.map(planHash)).size).toBe(plans.length);
 });
 

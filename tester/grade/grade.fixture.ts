@@ -138,7 +138,7 @@ export function provenanceWith(names: readonly string[], changes: Partial<Proven
     kit: { version: "1", hash: "k1", nodeMajor: 20, labs: { "2a": "k1" }, explanations: "" },
     runsAll: false,
     salt: "5a17",
-    labs: [{ lab: "2a", points: 20, tests: 1, seeds: 100, credit: "all", hash: "ab" }],
+    labs: [{ lab: "2a", points: 20, tests: 1, seeds: 100, hash: "ab" }],
     submissions: names.map((name) => ({ name, hash: "c0ffee" })),
     ...changes,
   };

@@ -32,7 +32,7 @@ const PASSED = testWith({ scenario: "canary-b", title: "Canary", points: 5, earn
 function planOf(tests: readonly TestGrade[], isHidden = (name: string) => CANARY.test(name)) {
   const planned = tests.map(({ scenario: name, title, points }) => ({ lab: "2a", name, title, points }));
   const marked = planned.map((test) => (isHidden(test.name) ? { ...test, isHidden: true as const } : test));
-  return planLabs(marked, { count: 100 }, { credit: "all" })[0];
+  return planLabs(marked, { count: 100 })[0];
 }
 
 const tests = [OPEN, FAILED, PASSED];

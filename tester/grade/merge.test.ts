@@ -88,7 +88,11 @@ test.each<[string, Partial<Provenance>, RegExp]>([
   ["labs", { labs: [...LABS, { ...LABS[0], lab: "2b" }] }, /different labs \(2a vs. 2a, 2b\)\. Run/],
   ["seeds", { labs: [{ ...LABS[0], seeds: 12 }] }, /number of seeds \(2a: 100 vs. 2a: 12\)\. Run/],
   ["points", { labs: [{ ...LABS[0], points: 30 }] }, /points \(2a: 20 vs. 2a: 30\)\. Run/],
-  ["credit", { labs: [{ ...LABS[0], credit: "fraction" }] }, /--credit \(all vs. fraction\)\. Run/],
+  [
+    "rule",
+    { labs: [{ ...LABS[0], credit: "all", safetyCap: 80 }] },
+    /points \(the scale vs. cap 80, credit all\)\. Run/,
+  ],
   [
     "files",
     {

@@ -19,17 +19,11 @@ function contextWith(gradescope: FormatContext["gradescope"]): FormatContext {
   return { gradescope, classroom50: {} as FormatContext["classroom50"], folder: "" };
 }
 
-function planOf(
-  hidden: readonly boolean[],
-  seeds: Parameters<typeof planLabs>[1],
-  credit: "all" | "fraction",
-  safetyCap?: number,
-) {
+function planOf(hidden: readonly boolean[], seeds: Parameters<typeof planLabs>[1]) {
   const tests = hidden.map((isHidden, i) => ({ lab: "2a", name: `t${i}`, title: `t${i}`, points: 10, isHidden }));
   return planLabs(
     tests.map(({ isHidden, ...test }) => (isHidden ? { ...test, isHidden } : test)),
     seeds,
-    { credit, safetyCap },
   )[0];
 }
 
@@ -37,8 +31,6 @@ const anyPlan: fc.Arbitrary<LabPlan> = fc
   .tuple(
     fc.array(fc.boolean(), { minLength: 1, maxLength: 3 }),
     fc.record({ count: fc.integer({ min: 1, max: 4 }), key: fc.constantFrom(undefined, KEY) }),
-    fc.constantFrom("all", "fraction"),
-    fc.constantFrom(undefined, 80),
   )
   .map((choices) => planOf(...choices));
 
@@ -81,7 +73,7 @@ test.each<[PlayedEnding, PlayedEnding, string]>([
   ["slow", "pass", "failed"],
 ])("if the preview's run ends in %s and the graded one in %s, Gradescope shows at once: %s", (seen, graded, status) => {
   const [preview, labs] = [seen, graded].map((ending) => [
-    playLab(planOf([false], { count: 1, key: KEY }, "all", 80), () => ending),
+    playLab(planOf([false], { count: 1, key: KEY }), () => ending),
   ]);
   const { tests } = JSON.parse(
     formatGrade("gradescope", gradeWith(labs, { preview }), contextWith({ hidden: HIDDEN })),
@@ -97,13 +89,13 @@ test("a file can't hold a pass without a run", () => {
   expect(error?.issues[0].message).toBe("it is marked as passed, but has no runs");
 });
 
-test.each<[PlayedEnding[], "all" | "fraction", string]>([
-  [["slow", "unknown"], "fraction", "unknown"],
-  [["slow", "missing"], "fraction", "unknown"],
-  [["audit fails", "unknown"], "all", "unknown"],
-  [["audit fails", "missing"], "all", "unknown"],
-  [["unknown", "slow"], "all", "fail"],
-])("a test has no verdict if its points depend on a run without one: %j, %s", (endings, credit, verdict) => {
-  const { tests } = playLab(planOf([false], { count: 2 }, credit, 80), (_, seed) => endings[seed]);
-  expect(tests[0].verdict).toBe(verdict);
+test.each<[PlayedEnding[]]>([
+  [["slow", "unknown"]],
+  [["slow", "missing"]],
+  [["audit fails", "unknown"]],
+  [["audit fails", "missing"]],
+  [["unknown", "slow"]],
+])("a test has no verdict if its points depend on a run without one: %j", (endings) => {
+  const { tests } = playLab(planOf([false], { count: 2 }), (_, seed) => endings[seed]);
+  expect(tests[0].verdict).toBe("unknown");
 });

@@ -86,25 +86,6 @@ const TABLE = {
     traits: ["rule"],
     field: within(1, 999_999),
   },
-  credit: {
-    argument: "what",
-    help: "how a test earns points, unless --safety-cap is scale: all (every seed must pass) or fraction (in proportion to the seeds that pass) (default: raftlab.config.ts)",
-    text: oneOf(["all", "fraction"], '"all" (every seed must pass) or "fraction"'),
-    traits: ["rule", "setting"],
-    field: { wanted: '"all" or "fraction"', fits: (credit) => credit === "all" || credit === "fraction" },
-  },
-  safetyCap: {
-    argument: "points",
-    help: "how a broken safety law counts: scale (it costs 10 %), a maximum score such as 80, or none (default: raftlab.config.ts)",
-    text: textParser('"scale", points from 0 to 99, such as 80, or "none"', (typed) =>
-      typed === "scale" || typed === "none" ? typed : /^\d{1,2}$/.test(typed) && Number(typed),
-    ),
-    traits: ["rule", "setting"],
-    field: {
-      wanted: '"scale", 0 to 99, or "none"',
-      fits: (cap) => cap === "scale" || cap === "none" || within(0, 99).fits(cap),
-    },
-  },
   runAll: { help: "run a lab part even if one that it depends on failed", text: flag, traits: ["rule"], field: FLAG },
   replica: {
     argument: "file",

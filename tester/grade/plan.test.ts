@@ -1,8 +1,6 @@
-import { createHash } from "node:crypto";
 import { labNames } from "../course/registry";
 import { addSpareSeeds, Tally } from "../run/order/tally";
 import { outcomeWith } from "../run/result.fixture";
-import type { PartRules } from "../score/rules";
 import {
   failedPrerequisitesOf,
   planForSubmission,
@@ -19,7 +17,7 @@ const SCENARIO = { lab: "2a", name: "initial-election", title: "initial election
 const SPRING = { key: Buffer.from("spring") };
 
 function seedsOf(plan: SeedPlan, program = "c0de", scenario = SCENARIO) {
-  return planForProgram(planLabs([scenario], plan, { credit: "all" })[0], program).tests[0].seeds;
+  return planForProgram(planLabs([scenario], plan)[0], program).tests[0].seeds;
 }
 
 test("without a salt the seeds are those of the grade tier", () => {
@@ -40,22 +38,22 @@ test("with a salt, no two salts, programs, lab parts or tests share a seed", () 
 
 test("retries and spare seeds are the program's own too", () => {
   const { lab, name, title, points } = SCENARIO;
-  const [plan] = planLabs([{ lab, name, title, points, goals: [1] }], SPRING, { credit: "all", safetyCap: "scale" });
+  const [plan] = planLabs([{ lab, name, title, points, goals: [1] }], SPRING);
   const [{ seeds, schedule }] = planForProgram(plan, "c0de").tests;
   expect(schedule).toEqual({ seeds: seeds.slice(0, 1), retries: seeds.slice(1, 4), spares: seeds });
   expect(Math.min(...seeds)).toBeGreaterThan(seeds.length);
 });
 
-test("a lab's hash depends on its seeds, points and credit, but not on other labs", () => {
+test("a lab's hash depends on its seeds, points and deductions, but not on other labs", () => {
   const other = { ...SCENARIO, lab: "2b" };
-  const hash = (scenario: typeof SCENARIO, salt: string, credit: "all" | "fraction" = "all") =>
-    planHash(planLabs([scenario, other], { key: Buffer.from(salt) }, { credit })[0]);
+  const hash = (scenario: typeof SCENARIO, salt: string, hasDeductions = true) =>
+    planHash({ ...planLabs([scenario, other], { key: Buffer.from(salt) })[0], hasDeductions });
   const before = hash(SCENARIO, "spring");
   expect(hash(SCENARIO, "spring")).toBe(before);
   expect(hash(SCENARIO, "autumn")).not.toBe(before);
   expect(hash({ ...SCENARIO, points: 9 }, "spring")).not.toBe(before);
-  expect(hash(SCENARIO, "spring", "fraction")).not.toBe(before);
-  expect(planHash(planLabs([SCENARIO], { key: Buffer.from("spring") }, { credit: "all" })[0])).toBe(before);
+  expect(hash(SCENARIO, "spring", false)).not.toBe(before);
+  expect(planHash(planLabs([SCENARIO], { key: Buffer.from("spring") })[0])).toBe(before);
 });
 
 test("a lab requires half the points of its prerequisites, except those that aren't graded", () => {
@@ -101,34 +99,22 @@ test("a seed is the first 53 bits of an HMAC-SHA256", () => {
 });
 
 test("a student's dialect applies only to Raft's lab parts", () => {
-  const [raft, vr] = planLabs([SCENARIO, { ...SCENARIO, lab: "vr-1" }], {}, { credit: "all" });
+  const [raft, vr] = planLabs([SCENARIO, { ...SCENARIO, lab: "vr-1" }], {});
   expect(planForSubmission({ dialect: "no-ops" }, raft)).toEqual({ ...raft, protocol: "no-ops" });
   expect(planForSubmission({ dialect: "no-ops" }, vr)).toEqual(vr);
   expect(planForSubmission({}, { ...raft, protocol: "plain" }).protocol).toBe("plain");
 });
 
-test("a plan's hash keeps the form that stored gradings have", () => {
-  const hashOf = (text: string) => createHash("sha256").update(text).digest("hex");
-  const [plain] = planLabs([SCENARIO], { count: 2 }, { credit: "all" });
-  expect(planHash(plain)).toBe(hashOf("all\n2a/initial-election 8 1,2\n"));
-  const [hidden] = planLabs([{ ...SCENARIO, isHidden: true }], { count: 2 }, { credit: "all", safetyCap: 80 });
-  expect(planHash({ ...hidden, protocol: "plain" })).toBe(
-    hashOf("all plain\ncap 80\n2a/initial-election 8 1,2 hidden\n"),
-  );
-});
-
-test("the scale's deductions don't block later lab parts, but a cap does", () => {
+test("deductions don't block later lab parts", () => {
   const result = { points: 100, earned: 49, tests: [{ earned: 55 }] };
-  const shares = (["scale", 49] as const).map((safetyCap) => shareOfPrerequisite(result, { credit: "all", safetyCap }));
-  expect(shares).toEqual([0.55, 0.49]);
+  expect(shareOfPrerequisite(result)).toBe(0.55);
 });
 
 /** Grades a test that judges a rate, with a salt and ten seeds for each test. */
-function gradeSample(rules: PartRules, verdict: "pass" | "fail") {
+function gradeSample(verdict: "pass" | "fail") {
   const plan = { key: Buffer.from("spring"), count: 10 };
-  const [test] = planForProgram(planLabs([{ ...SCENARIO, judgesRate: true }], plan, rules)[0], "c0de").tests;
-  const stopsAt = rules.credit === "fraction" ? "nothing" : "lost points";
-  const tally = new Tally(test, scheduleOf(test), { rules, stopsAt, takesSpares: rules.safetyCap === "scale" });
+  const [test] = planForProgram(planLabs([{ ...SCENARIO, judgesRate: true }], plan)[0], "c0de").tests;
+  const tally = new Tally(test, scheduleOf(test), { stopsAt: "lost points", takesSpares: true });
   const played: string[] = [];
   do
     for (let next = tally.take(); next !== undefined; next = tally.take()) {
@@ -140,13 +126,7 @@ function gradeSample(rules: PartRules, verdict: "pass" | "fail") {
   return { played, earned: tally.result().earned, lacks: tally.result().lacks };
 }
 
-test.each<PartRules>([
-  { credit: "all" },
-  { credit: "fraction" },
-  { credit: "all", safetyCap: 80 },
-  { credit: "all", safetyCap: "scale" },
-  { credit: "fraction", safetyCap: "scale" },
-])("under %j, one hidden run decides all the points of a test that judges a rate", (rules) => {
-  expect(gradeSample(rules, "pass")).toEqual({ played: ["hidden"], earned: 8 });
-  expect(gradeSample(rules, "fail")).toEqual({ played: ["hidden"], earned: 0 });
+test("one hidden run decides all the points of a test that judges a rate", () => {
+  expect(gradeSample("pass")).toEqual({ played: ["hidden"], earned: 8 });
+  expect(gradeSample("fail")).toEqual({ played: ["hidden"], earned: 0 });
 });

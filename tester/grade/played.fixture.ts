@@ -33,10 +33,8 @@ export function playLab(
   plan: LabPlan,
   endingOf: (test: number, position: number, seed: number) => PlayedEnding,
 ): LabGrade {
-  const options = { rules: plan, stopsAt: plan.credit === "fraction" ? "nothing" : "lost points" } as const;
   const tallies = plan.tests.map(
-    (test) =>
-      new Tally(test, scheduleOf(test), { ...options, takesSpares: plan.safetyCap === "scale" && test.points > 0 }),
+    (test) => new Tally(test, scheduleOf(test), { stopsAt: "lost points", takesSpares: test.points > 0 }),
   );
   do {
     for (const [i, tally] of tallies.entries())

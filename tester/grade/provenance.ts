@@ -17,7 +17,8 @@ const labSchema = z.strictObject({
   tests: count,
   /** The total number of seeds across all tests. */
   seeds: count,
-  credit: z.enum(["all", "fraction"]),
+  /** Only from before 0.15: the rule for points, of which there were several. */
+  credit: z.enum(["all", "fraction"]).optional(),
   safetyCap: z.union([count, z.literal("scale")]).optional(),
   /** The SHA-256 of the tests, points and seeds, in hex. */
   hash: z.string(),
@@ -90,8 +91,6 @@ function summarizeLabPlan(plan: LabPlan): Provenance["labs"][number] {
     points: sumBy(plan.tests, ({ points }) => points),
     tests: plan.tests.length,
     seeds: sumBy(plan.tests, ({ seeds }) => seeds.length),
-    credit: plan.credit,
-    safetyCap: plan.safetyCap,
     hash: planHash(plan),
   };
 }
@@ -151,8 +150,11 @@ function findDifferences(one: Provenance, other: Provenance): [what: string, fir
     ]),
     ["different labs", ({ labs }) => labs.map(({ lab }) => lab).join(", ")],
     ["a different --run-all", ({ runsAll }) => (runsAll ? "yes" : "no")],
-    ["a different --credit", ({ labs }) => labs[0]?.credit],
-    ["a different --safety-cap", ({ labs }) => labs[0]?.safetyCap ?? "none"],
+    [
+      "a different rule for points",
+      ({ labs: [lab] }) =>
+        lab?.credit && lab.safetyCap !== "scale" ? `cap ${lab.safetyCap ?? "none"}, credit ${lab.credit}` : "the scale",
+    ],
     ["a different salt", ({ salt }) => (salt === undefined ? "none" : `fingerprint ${salt}`)],
     ["different points", perLab("points")],
     ["different tests", perLab("tests")],

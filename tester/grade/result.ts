@@ -91,20 +91,15 @@ const plainTestSchema = z.strictObject({
   seedsMax: count.optional(),
   /** The goals that no run of a passing test reached. They cost no points. */
   notExercised: z.array(z.string()).optional(),
-  /**
-   * May be less than `seedsPlanned`: without partial credit, a test stops at the first seed that costs it its points.
-   */
+  /** May be less than `seedsPlanned`, as after an endless loop. */
   seedsRun: count,
-  /**
-   * With a `safetyCap` (a maximum or "scale"), this includes seeds whose run passed but whose audit or walk failed. The
-   * verdict is still `fail`.
-   */
+  /** This includes seeds whose run passed but whose audit or walk failed. The verdict is still `fail`. */
   seedsPassed: count,
   /** Only in grades from before 0.15: the number of public seeds, and how many of them passed. */
   openSeeds: z.strictObject({ planned: count, passed: count }).optional(),
-  /** The test's first run that caps or scales the lab part. Scores call it `penalizedBy`. */
+  /** The test's first run that causes a deduction. Scores call it `penalizedBy`. */
   cappedBy: z.strictObject({ token: z.string(), because: z.enum(["safety", "follow-up"]) }).optional(),
-  /** With `safetyCap: "scale"`, the families (kinds) of the audits and walks that failed. */
+  /** The families (kinds) of the audits and walks that failed. */
   failedFamilies: z.array(z.enum(FAMILIES)).optional(),
   /** Why the verdict is unknown, in one sentence. */
   reason: z.string().optional(),
@@ -164,7 +159,7 @@ const plainLabSchema = z.strictObject({
   status: z.enum(["graded", "not-run", "rejected", "fault"]),
   points: count,
   earned: z.number().nonnegative(),
-  /** The maximum that the lab part can earn, if a test triggered the safety cap. */
+  /** Only from before 0.15: the maximum that a safety cap left the lab part. */
   cap: count.optional(),
   /** What the lab part loses beyond the points of its failed tests. Absent if nothing. */
   deductions: z.array(deductionSchema).optional(),

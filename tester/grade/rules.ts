@@ -1,5 +1,5 @@
 /**
- * Completes the options that decide a grade (lab parts, credit, deadline, late penalty) from the course's settings, and
+ * Completes the options that decide a grade (lab parts, deadline, late penalty) from the course's settings, and
  * puts them in a form that a grades folder or an autograder bundle can store.
  */
 import type { Zone } from "luxon";
@@ -9,14 +9,13 @@ import { zoneNamed } from "./time/zone";
 import { parseDeadline, formatIsoTime, parseMoment } from "./time/parse-date";
 import { courseSettings } from "./settings";
 import { chooseScenarios } from "../course/choose-tests";
-import { courseRules } from "../course/registry";
 
 /** The choices that come from the settings unless an option overrides them. */
-export type Defaults = Required<Pick<Choices, "labs" | "credit" | "safetyCap" | "timelines">>;
+export type Defaults = Required<Pick<Choices, "labs" | "timelines">>;
 
 /** Returns a grading command's options, with defaults from the course's settings. @throws UsageError */
 export function withSettings<T extends Choices>(options: T): T & Defaults {
-  const { labs: labWeights, credit, pages, late } = courseSettings(zoneNamed(options.timeZone)).grading;
+  const { labs: labWeights, pages, late } = courseSettings(zoneNamed(options.timeZone)).grading;
   const { labs = Object.keys(labWeights), timeZone = late.timeZone } = options;
   const zone = zoneNamed(timeZone);
   // A bug hunt takes place after its lab part's deadline, so that deadline doesn't apply.
@@ -27,8 +26,6 @@ export function withSettings<T extends Choices>(options: T): T & Defaults {
   const hasPenalty = (options.due ?? due) !== undefined;
   return {
     labs,
-    credit,
-    safetyCap: courseRules().safetyCap ?? "none",
     ...pages,
     latePenalty: hasPenalty ? late.percentADay : 0,
     ...pickChoices({ due, graceMinutes: late.graceMinutes, timeZone }),

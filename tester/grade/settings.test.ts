@@ -20,7 +20,7 @@ test.each([
     { ...SETTINGS, grading: { ...grading, labs: { "2x": 100 } } },
     /^there is no lab part "2x"; the lab parts are 1a, 1b, 2a, /,
   ],
-  [{ ...SETTINGS, grading: { ...grading, credit: "some" } }, /^grading\.credit: /],
+  [{ ...SETTINGS, grading: { ...grading, deductions: "some" } }, /^grading\.deductions: /],
   [
     { ...SETTINGS, grading: { ...grading, late: { due: { "2a": "soon" }, percentADay: 0 } } },
     /^grading\.late\.due\.2a: must be a time/,
@@ -47,12 +47,7 @@ test("a test may have 0 points, but no fewer", () => {
 });
 
 test("command-line options override the settings", () => {
-  const { labs, credit, timelines } = withSettings({ credit: "fraction" });
-  expect({ labs, credit, timelines }).toEqual({
-    labs: Object.keys(grading.labs),
-    credit: "fraction",
-    timelines: grading.pages.timelines,
-  });
+  expect(withSettings({ timelines: "none" })).toMatchObject({ labs: Object.keys(grading.labs), timelines: "none" });
   expect(withSettings({ labs: ["2A"] }).labs).toEqual(["2A"]);
 });
 

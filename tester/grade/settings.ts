@@ -53,10 +53,7 @@ const settingsSchema = z.object({
   ),
   grading: z.strictObject({
     labs: z.record(z.string(), z.number().positive()),
-    credit: z.enum(["all", "fraction"]),
-    safetyCap: z
-      .union([z.int().min(0).max(99), z.enum(["scale", "none"])], { error: 'must be "scale", 0 to 99, or "none"' })
-      .exactOptional(),
+    deductions: z.boolean(),
     pages: z.strictObject({ timelines: z.enum(["first", "all", "none"]) }),
     late: z.strictObject({
       due: z.record(z.string(), z.string()),

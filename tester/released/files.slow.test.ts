@@ -113,9 +113,8 @@ test("a graded folder from version 0.3 keeps its options, outputs, late days and
   const { choices } = memory!;
   expect(choices).toMatchObject({ labs: ["2a/lone-server"], seeds: 2, latePenalty: 10, format: ["junit", "autolab"] });
   const stored = (text: string): object => ({ ...(JSON.parse(text) as { choices: object }).choices, roster: "" });
-  // Version 0.3 had no safety cap.
-  const old = stored(readSample("0.3/graded/grading.json"));
-  expect(stored(formatMemoryFile(memory!, out))).toEqual({ ...old, safetyCap: "none" });
+  const { credit: _, ...old } = stored(readSample("0.3/graded/grading.json")) as { credit: string };
+  expect(stored(formatMemoryFile(memory!, out))).toEqual(old);
   expect(written.get("grades.csv")).toEqual(expect.any(String));
 
   const late = lateRuleFrom(choices, zoneNamed(choices.timeZone!));

@@ -47,7 +47,7 @@ const CLASS = {
     "name,login,submitted,extension\nAda Lee,ada,2026-11-01 23:30,\nBob Ray,bob,2026-11-01 23:30,1\nCyd Orr,cyd,,\n",
   "graded/adjustments.csv": "student,add,reason\nbob,2,Found a mistake\n",
 };
-const RULES = "--labs 2a/lone-server,2a/initial-election --seeds 2 --safety-cap 40 --timelines none --jobs 1";
+const RULES = "--labs 2a/lone-server,2a/initial-election --seeds 2 --timelines none --jobs 1";
 const LATE = "--roster roster.csv --due 2026-10-31T23:59 --time-zone America/Chicago --late-penalty 10";
 
 function write(file: string, text: string): void {

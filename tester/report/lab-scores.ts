@@ -1,6 +1,6 @@
 /** Scores the lab parts of a student's test run by the course's rules. */
 import { sumBy } from "../base/sum";
-import { courseRules, hiddenTestPoints } from "../course/registry";
+import { hasDeductions, hiddenTestPoints } from "../course/registry";
 import { scorePart, type NamedTestScore, type PartScore } from "../score/part-score";
 import { LAB_POINTS } from "../score/rules";
 
@@ -9,10 +9,7 @@ export interface LabScore extends PartScore {
   lab: string;
   /** The points of the tests that have a result. */
   pointsRun: number;
-  /**
-   * Set if the course's `safetyCap` rule is "scale" and some runs are missing. The missing seeds can then move `earned`
-   * either way, so `atLeast` (the score if all missing runs fail) is far below it.
-   */
+  /** Set if some runs are missing. They can move `earned` either way, so `atLeast` is far below it. */
   isEstimate?: true;
 }
 
@@ -32,7 +29,6 @@ export function scoreLab(
   results: readonly NamedTestScore[],
   hiddenPoints = hiddenTestPoints(lab),
 ): LabScore {
-  const rules = courseRules();
   const pointsRun = sumBy(results, (test) => test.points);
   // One placeholder stands for all public tests that weren't run. `lacks: "runs"` tells the scorer that a test's score
   // isn't final.
@@ -41,13 +37,8 @@ export function scoreLab(
     earned: 0,
     lacks: "runs",
   };
-  // For partial credit, the grader runs more seeds of a failed test than a student's command does.
-  const tests = results.map((test): NamedTestScore =>
-    rules.credit === "fraction" && test.earned < test.points ? { ...test, lacks: "runs" } : test,
-  );
-  const score = scorePart([...tests, testsNotRun], rules, hiddenPoints);
-  const isEstimate = rules.safetyCap === "scale" && score.atLeast !== undefined;
-  return { lab, pointsRun, ...score, ...(isEstimate && { isEstimate }) };
+  const score = scorePart([...results, testsNotRun], hasDeductions());
+  return { lab, pointsRun, ...score, ...(score.atLeast !== undefined && { isEstimate: true }) };
 }
 
 /** Returns each lab part's score, in the order in which the parts were run. */

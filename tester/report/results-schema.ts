@@ -119,7 +119,7 @@ const scenarioSchema = z.strictObject({
   wallMs: ms,
   /**
    * Without `--keep-going`, the list ends with the first run that costs the test its points, or with the first that
-   * fails if `--seeds` is a count or a range. Under the scale, `--seeds grade` goes on with the spare seeds.
+   * fails if `--seeds` is a count or a range. `--seeds grade` goes on with the spare seeds.
    */
   runs: z.array(runSchema),
 });
@@ -144,6 +144,7 @@ export const resultsSchema = z.strictObject({
       lab: z.string(),
       earned: amount,
       points: count,
+      /** Only from before 0.15. */
       cap: count.optional(),
       deductions: z.array(deductionSchema).optional(),
       atLeast: amount.optional(),

@@ -67,13 +67,6 @@ export interface ClassOptions {
   seeds?: number;
   /** The secret that generates the hidden seeds, or `"none"` for the public seeds. Defaults to the course's salt. */
   salt?: string;
-  /** With `fraction`, a test earns points in proportion to the seeds that pass. With the scale, it always does. */
-  credit?: "all" | "fraction";
-  /**
-   * What a safety violation, or a failed audit or walk, costs: a percentage (`scale`), or all points above this
-   * maximum.
-   */
-  safetyCap?: number | "scale" | "none";
   /** The path of a roster. */
   roster?: string;
   /** The deadline. A string has the same format as `--due`. */

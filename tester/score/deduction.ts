@@ -13,7 +13,7 @@ export interface NamedTestScore extends TestScore {
 
 /** Points that a lab part loses beyond those of its failed tests. Students may see all of it. */
 export interface Deduction {
-  /** A short name that is unique within the lab part, such as `safety cap`. */
+  /** A short name that is unique within the lab part, such as `safety`. */
   name: string;
   /** A positive number. */
   points: number;

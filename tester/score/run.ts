@@ -7,7 +7,6 @@
  * entry.
  */
 import { UNCHECKED, type Family } from "./families";
-import type { PartRules } from "./rules";
 
 /** The fields of a run's outcome that its score depends on. */
 export interface ScoredRun {
@@ -48,10 +47,7 @@ export function isFailedFollowUp(run: ScoredRun): boolean {
   return isFailure(run) && (run.followUps !== undefined || breaksUnchecked(run));
 }
 
-/**
- * Whether the run counts as a failed seed of its test. With a cap or the scale, a failed audit or walk costs the lab
- * part instead.
- */
-export function costsTest(run: ScoredRun, { safetyCap }: PartRules): boolean {
-  return isFailure(run) && (safetyCap === undefined || !isFailedFollowUp(run));
+/** Whether the test's own run failed, which makes a failed seed. A failed audit or walk costs the lab part instead. */
+export function isOrdinaryFailure(run: ScoredRun): boolean {
+  return isFailure(run) && !isFailedFollowUp(run);
 }

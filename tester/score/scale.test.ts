@@ -1,12 +1,9 @@
 /** The expected values come from docs/instructors/how-grades-work.md. */
 import * as fc from "fast-check";
 import { FAMILIES, type Family } from "./families";
-import { canSkipAudits, scorePart, type NamedTestScore } from "./part-score";
-import { partRulesOf } from "./rules";
+import { scorePart, type NamedTestScore } from "./part-score";
 import type { ScoredRun } from "./run";
 import { scoreTest } from "./test-score";
-
-const SCALE = partRulesOf({ safetyCap: "scale" });
 
 const earning = (earned: number, points = earned): NamedTestScore => ({ points, earned });
 const unsafe = (points: number): NamedTestScore => ({
@@ -31,7 +28,7 @@ test.each([
   ["families and safety add up", [makeAudited(80, ...FAMILIES), unsafe(20)], 57],
   ["a program that does nothing earns nothing", [unsafe(100)], 0],
 ])("%s", (_, tests, earned) => {
-  const score = scorePart(tests, SCALE);
+  const score = scorePart(tests, true);
   expect(score).toEqual({ points: 100, earned, deductions: expect.any(Array) });
   expect(score.deductions.filter(({ points }) => points <= 0)).toEqual([]);
 });
@@ -39,7 +36,7 @@ test.each([
 test("a deduction gives its arithmetic, and names no hidden test and none of its families", () => {
   const open = { ...makeAudited(60, "crashes"), scenario: "churn", title: "churn" };
   const hidden = { ...unsafe(40), failedFamilies: ["crashes", "delays"] as Family[], scenario: "x", title: "x" };
-  expect(scorePart([{ ...hidden, hidden: true }, open], SCALE).deductions).toEqual([
+  expect(scorePart([{ ...hidden, hidden: true }, open], true).deductions).toEqual([
     {
       name: "crashes",
       points: 1.2,
@@ -58,7 +55,7 @@ test("a deduction gives its arithmetic, and names no hidden test and none of its
 
 test("a failed walk is called a walk, although its family keeps the stored name", () => {
   const walked = { ...makeAudited(100, "random faults"), scenario: "churn", title: "churn" };
-  expect(scorePart([walked], SCALE).deductions).toMatchObject([
+  expect(scorePart([walked], true).deductions).toMatchObject([
     { name: "random faults", reason: expect.stringMatching(/^An extra run with random faults failed in "churn"/) },
   ]);
 });
@@ -66,15 +63,10 @@ test("a failed walk is called a walk, although its family keeps the stored name"
 test("a score without spare seeds is final only if nothing failed", () => {
   const quick = (test: NamedTestScore): NamedTestScore => ({ ...test, lacks: "spare seeds" });
   const bounds = [earning(4), earning(0, 4), makeAudited(4, "delays")].map(
-    (last) => scorePart([earning(96), last].map(quick), SCALE).atLeast,
+    (last) => scorePart([earning(96), last].map(quick), true).atLeast,
   );
   expect(bounds).toEqual([undefined, 0, 0]);
-  expect(scorePart([earning(50), { ...earning(0, 50), lacks: "runs" }], SCALE).atLeast).toBe(37);
-});
-
-test("a quick command skips audits once a test has lost points", () => {
-  const known = [[makeAudited(19, "crashes")], [earning(0, 2)], [unsafe(1)]];
-  expect(known.map((tests) => canSkipAudits(tests, SCALE, 100 - tests[0].points))).toEqual([false, true, true]);
+  expect(scorePart([earning(50), { ...earning(0, 50), lacks: "runs" }], true).atLeast).toBe(37);
 });
 
 test("an estimate is the same whether or not the skippable audits ran", () => {
@@ -82,8 +74,8 @@ test("an estimate is the same whether or not the skippable audits ran", () => {
     { ...makeAudited(96, "crashes"), lacks: "spare seeds" },
     { ...earning(96), lacks: "audits" },
   ];
-  expect(lasts.map((last) => scorePart([unsafe(4), last], SCALE).earned)).toEqual([86, 86]);
-  expect(scorePart([earning(0, 4), lasts[0]], SCALE).earned).toBe(96);
+  expect(lasts.map((last) => scorePart([unsafe(4), last], true).earned)).toEqual([86, 86]);
+  expect(scorePart([earning(0, 4), lasts[0]], true).earned).toBe(96);
 });
 
 const RUNS = {
@@ -94,7 +86,7 @@ const RUNS = {
 } satisfies Record<string, ScoredRun>;
 
 function testOf(points: number, runs: readonly ScoredRun[]): NamedTestScore {
-  return scoreTest({ points, runs, seedsPlanned: runs.length }, SCALE);
+  return scoreTest({ points, runs, seedsPlanned: runs.length });
 }
 
 test("a test earns the share of its own runs that pass, and names its unsafe run before a failed audit", () => {
@@ -108,8 +100,11 @@ test("a test earns the share of its own runs that pass, and names its unsafe run
   expect(testOf(0, runs)).toEqual({ points: 0, earned: 0 });
 });
 
-test("the scale ignores the choice of credit", () =>
-  expect(partRulesOf({ credit: "fraction", safetyCap: "scale" })).toEqual(SCALE));
+test("without deductions, a lab part earns what its tests do, rounded down", () => {
+  const tests = [makeAudited(90, "crashes"), earning(5.5, 6), unsafe(4)];
+  expect(scorePart(tests, false)).toMatchObject({ earned: 95, deductions: [{ name: "rounding" }] });
+  expect(scorePart([earning(50), { ...earning(0, 50), lacks: "runs" }], false).atLeast).toBe(50);
+});
 
 test("turning a test's failed run into a pass never lowers the score, and raises it before the rounding", async () => {
   const anyRuns = fc.array(fc.constantFrom<ScoredRun>(...Object.values(RUNS)), { maxLength: 23 });
@@ -117,7 +112,7 @@ test("turning a test's failed run into a pass never lowers the score, and raises
   await fc.assert(
     fc.property(anyRuns, anyRuns, anyFailure, (own, other, failure) => {
       const [before, after] = [failure, RUNS.pass].map((run) => {
-        const { earned, deductions } = scorePart([testOf(2, [run, ...own]), testOf(98, [RUNS.pass, ...other])], SCALE);
+        const { earned, deductions } = scorePart([testOf(2, [run, ...own]), testOf(98, [RUNS.pass, ...other])], true);
         return { earned, exact: earned + (deductions.find(({ name }) => name === "rounding")?.points ?? 0) };
       });
       expect(after.earned).toBeGreaterThanOrEqual(before.earned);

@@ -1,7 +1,6 @@
 /**
- * The scoring rule `safetyCap: "scale"`, called the scale. A safety violation costs a lab part 10%, and each family of
- * extra runs that fails (families.ts) costs 2%. Each is a percentage of what the tests earned, so a better program
- * still scores higher, which it might not under a cap.
+ * The deductions, called the scale. A safety violation costs a lab part 10%, and each family of extra runs that fails
+ * (families.ts) costs 2%. Each is a percentage of what the tests earned, so a better program still scores higher.
  *
  * A separate item for safety would take its points from the tests, and a program that does nothing would earn it.
  *

@@ -28,25 +28,21 @@ test.each<[string, Partial<ScoredRun>, string | undefined]>([
   ["a broken safety law", UNSAFE, "safety"],
   ["a safety law broken in an audit", { ...UNSAFE, followUps: 1 }, "safety"],
   ["an audit that is merely too slow", { verdict: "fail", followUps: 1 }, "follow-up"],
-])("the cap after %s", (_, changes, because) => {
+])("the cause of a deduction after %s", (_, changes, because) => {
   const runs = [outcomeWith(), outcomeWith({ ...changes, seed: 2 }), outcomeWith({ ...changes, seed: 3 })];
-  expect(scoreTest({ points: 1, runs, seedsPlanned: 3 }, { credit: "all", safetyCap: 80 }).penalizedBy).toEqual(
+  expect(scoreTest({ points: 1, runs, seedsPlanned: 3 }).penalizedBy).toEqual(
     because && { token: "2a/initial-election/2", because },
   );
-  expect(scoreTest({ points: 0, runs, seedsPlanned: 3 }, { credit: "all", safetyCap: 80 }).penalizedBy).toBeUndefined();
+  expect(scoreTest({ points: 0, runs, seedsPlanned: 3 }).penalizedBy).toBeUndefined();
 });
 
-test.each<[ScoredRun["verdict"][], "all" | "fraction", number, string | undefined]>([
-  [["pass", "pass"], "all", 10, undefined],
-  [["fail"], "all", 0, undefined],
-  [["pass"], "all", 0, "runs"],
-  [["pass", "unknown"], "all", 0, "runs"],
-  [["unknown", "fail"], "all", 0, undefined],
-  [[], "all", 0, "runs"],
-  [["pass", "fail"], "fraction", 5, undefined],
-  [["fail"], "fraction", 0, "runs"],
-  [["pass", "unknown"], "fraction", 5, "runs"],
-])("%j of two seeds, with the credit %s, earns %d of 10 points and lacks %s", (verdicts, credit, earned, lacks) => {
+test.each<[ScoredRun["verdict"][], number, string | undefined]>([
+  [["pass", "pass"], 10, undefined],
+  [[], 0, "runs"],
+  [["pass", "fail"], 5, undefined],
+  [["fail"], 0, "runs"],
+  [["pass", "unknown"], 5, "runs"],
+])("%j of two seeds earns %d of 10 points and lacks %s", (verdicts, earned, lacks) => {
   const runs = verdicts.map((verdict) => outcomeWith({ verdict }));
-  expect(scoreTest({ points: 10, runs, seedsPlanned: 2 }, { credit })).toMatchObject({ earned, lacks });
+  expect(scoreTest({ points: 10, runs, seedsPlanned: 2 })).toMatchObject({ earned, lacks });
 });

@@ -50,11 +50,7 @@ test("a program that knows all the seeds of its last grade passes none of the ne
   expect(Number(/told (\d+)/.exec(failure!.message)![1])).not.toBe(seed);
   expect(readFileSync(all.pathOf("first", "students/mallory/index.html"), "utf8")).toContain(failure!.token);
 
-  const [plan] = planLabs(
-    [findScenario(lab, scenario)!],
-    { key: deriveSaltKey(all.salt), count: COUNT },
-    { credit: "all" },
-  );
+  const [plan] = planLabs([findScenario(lab, scenario)!], { key: deriveSaltKey(all.salt), count: COUNT });
   const { seeds } = planForProgram(plan, all.units("first")[0].program!.compiled).tests[0];
   expect(seeds).toContain(seed);
   submit([...publicSeeds, ...seeds]);

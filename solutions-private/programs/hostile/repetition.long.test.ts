@@ -34,7 +34,7 @@ export class Raft {`,
 
 function plan(seeds: number, names: readonly string[]): LabPlan {
   const scenarios = scenariosOf("2a").filter(({ name }) => names.includes(name));
-  return planLabs(scenarios, { key: Buffer.from("a secret"), count: seeds }, { credit: "all" })[0];
+  return planLabs(scenarios, { key: Buffer.from("a secret"), count: seeds })[0];
 }
 
 // All gradings share one child process, as a submission's lab parts do.

@@ -38,7 +38,7 @@ async function gradeWith(code: string) {
     const done = await runUnit(
       { impl: ".", hash: "" },
       program,
-      { lab, tests, credit: "fraction" },
+      { lab, tests, hasDeductions: true },
       conditions,
       children,
     );

@@ -73,11 +73,7 @@ export class Trial {
   async failureOf(run: RunName | RunRequest): Promise<ExplainedResult | undefined> {
     const reply = await this.run({ ...run, trace: "unless passed" });
     if (reply.outcome.verdict !== "fail") return undefined;
-    const tally = new Tally(
-      findScenario(run.lab, run.scenario)!,
-      { seeds: [run.seed] },
-      { rules: { credit: "all" }, stopsAt: "any failure" },
-    );
+    const tally = new Tally(findScenario(run.lab, run.scenario)!, { seeds: [run.seed] }, { stopsAt: "any failure" });
     return withRunReport(tally.resultOf(reply));
   }
 
@@ -103,10 +99,7 @@ export class Trial {
       const failure = await this.firstOf(runs.filter((run) => run.lab === lab && run.scenario === test.name));
       if (failure !== undefined) capMs = Math.min(capMs, this.cpuMs + LOOKAHEAD_MS);
       // `firstToFix` counts the tests after the first failure, so passing tests must be in the list too.
-      results.push(
-        failure ??
-          withRunReport(new Tally(test, { seeds: [] }, { rules: { credit: "all" }, stopsAt: "any failure" }).result()),
-      );
+      results.push(failure ?? withRunReport(new Tally(test, { seeds: [] }, { stopsAt: "any failure" }).result()));
     }
     return firstToFix(results);
   }

@@ -2,7 +2,7 @@
  * Measures whether points follow the program: how far harmless edits move them, whether a fix raises them, and how many
  * programs tie.
  */
-import { courseRules, labPart, scenariosOf } from "../../../tester/course/registry";
+import { hasDeductions, labPart, scenariosOf } from "../../../tester/course/registry";
 import type { Scenario } from "../../../tester/course/scenario";
 import { planForProgram, planLabs, suiteOptionsOf } from "../../../tester/grade/plan";
 import { Pool } from "../../../tester/run/child/pool";
@@ -46,7 +46,7 @@ export async function gradedTests(
   edit: number | string,
   { kit, signal, children }: CampaignContext,
 ): Promise<ScenarioResult[] | undefined> {
-  const [shared] = planLabs(tests, { key: Buffer.from("trust") }, courseRules());
+  const [shared] = planLabs(tests, { key: Buffer.from("trust") });
   const built = await buildProgram(changed, labPart(shared.lab).role);
   const gated = { ...built, script: `${built.script}\n;${JSON.stringify(edit)};` };
   const plan = planForProgram(shared, hashCompiledProgram(gated));
@@ -78,7 +78,7 @@ async function scoresOf(
   for (const [changed, edit] of gradings) {
     const tests = await gradedTests(changed, scenariosOf(lab), edit, context);
     if (tests === undefined) return undefined;
-    scores.push(scorePart(tests, courseRules()).earned);
+    scores.push(scorePart(tests, hasDeductions()).earned);
   }
   return scores;
 }

@@ -157,7 +157,7 @@ describe("in a course", () => {
   test("a kit refuses to run if its settings changed since the build, as a checkout does", async () => {
     const kit = join(course, ".raftlab", "kits", kits()[0]);
     const settings = readText(kit, "raftlab.config.ts");
-    folderWith({ "raftlab.config.ts": settings.replace('"credit": "all"', '"credit": "fraction"') }, kit);
+    folderWith({ "raftlab.config.ts": settings.replace('"deductions": true', '"deductions": false') }, kit);
     const { stderr } = await runNode([join(kit, ".raftlab", "cli.js"), "bundle", "gradescope", join(top, "no.zip")]);
     folderWith({ "raftlab.config.ts": settings }, kit);
     expect(stderr).toContain("raftlab.config.ts has changed.");

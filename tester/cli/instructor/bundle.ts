@@ -26,7 +26,7 @@ import { deadlineInWords, lateRuleFrom, pinDeadline } from "../../grade/rules";
 import { machineZoneName, zoneNamed } from "../../grade/time/zone";
 import { reportList } from "../../grade/listener";
 import { findOrCreateSalt, NO_SALT } from "../../grade/course-salt";
-import { buildPlanFromOptions, loadSubstituteReplica, noteUnusedCredit } from "../../grade/class/plan-options";
+import { buildPlanFromOptions, loadSubstituteReplica } from "../../grade/class/plan-options";
 import { testsOf } from "../../grade/result";
 import type { GradingPlan, LabPlan } from "../../grade/plan";
 import { parseTimeoutSeconds, parseRules } from "./grade/options";
@@ -111,7 +111,6 @@ interface NonRuleOptions extends ByLanguage<string> {
 
 export async function bundle(platform: string, zip: string, rawOptions: RawBundleOptions): Promise<number> {
   const options = parseRules({ seeds: "grade", ...rawOptions });
-  noteUnusedCredit(rawOptions.credit, options, printer);
   if (platform === "gradescope") return bundleForGradescope(zip, options);
   if (platform === "classroom50") return bundleForClassroom50(zip, options);
   if (platform === "prairielearn") return bundleForPrairieLearn(zip, options);

@@ -20,7 +20,7 @@ import { endProcess, freePort, HAS_REDIS, startRedis } from "./grade/redis.fixtu
 const RAFT = toyRaft(`if (peers.length > 1) throw new Error("too many: " + 300);`);
 
 describe("a program's seeds", () => {
-  const [plan] = planLabs([THREE], { key: Buffer.from("a salt"), count: 1 }, { credit: "all" });
+  const [plan] = planLabs([THREE], { key: Buffer.from("a salt"), count: 1 });
 
   async function seedOf(folder: string, role = "raft", protocol?: string) {
     const compiled = await compileIn({ kind: "none" }, folder, role, { protocol });

@@ -17,8 +17,7 @@ const anyWeight = fc.constantFrom(100, 100, 30, 70, 12.5, 250, 1);
 export const anyCase = fc.record({
   labs: fc.subarray(LABS, { minLength: 1 }),
   weights: fc.tuple(anyWeight, anyWeight, anyWeight),
-  credit: maybe(fc.constantFrom("all", "fraction")),
-  safetyCap: maybe(fc.constantFrom(0, 40, 60, 80, "none", "scale", "scale")),
+  deductions: maybe(fc.boolean()),
   seeds: maybe(fc.constantFrom(1, 2, 3)),
   runAll: fc.boolean(),
   late: maybe(fc.record({ percentADay: fc.constantFrom(10, 12.5, 60), graceMinutes: fc.constantFrom(0, 15, 90) })),

@@ -125,17 +125,14 @@ const option = (name: string, value: unknown): string[] =>
 
 /** Applies the course's settings. Returns the options that an instructor would give to `grade` and to `bundle`. */
 function useRules(): string[] {
-  const { labs, weights, credit, safetyCap, late, isTyped } = drawn;
+  const { labs, weights, deductions = true, late, isTyped } = drawn;
   const counted = LABS.flatMap((lab, i) => (isTyped || labs.includes(lab) ? [[lab, weights[i]]] : []));
-  const settings = { ...(credit && { credit }), ...(safetyCap !== undefined && { safetyCap }) };
   const due = { ...(late && { late: { ...late, due: { [labs[0]]: DUE } } }) };
-  Object.assign(grading, USUAL, { labs: Object.fromEntries(counted) }, isTyped ? {} : { ...settings, ...due });
+  Object.assign(grading, USUAL, { labs: Object.fromEntries(counted), deductions }, isTyped ? {} : due);
   const course = { ...smallCourse(CHECKOUT, drawn), grading };
   useCourse(() => course);
   const typed = [
     ...option("labs", labs.join()),
-    ...option("credit", credit),
-    ...option("safety-cap", safetyCap),
     ...option("due", late && DUE),
     ...option("late-penalty", late?.percentADay),
     ...option("grace-minutes", late?.graceMinutes),

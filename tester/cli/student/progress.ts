@@ -56,10 +56,9 @@ interface ProgressRow {
   isOld: boolean;
 }
 
-function describeDeductions({ deductions, cap }: LabScore): Shown[] {
+function describeDeductions({ deductions }: LabScore): Shown[] {
   const { length } = deductions.filter((each) => !isRounding(each));
-  if (length === 0) return [];
-  return [cap === undefined ? line`${counted(length, "deduction")}` : line`capped`];
+  return length === 0 ? [] : [line`${counted(length, "deduction")}`];
 }
 
 async function buildRow(

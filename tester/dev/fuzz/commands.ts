@@ -58,7 +58,6 @@ const WORDS = [
   "--within",
   "--model",
   "--labs",
-  "--credit",
   "--help",
   "--shard",
   "--format",

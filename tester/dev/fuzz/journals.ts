@@ -33,11 +33,7 @@ const UNITS = [
   unitOf("bob", "of another kit", labWith([testWith({ scenario: "churn" }), FAILED_TEST])),
   unitOf("eve", "of another kit", REJECTED_LAB),
 ];
-const [plan] = planLabs(
-  [{ lab: "2a", name: "initial-election", title: "", points: 20 }],
-  { count: 100 },
-  { credit: "all" },
-);
+const [plan] = planLabs([{ lab: "2a", name: "initial-election", title: "", points: 20 }], { count: 100 });
 const EXPECTATIONS: JournalExpectations = { plans: new Map([["g1", plan]]), labs: ["2a", "3a"] };
 
 const SEARCH_HEADER = {

@@ -28,7 +28,7 @@ async function runsWithin(cpuMs: number): Promise<number> {
   const tally = new Tally(
     { lab: "2a", name: "re-election", title: "", points: 1 },
     { seeds: [1] },
-    { rules: { credit: "all" }, stopsAt: "any failure" },
+    { stopsAt: "any failure" },
   );
   const shrink = firstFailureShrinker(() => true, SILENT);
   await shrink([tally.resultOf(reply)], runner, cpuMs);

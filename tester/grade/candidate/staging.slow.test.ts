@@ -38,11 +38,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-const [LAB] = planLabs(
-  [{ lab: "2a", name: "lone-server", title: "a cluster of one", points: 3 }],
-  { count: 1 },
-  { credit: "all" },
-);
+const [LAB] = planLabs([{ lab: "2a", name: "lone-server", title: "a cluster of one", points: 3 }], { count: 1 });
 const stageCandidate = (): StagedSubmission => stageSubmissions([{ name: "ada", path: handedIn }], staging)[0];
 
 async function gradeInSandbox(staged: StagedSubmission, sandbox: Sandbox): Promise<LabGrade> {

@@ -11,8 +11,6 @@ import { labPart, protocolOfLab, runsOnAnyReplica } from "../../course/registry"
 import { isOnOtherReplica } from "../candidate/for-labs";
 import type { SubmittedFile } from "../candidate/submission";
 import type { Choices, Rules } from "../options";
-import type { Listener } from "../listener";
-import { partRulesOf } from "../../score/rules";
 import { protocolOf } from "../../protocols/protocols";
 import { FILE_BYTES_MAX } from "../../submission/source-text";
 import { languageOfFiles, loadLanguages } from "../../submission/languages";
@@ -31,19 +29,11 @@ export function buildPlanFromOptions(options: PlanOptions): GradingPlan {
   const count = seeds === "grade" ? undefined : seeds;
   // The platform is to hide results from students for now, and there is a salt or a hidden test.
   const hidesResults = hiddenTests !== "visible" && (key !== undefined || scenarios.some(({ isHidden }) => isHidden));
-  const labPlans = planInEachScope(() => planLabs(chooseScenarios(labs), { key, count }, partRulesOf(options)));
+  const labPlans = planInEachScope(() => planLabs(chooseScenarios(labs), { key, count }));
   const plan: GradingPlan = { labs: labPlans, runsAll: runAll, salt: key && fingerprintOf(key) };
   // Students should still see something, so Gradescope shows a preview: runs of public seeds that earn no points.
   const hasPreview = hidesResults && options.format?.includes("gradescope");
   return hasPreview ? { ...plan, preview: planInEachScope(() => planPreview(chooseScenarios(labs))) } : plan;
-}
-
-/** @param typed the value of --credit, if the command line has one */
-export function noteUnusedCredit(typed: string | undefined, { safetyCap }: Rules, listener: Listener): void {
-  if (typed !== undefined && safetyCap === "scale")
-    listener.note(
-      "--credit has no effect: each test earns the share of its seeds that pass. To choose, add --safety-cap 80.",
-    );
 }
 
 const BUNDLED_FILE_NAME = "replica.ts";

@@ -31,7 +31,7 @@ const CLASS = folderWith({ "ada/raft.ts": raftWith(""), "bob/raft.ts": raftWith(
 
 const SLOW = { verdict: "fail", violation: VIOLATION } as const;
 const UNSAFE = { ...SLOW, breaksSafety: true } as const;
-const AUDIT = { ...SLOW, followUps: 1 };
+const AUDIT = { ...SLOW, followUps: 1, failedFamilies: ["crashes" as const] };
 
 /** This test is worth 2 of Lab 2A's 100 points. All other runs pass. */
 const SCRIPTED_RUN = "2a/initial-election/1";
@@ -67,32 +67,24 @@ async function totals({ out = folderWith(), ...options }: Partial<GradeOptions> 
 }
 
 test.each([
-  ["a slow run costs only its test", SLOW, { safetyCap: 70 }, 98],
-  ["an unsafe run caps the score", UNSAFE, { safetyCap: 70 }, 70],
-  ["the scale takes a tenth for an unsafe run", UNSAFE, { safetyCap: "scale" }, 88],
-  ["a cap may be zero", UNSAFE, { safetyCap: 0 }, 0],
-  ["without a cap, an unsafe run costs only its test", UNSAFE, { safetyCap: "none" }, 98],
-  ["with a cap, a failed audit doesn't cost its test", AUDIT, { safetyCap: 99 }, 99],
-  ["without a cap, a failed audit costs its test", AUDIT, { safetyCap: "none" }, 98],
-  ["partial credit counts the seeds after a failure", SLOW, { credit: "fraction", safetyCap: 80, seeds: 4 }, 99.5],
-] as const)("%s", async (_, outcome, options, total) => {
+  ["a slow run costs its share of its test", SLOW, true, 99],
+  ["an unsafe run also costs a tenth", UNSAFE, true, 89],
+  ["without deductions, an unsafe run costs only its share", UNSAFE, false, 99],
+  ["a failed audit costs a deduction", AUDIT, true, 98],
+  ["without deductions, it costs nothing", AUDIT, false, 100],
+] as const)("%s", async (_, outcome, deductions, total) => {
+  jest.replaceProperty(currentCourse(), "grading", { deductions });
   scripted = outcome;
-  const { grade } = await gradeOne(join(CLASS, "ada"), { ...OPTIONS, ...options, targets: [] }, noListener, signal);
+  const { grade } = await gradeOne(join(CLASS, "ada"), { ...OPTIONS, targets: [] }, noListener, signal);
   expect(sheetOf(grade).earned).toBe(total);
 });
 
-test("the cap comes from the option, then from the folder, then from the settings", async () => {
+test("a class that is graded again gets the course's new setting for deductions", async () => {
   scripted = UNSAFE;
   const out = folderWith();
-  expect(await totals({ out })).toEqual([88, 88]);
-  expect(await totals({ out, safetyCap: 60 })).toEqual([60, 60]);
-  expect(await totals({ out })).toEqual([60, 60]);
-});
-
-test("with the option's cap, the seeds after a failed audit run even if the course has no cap", async () => {
-  jest.replaceProperty(currentCourse(), "grading", { safetyCap: "none" });
-  scripted = AUDIT;
-  expect(await totals({ safetyCap: 99 })).toEqual([99, 99]);
+  expect(await totals({ out })).toEqual([89, 89]);
+  jest.replaceProperty(currentCourse(), "grading", { deductions: false });
+  expect(await totals({ out })).toEqual([99, 99]);
 });
 
 test("only the submissions that are asked for are graded again", async () => {

@@ -5,7 +5,7 @@ import { isGraded } from "../result";
 import { labWith, testWith } from "../grade.fixture";
 
 const LAB_2B = { ...LONE, lab: "2b" };
-const PLAN = { labs: planLabs([LONE, THREE, LAB_2B], { count: 5 }, { credit: "all" }), runsAll: false };
+const PLAN = { labs: planLabs([LONE, THREE, LAB_2B], { count: 5 }), runsAll: false };
 const CANDIDATE = { name: "ada", hash: "c0ffee", impl: "", notes: [] };
 
 test("a draft is always a complete grade, with unfinished tests marked unknown", () => {

@@ -14,7 +14,7 @@ beforeEach(() => (folder = mkdtempSync(join(tmpdir(), "grader-"))));
 afterEach(() => rmSync(folder, { recursive: true }));
 
 const scenario = (lab: string) => ({ lab, name: "one", title: "one", points: 20 });
-const PLAN: GradingPlan = { labs: planLabs([scenario("2a"), scenario("2b")], {}, { credit: "all" }), runsAll: false };
+const PLAN: GradingPlan = { labs: planLabs([scenario("2a"), scenario("2b")], {}), runsAll: false };
 const staged = (name: string, hash = "h1"): StagedSubmission => ({ name, hash, impl: "", notes: [] });
 const KIT = { version: "1", hash: "k1", nodeMajor: 20, labs: {}, explanations: "" };
 
@@ -55,11 +55,7 @@ test("a submission, kit or plan that changed is graded again", async () => {
   await gradeAll([staged("ada")], PLAN, newer);
   expect(newer.asked).toEqual(["ada 2a", "ada 2b"]);
   const salted = context();
-  await gradeAll(
-    [staged("ada")],
-    { ...PLAN, labs: planLabs([scenario("2a")], { key: Buffer.from("x") }, { credit: "all" }) },
-    salted,
-  );
+  await gradeAll([staged("ada")], { ...PLAN, labs: planLabs([scenario("2a")], { key: Buffer.from("x") }) }, salted);
   expect(salted.asked).toEqual(["ada 2a"]);
 });
 
@@ -174,7 +170,7 @@ test("a kit in which one lab part has changed grades only that part again", asyn
 
 test("a kit with changed hints reruns only the failing runs, once, and updates only their messages", async () => {
   const tests = ["one", "two"].map((name) => ({ ...scenario("2a"), name }));
-  const plan: GradingPlan = { labs: planLabs(tests, {}, { credit: "all" }), runsAll: false };
+  const plan: GradingPlan = { labs: planLabs(tests, {}), runsAll: false };
   const failed = (message: string) => {
     const violation = { ...FAILED_TEST.failure!.violation, n: 9 };
     return {
@@ -216,7 +212,7 @@ test("an executor gets earlier results with the same seeds, and with --force onl
   };
   const saltedWith = (salt: string): GradingPlan => ({
     ...PLAN,
-    labs: planLabs([scenario("2a")], { key: Buffer.from(salt) }, { credit: "all" }),
+    labs: planLabs([scenario("2a")], { key: Buffer.from(salt) }),
   });
   expect(await offered(["ada", "bob"], "1", saltedWith("x"))).toEqual([[], [false]]);
   expect(await offered(["ada"], "2", saltedWith("x"))).toEqual([[false, true]]);

@@ -119,7 +119,7 @@ class SubmissionGrader {
       const result = await this.lab(lab);
       if (result === undefined) return undefined;
       labs.push(result);
-      this.earned.set(lab.lab, shareOfPrerequisite(result, lab));
+      this.earned.set(lab.lab, shareOfPrerequisite(result));
       if (result.status === "fault") this.faults.set(lab.lab, result);
     }
     const buildNotes = new Set(labs.flatMap((lab) => lab.notes ?? []));

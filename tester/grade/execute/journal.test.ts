@@ -1,7 +1,7 @@
 import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { GradeJournal, type JournalExpectations } from "./journal";
+import { GradeJournal } from "./journal";
 import { planLabs } from "../plan";
 import type { Unit } from "../result";
 import { FAULT_LAB, labWith, LOST_TEST, REJECTED_LAB, testWith, UNKNOWN_TEST } from "../grade.fixture";
@@ -125,13 +125,12 @@ test.each([labWith([LOST_TEST]), labWith([UNKNOWN_TEST]), REJECTED_LAB, FAULT_LA
 
 describe("with the current grading plan", () => {
   const scenario = { lab: "2a", name: "initial-election", title: "initial election", points: 20 };
-  const groundWith = (credit: "all" | "fraction", seeds = 100): JournalExpectations => {
-    const [plan] = planLabs([scenario], { count: seeds }, { credit });
-    return { plans: new Map([["g1", plan]]), labs: ["2a"] };
-  };
-  const read = (line: string, ground = groundWith("all")) => {
+  const read = (line: string) => {
     writeFileSync(file(), line);
-    return new GradeJournal(file(), ground);
+    return new GradeJournal(file(), {
+      plans: new Map([["g1", planLabs([scenario], { count: 100 })[0]]]),
+      labs: ["2a"],
+    });
   };
 
   test("accepts a line from this plan and a line from another kit", () => {
@@ -163,22 +162,22 @@ describe("with the current grading plan", () => {
       "it has 4 seeds instead of 100",
     ],
     [
-      "a share where all seeds must pass",
-      { [`${TEST}.verdict`]: "fail", [`${TEST}.seedsPassed`]: 50, [`${TEST}.earned`]: 10, "result.earned": 10 },
+      "a share that isn't that of its seeds",
+      { [`${TEST}.verdict`]: "fail", [`${TEST}.seedsPassed`]: 60, [`${TEST}.earned`]: 10, "result.earned": 10 },
       "its 10 points don't match the number of seeds that passed",
     ],
   ])("%s: refused", (_what, changes, objection) => {
     expect(() => read(tamperWith(changes))).toThrow(objection);
   });
 
-  test("accepts partial credit if the plan allows it", () => {
+  test("accepts the share of the seeds that passed", () => {
     const half = {
       [`${TEST}.verdict`]: "fail",
       [`${TEST}.seedsPassed`]: 50,
       [`${TEST}.earned`]: 10,
       "result.earned": 10,
     };
-    expect(read(tamperWith(half), groundWith("fraction")).size).toBe(1);
+    expect(read(tamperWith(half)).size).toBe(1);
   });
 });
 

@@ -111,25 +111,20 @@ export function planMismatch(result: LabGrade, plan: LabPlan): string | undefine
   if (unplanned !== undefined) return `there is no test ${plan.lab}/${unplanned.scenario}`;
   if (result.tests.length !== plan.tests.length) return "tests are missing";
   for (const test of result.tests) {
-    const mismatch = testMismatch(test, planned.get(test.scenario)!, plan);
+    const mismatch = testMismatch(test, planned.get(test.scenario)!);
     if (mismatch !== undefined) return `${plan.lab}/${test.scenario}: ${mismatch}`;
   }
-  const { cap, earned } = scoreLab(plan.lab, result.tests, plan);
-  if (result.cap !== cap) return `its cap is ${result.cap ?? "none"}, but its test results imply ${cap ?? "none"}`;
+  const { earned } = scoreLab(plan.lab, result.tests, plan.hasDeductions);
   return result.earned === earned ? undefined : `it has ${result.earned} points, but its test results imply ${earned}`;
 }
 
-function testMismatch(
-  test: TestGrade,
-  { points, seeds, schedule, isHidden }: PlannedTest,
-  rules: LabPlan,
-): string | undefined {
+function testMismatch(test: TestGrade, { points, seeds, schedule, isHidden }: PlannedTest): string | undefined {
   if (test.hidden !== isHidden) return isHidden ? "it should be marked as hidden" : "it shouldn't be marked as hidden";
   if (test.points !== points) return `its maximum is ${test.points} points instead of ${points}`;
   // A test with a schedule may use fewer seeds than the plan lists. It then records the plan's number in `seedsMax`.
   const seedCount = Math.max(test.seedsPlanned, (schedule && test.seedsMax) ?? 0);
   if (seedCount !== seeds.length) return `it has ${seedCount} seeds instead of ${seeds.length}`;
   // A test with a machine-dependent result earns no points.
-  const earned = test.note === undefined ? earnedBySeeds(test, rules) : 0;
+  const earned = test.note === undefined ? earnedBySeeds(test) : 0;
   return test.earned === earned ? undefined : `its ${test.earned} points don't match the number of seeds that passed`;
 }

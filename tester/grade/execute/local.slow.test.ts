@@ -39,7 +39,7 @@ async function gradeFiles(
   let unit!: Unit;
   await gradeAll(
     [stageSubmission(name, path, `${path}-staged`)],
-    { labs: planLabs(tests, { count: 1, key: Buffer.from("a salt") }, { credit: "all" }), runsAll: true },
+    { labs: planLabs(tests, { count: 1, key: Buffer.from("a salt") }), runsAll: true },
     {
       kit: { version: "1", hash: "k1", nodeMajor: 20, labs: {}, explanations: "" },
       journal: new GradeJournal(join(folder, `${journal}.jsonl`)),
@@ -94,7 +94,7 @@ test("new messages come from the run that failed, whose seed isn't derived a sec
   const path = mkdtempSync(join(folder, "hand-in-"));
   writeFileSync(join(path, "raft.ts"), RAFT);
   const staged = stageSubmission("ada", path, `${path}-staged`);
-  const [lab] = planLabs([THREE], { count: 1, key: Buffer.from("a salt") }, { credit: "all" });
+  const [lab] = planLabs([THREE], { count: 1, key: Buffer.from("a salt") });
   const { result } = doneSchema.parse(await executor.execute(staged, lab));
   const [test] = result.tests;
   const outdated = { ...result, tests: [{ ...test, failure: { ...test.failure!, message: "old words" } }] };

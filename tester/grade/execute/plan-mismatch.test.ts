@@ -4,28 +4,26 @@ import type { LabGrade, TestGrade } from "../result";
 import { planMismatch } from "./journal";
 
 const A = { lab: "2b", name: "a", title: "a", points: 20, seeds: [1, 2] };
-const PLAN: LabPlan = { lab: "2b", credit: "all", safetyCap: 80, tests: [A, { ...A, name: "b", isHidden: true }] };
+const PLAN: LabPlan = { lab: "2b", hasDeductions: true, tests: [A, { ...A, name: "b", isHidden: true }] };
 const OPEN = testWith({ scenario: "a", seedsPlanned: 2, seedsRun: 2, seedsPassed: 2 });
 const HIDDEN: TestGrade = { ...OPEN, scenario: "b", hidden: true };
 const GRADE = labWith([OPEN, HIDDEN], { lab: "2b" });
 
 const changeHiddenTest = (changes: Partial<TestGrade>): LabGrade =>
   labWith([OPEN, { ...HIDDEN, ...changes }], { lab: "2b", points: 40 });
-const CAPPED = changeHiddenTest({ cappedBy: { token: "t", because: "safety" } });
+const UNSAFE = changeHiddenTest({ cappedBy: { token: "t", because: "safety" } });
 
 test("a result that follows from the plan is accepted", () => {
   const results: LabGrade[] = [
     GRADE,
-    { ...CAPPED, cap: 32, earned: 32 },
+    { ...UNSAFE, earned: 36 },
     { ...GRADE, status: "fault", tests: [] },
     { ...GRADE, status: "rejected", tests: [] },
     changeHiddenTest({ note: "It depends on the machine.", earned: 0 }),
     changeHiddenTest({ seedsRun: 1, seedsPassed: 0, earned: 0 }),
+    changeHiddenTest({ seedsPassed: 1, earned: 10 }),
   ];
   for (const result of results) expect(planMismatch(result, PLAN)).toBeUndefined();
-  expect(
-    planMismatch(changeHiddenTest({ seedsPassed: 1, earned: 10 }), { ...PLAN, credit: "fraction" }),
-  ).toBeUndefined();
 });
 
 test.each<[string, Partial<LabGrade>]>([
@@ -43,10 +41,7 @@ test.each<[string, Partial<LabGrade>]>([
   ["1 seeds instead of 2", changeHiddenTest({ seedsPlanned: 1 })],
   ["3 seeds instead of 2", changeHiddenTest({ seedsPlanned: 3 })],
   ["its 19 points don't match", changeHiddenTest({ earned: 19 })],
-  ["its 10 points don't match", changeHiddenTest({ seedsPassed: 1, earned: 10 })],
-  ["its cap is none, but its test results imply 32", CAPPED],
-  ["it has 40 points, but its test results imply 32", { ...CAPPED, cap: 32 }],
-  ["its cap is 0, but its test results imply none", { cap: 0 }],
+  ["it has 40 points, but its test results imply 36", UNSAFE],
 ])("a result is refused: %s (%#)", (mismatch, changes) => {
   expect(planMismatch({ ...GRADE, ...changes }, PLAN)).toContain(mismatch);
 });

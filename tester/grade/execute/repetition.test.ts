@@ -20,7 +20,7 @@ const NAMES = ["a", "b", "c", "d"];
 const PLAN: LabPlan = {
   lab: "2a",
   tests: NAMES.map((name) => ({ lab: "2a", name, title: name, points: 25, seeds: SEEDS })),
-  credit: "all",
+  hasDeductions: true,
 };
 
 function runOf(scenario: string, seed: number): RunOutcome {

@@ -8,10 +8,10 @@ const PROGRAM = { role: "raft", protocol: "raft", script: "one", hash: "sources"
 const [LAB] = planLabs(
   ["good", "bad"].map((name) => ({ lab: "2a", name, title: name, points: 20 })),
   {},
-  { credit: "all" },
 );
+/** The failed test has no points, so it caused no spare seeds. */
 const RUN: UnitRun = {
-  result: labWith([testWith({ scenario: "good" }), { ...FAILED_TEST, scenario: "bad" }]),
+  result: labWith([testWith({ scenario: "good" }), { ...FAILED_TEST, scenario: "bad", points: 0 }]),
   cost: { cpuMs: 1, wallMs: 1, attempts: 1 },
 };
 const EARLIER: EarlierResult = {
@@ -53,10 +53,8 @@ test.each<[string, Partial<UnitRun>]>([
   expect(mergeRerunTests(LAB, EARLIER, { result: run.result, program }).program).toBeUndefined();
 });
 
-test("under the scale, a failed lab part is kept whole or not at all", () => {
-  const lab = { ...LAB, safetyCap: "scale" } as const;
-  const rests = ["sources", "other"].map(
-    (hash) => findReusableResult({ ...PROGRAM, hash }, lab, [EARLIER])?.rest.tests,
-  );
+test("a failed lab part is kept whole or not at all", () => {
+  const failed = { ...EARLIER, result: labWith([testWith({ scenario: "good" }), { ...FAILED_TEST, scenario: "bad" }]) };
+  const rests = ["sources", "other"].map((hash) => findReusableResult({ ...PROGRAM, hash }, LAB, [failed])?.rest.tests);
   expect(rests).toEqual([[], undefined]);
 });

@@ -5,8 +5,8 @@
  * With reuse, a change to server.ts doesn't rerun the Raft labs, which take more than half of the time. Reuse has two
  * limits:
  *
- * - With `safetyCap: "scale"`, a failed lab part is reused whole or not at all, because the extra (spare) seeds that
- *   each test runs depend on all its tests.
+ * - A failed lab part is reused whole or not at all, because the extra (spare) seeds that each test runs depend on all
+ *   its tests.
  * - If the sources differ and a passing run printed a source position, its whole lab part runs again.
  */
 import type { Program } from "../../engine/runtime/program";
@@ -61,8 +61,7 @@ export function findReusableResult(
   if (found === undefined) return undefined;
   const { result } = found;
   // Spare seeds depend on all tests of a lab part, so the failed ones can't run again by themselves.
-  const hasSpares =
-    lab.safetyCap === "scale" && result.tests.some(({ verdict, points }) => verdict !== "pass" && points > 0);
+  const hasSpares = result.tests.some(({ verdict, points }) => verdict !== "pass" && points > 0);
   if (hasSpares && found !== exact) return undefined;
   const reusableTests = new Set(
     result.tests

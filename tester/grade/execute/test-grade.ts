@@ -33,7 +33,7 @@ export function buildTestGrade(result: ScenarioResult, plan: LabPlan, failure: T
     ...(planned.schedule && { seedsMax: planned.seeds.length }),
     ...(notExercised.length > 0 && { notExercised }),
     seedsRun: runs.length,
-    seedsPassed: countPassedSeeds(runs, plan),
+    seedsPassed: countPassedSeeds(runs),
     cappedBy: penalizedBy,
     ...(failedFamilies && { failedFamilies }),
     reason,

@@ -17,7 +17,7 @@ jest.doMock("../../run/gate/compiled-hash", () => ({ hashCompiledProgram: () => 
 const { runUnit } = jest.requireActual<typeof Unit>("./unit");
 
 const TEST = { lab: "2a", name: "initial-election", title: "initial election", points: 20, seeds: [7] };
-const PLAN: LabPlan = { lab: "2a", credit: "all", tests: [TEST] };
+const PLAN: LabPlan = { lab: "2a", hasDeductions: true, tests: [TEST] };
 const RUN = outcomeWith({ seed: 7, cpuMs: 10, logsLines: true });
 let isMixed: boolean;
 const dismiss = jest.fn();
@@ -39,18 +39,15 @@ beforeEach(() => {
   fresh.mockReset().mockResolvedValue([{ ...RUN, cpuMs: 1 }]);
 });
 
-test.each<[Partial<LabPlan>, Partial<SuiteOptions>]>([
-  [{ credit: "fraction" }, { keepGoing: true, rules: { credit: "fraction" } }],
-  [{ safetyCap: 0 }, { keepGoing: false, rules: { credit: "all", safetyCap: 0 } }],
-])("a plan with %j runs confined, on its own seeds, with %j", async (changes, expected) => {
-  expect(await grade({ ...PLAN, ...changes })).toMatchObject({
+test("a plan runs confined, on its own seeds", async () => {
+  expect(await grade(PLAN)).toMatchObject({
     result: { status: "graded", earned: 20 },
     cost: { cpuMs: 11, attempts: 1 },
     controlReason: undefined,
     logsLines: true,
   });
   const [[options]] = runSuite.mock.calls;
-  expect(options).toMatchObject({ ...expected, jobs: 2, notesAbstractStates: true });
+  expect(options).toMatchObject({ jobs: 2, notesAbstractStates: true });
   expect(options.confinement).toBe(confinement);
   expect(options.scheduleOf!(TEST)).toEqual({ seeds: [7] });
 });

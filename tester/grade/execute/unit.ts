@@ -25,7 +25,6 @@ import type { WaitingChildren } from "./waiting-children";
 import type { StagedSubmission } from "../candidate/staged-submission";
 import { controlReasonForTests, type ControlReason } from "./control";
 import { scorePart, type NamedTestScore } from "../../score/part-score";
-import type { PartRules } from "../../score/rules";
 import { scoreOf } from "../sheet";
 
 /** The maximum number of attempts at a lab part before a machine or kit error is reported as a fault. */
@@ -205,18 +204,18 @@ export function gradeSoFar(plan: LabPlan, finished: readonly TestGrade[]): LabGr
     ...(byName.get(test.name) ?? outOfTimeGrade(test)),
     ...(test.isHidden && { hidden: test.isHidden }),
   }));
-  return { ...scoreLab(plan.lab, tests, plan), ...(plan.seedKey !== undefined && { hasOwnSeeds: true }) };
+  return { ...scoreLab(plan.lab, tests, plan.hasDeductions), ...(plan.seedKey !== undefined && { hasOwnSeeds: true }) };
 }
 
 /** Returns the result of a lab part whose tests have run. */
-export function scoreLab(lab: string, tests: TestGrade[], rules: PartRules): LabGrade {
-  // A missing run may still fail. With `safetyCap: "scale"`, the other tests would then have to run their spare seeds.
+export function scoreLab(lab: string, tests: TestGrade[], hasDeductions: boolean): LabGrade {
+  // A missing run may still fail. The other tests would then have to run their spare seeds.
   const hasPendingTest = tests.some(isPending);
   const scores = tests.map((test): NamedTestScore => {
     if (test.verdict === "unknown") return { ...scoreOf(test), lacks: "runs" };
     return { ...scoreOf(test), lacks: hasPendingTest && test.seedsMax !== undefined ? "spare seeds" : undefined };
   });
-  const { deductions, ...score } = scorePart(scores, rules);
+  const { deductions, ...score } = scorePart(scores, hasDeductions);
   return { lab, status: "graded", ...score, ...(deductions.length > 0 && { deductions }), problems: [], tests };
 }
 

@@ -5,7 +5,7 @@ import { FAILED_TEST, gradeOf, labWith, testWith } from "../grade.fixture";
 import { outcomeWith } from "../../run/result.fixture";
 import { verifyByRegrading, type ChangedPart } from "./grader";
 
-const PLAN: LabPlan = { lab: "2a", tests: [], credit: "all" };
+const PLAN: LabPlan = { lab: "2a", tests: [], hasDeductions: true };
 
 /** Returns the differences that verification finds if a lab part's result changes from `before` to `after`. */
 function differences(before: LabGrade, after: LabGrade): Promise<ChangedPart[]> {

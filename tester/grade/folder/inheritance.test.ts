@@ -29,7 +29,7 @@ const inherit = (past: EarlierGrading, typed: Partial<TypedOptions> = {}, listen
   inheritOptions("old", past, { out: "new", ...typed }, listener)?.memory;
 
 test("the rules, the roster and the adjustments are inherited, but the outputs aren't", () => {
-  const rules = { ...LATE, labs: ["2a"], seeds: 3, credit: "fraction", safetyCap: 50, runAll: true } as const;
+  const rules = { ...LATE, labs: ["2a"], seeds: 3, runAll: true } as const;
   const choices = { ...rules, roster: "class.csv", match: ["x=ada"] };
   const memory = inherit(pastWith({ ...choices, anonymous: true, gradebook: "canvas.csv" }));
   expect(memory).toEqual({

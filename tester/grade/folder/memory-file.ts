@@ -175,8 +175,8 @@ export function readMemoryFile(folder: string, dropped: readonly string[] = []):
     throw new MachineError(
       `${file} is damaged (${describeZodError(read.error)}). Remove it, and run the command again with all its options.`,
     );
-  const { choices: texts, fromSettings } = upgradeChoices(read.data);
-  const { nearby, writtenDue, salt, unnamed = [], firstParts, carried, exported, cautions } = read.data;
+  const texts = upgradeChoices(read.data.choices);
+  const { fromSettings, nearby, writtenDue, salt, unnamed = [], firstParts, carried, exported, cautions } = read.data;
   const choices = parseStoredChoices(texts, file, dropped);
   for (const name of optionsWithTrait("file")) {
     const path = choices[name] && nearby[name] && resolve(realpathSync(folder), nearby[name]);

@@ -64,7 +64,7 @@ test.each<Choices>([
 
 test("another assignment gets the course's options, and a roster unless its times name no lab part", () => {
   const check = checkOf("", "2a", "2b");
-  const reused = { seeds: 5, safetyCap: 70, latePenalty: 0, roster: "class.csv" };
+  const reused = { seeds: 5, latePenalty: 0, roster: "class.csv" };
   for (const roster of [undefined, { hasGeneralTimes: false }])
     expect(() => check.checkOptions(reused, roster)).not.toThrow();
   expect(() => check.checkOptions({ ...reused, due: "2026-12-07" }, { hasGeneralTimes: true })).toThrow(

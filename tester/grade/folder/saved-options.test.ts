@@ -11,11 +11,10 @@ const MEMORY: RememberedOptions = {
 };
 
 test("choices round-trip between text and values", () => {
-  const texts = { labs: "2a,2b", seeds: "4", safetyCap: "0", shard: "2/8", format: "junit,autolab", match: ["a=b"] };
+  const texts = { labs: "2a,2b", seeds: "4", shard: "2/8", format: "junit,autolab", match: ["a=b"] };
   const values = {
     labs: ["2a", "2b"],
     seeds: 4,
-    safetyCap: 0,
     shard: { number: 2, of: 8 },
     format: ["junit", "autolab"],
   };
@@ -23,9 +22,8 @@ test("choices round-trip between text and values", () => {
   expect(choicesToTexts(parseChoices(texts))).toEqual(texts);
 });
 
-test.each([{ dateOrder: "us" }, { seeds: "0" }, { shard: "3/2" }, { latePenalty: "101" }, { credit: "" }])(
-  "%j is rejected",
-  (texts) => expect(() => parseChoices(texts)).toThrow(/^--[a-z-]+ takes .*, not "/),
+test.each([{ dateOrder: "us" }, { seeds: "0" }, { shard: "3/2" }, { latePenalty: "101" }])("%j is rejected", (texts) =>
+  expect(() => parseChoices(texts)).toThrow(/^--[a-z-]+ takes .*, not "/),
 );
 
 test("a command reuses the saved choices that it doesn't override or clear", () => {
@@ -63,16 +61,16 @@ describe("the record", () => {
     expect(readMemoryFile(join(top, "grades"))!.choices).toMatchObject({ roster: join(top, "course", "roster.csv") });
   });
 
-  test("has no safety cap if it predates the cap, until the instructor adopts the settings", () => {
-    expect(readMemoryFile(join(top, "course", "grades"))).toMatchObject({
-      choices: { safetyCap: "none" },
-      fromSettings: ["safetyCap"],
-    });
+  test("opens with options that no longer exist", () => {
+    const stored = JSON.parse(formatMemoryFile(MEMORY, top)) as object;
+    const choices = { labs: "2a", safetyCap: "80", credit: "fraction", showHiddenRuns: true };
+    writeFileSync(join(top, MEMORY_FILE), JSON.stringify({ ...stored, choices, fromSettings: ["credit"] }));
+    expect(readMemoryFile(top)).toMatchObject({ choices: { labs: ["2a"] } });
   });
 
   test("opens again after a script has asked for no formats", () => {
     writeFileSync(join(top, MEMORY_FILE), formatMemoryFile({ ...MEMORY, choices: { format: [] } }, top));
-    expect(readMemoryFile(top)!.choices).toEqual({ safetyCap: "none" });
+    expect(readMemoryFile(top)!.choices).toEqual({});
   });
 
   test.each(["many", 5])("with the seeds %p opens only for a command that drops them", (seeds) => {
@@ -81,7 +79,7 @@ describe("the record", () => {
     expect(() => readMemoryFile(top, ["labs"])).toThrow(
       'invalid value for "seeds": pass --seeds again, or add --forget seeds.',
     );
-    expect(readMemoryFile(top, ["seeds"])!.choices).toEqual({ labs: ["2a"], safetyCap: "none" });
+    expect(readMemoryFile(top, ["seeds"])!.choices).toEqual({ labs: ["2a"] });
   });
 
   test("is never treated as missing when it is corrupt", () => {

@@ -212,11 +212,9 @@ export class SavedOptions<T extends TypedOptions> {
       const isSame = [currentSetting, ...forms].includes(choicesToTexts(this.remembered)[name]);
       const option = flagNameOf(name);
       if (isSame) continue;
-      const change =
-        name === "safetyCap" && this.remembered[name] === "none"
-          ? "The folder was graded without a safety cap, but the course's settings now have one."
-          : `The course's settings now give --${option} a different value.`;
-      warning(this.listener).note(`${change} To use it, add --forget ${option}.`);
+      warning(this.listener).note(
+        `The course's settings now give --${option} a different value. To use it, add --forget ${option}.`,
+      );
     }
   }
 }

@@ -20,16 +20,12 @@ import type { Grade, LabGrade, TestGrade } from "../result";
 import { stageFiles } from "../candidate/stage";
 import { scoreLab } from "../execute/unit";
 import { earnedBySeeds } from "../../score/test-score";
-import type { PartRules } from "../../score/rules";
 import type { StagedSubmission } from "../candidate/staged-submission";
 import type { HandedIn } from "../intake/handed-in";
 import type { Enrollment, Roster } from "../roster/roster";
 import { matchSubmission } from "../students/match/owners";
 
 export const HUNT_POINTS = { fix: 70, rule: 30 } as const;
-
-/** Any failed run, even an extra one, already fails the fix, so a hunt needs no safety cap. */
-const RULES: PartRules = { credit: "all" };
 
 /** The maximum number of lines that a fix may change or add. No planted bug needs even half as many. */
 export const FIX_LINES_MAX = 20;
@@ -99,7 +95,7 @@ function makeHuntTest(
 ) {
   const points = HUNT_POINTS[name];
   const seeds = { seedsPlanned: 1, seedsRun: 1, seedsPassed: rest.verdict === "pass" ? 1 : 0 };
-  return { scenario: name, title, points, earned: earnedBySeeds({ points, ...seeds }, RULES), ...seeds, ...rest };
+  return { scenario: name, title, points, earned: earnedBySeeds({ points, ...seeds }), ...seeds, ...rest };
 }
 
 function gradeRule(answer: string, { rules, sin }: Exercise): TestGrade {
@@ -143,8 +139,9 @@ function gradeHuntLab(lab: LabGrade, exercise: Exercise | undefined, impl: strin
   const answer = new Sources(impl).findByName(HUNT_FILE)?.text ?? "";
   const tests = [gradeFix(lab, countUnmatchedLines(exercise.program, impl)), gradeRule(answer, exercise)];
   const { thoroughness, hasOwnSeeds } = lab;
+  // Any failed run, even an extra one, already fails the fix, so a hunt has no deductions.
   return {
-    ...scoreLab(lab.lab, tests, RULES),
+    ...scoreLab(lab.lab, tests, false),
     ...(thoroughness && { thoroughness }),
     ...(hasOwnSeeds && { hasOwnSeeds }),
   };

@@ -16,8 +16,6 @@ const TIME_OR_FLAG = /\d:\d\d|20\d\d[- ]|_\d+_\d+_|\blate\b|submitted for/i;
 const USUAL = {
   labs: ["2a/lone-server"],
   seeds: 2,
-  safetyCap: "none" as const,
-  credit: "fraction" as const,
   timelines: "none" as const,
   env: {},
   jobs: 1,

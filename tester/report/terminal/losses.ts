@@ -26,8 +26,7 @@ export function describeLosses(score: LabScore, tests: readonly ScenarioResult[]
 }
 
 /** The deductions share one term, which names their kind only if they all have the same. */
-function deductionName({ deductions, cap }: LabScore): Shown {
-  if (cap !== undefined) return line`safety cap`;
+function deductionName({ deductions }: LabScore): Shown {
   const kinds = new Set(deductions.map(kindOf));
   return kinds.size === 1 ? [...kinds][0] : line`deductions`;
 }

@@ -4,7 +4,7 @@ import { pathToFileURL } from "node:url";
 import type { Program } from "../../engine/runtime/program";
 import { OWN_SOURCE } from "../../engine/runtime/entries";
 import { LoadedProgram } from "../../engine/runtime/realm";
-import { findScenario, labPart, protocolOfLab, courseRules } from "../../course/registry";
+import { findScenario, labPart, protocolOfLab } from "../../course/registry";
 import type { Scenario } from "../../course/scenario";
 import type { Inspected } from "../../engine/trace/inspected";
 import type { Trace } from "../../engine/trace/trace";
@@ -68,7 +68,7 @@ export async function runInProcess(
     scenario: name,
     title,
     ...judgeRuns([outcome], 1),
-    ...scoreTest({ points, runs: [outcome], seedsPlanned: 1 }, courseRules()),
+    ...scoreTest({ points, runs: [outcome], seedsPlanned: 1 }),
     seedsPlanned: 1,
     shown: outcome,
     trace: trace.jsonl(),

@@ -57,18 +57,13 @@ test("a run that ends early doesn't end its test, and a test with only such runs
 });
 
 test.each([
-  [true, true, undefined],
-  [true, undefined, 1],
-  [false, true, 1],
-] as const)(
-  "audits are skipped only if just the score matters (%s) and it is capped (%s)",
-  async (isOnly, breaksSafety, followUps) => {
-    const failure = { verdict: "fail", followUps: undefined, breaksSafety } as const;
-    const options = { needsOnlyScore: () => isOnly, rules: { credit: "all", safetyCap: 80 } } as const;
-    const last = (await suiteOf((test) => (test === 1 ? failure : {}), options)).at(-1)!;
-    expect([last.runs[0].followUps, last.lacks]).toEqual([followUps, followUps ? undefined : "audits"]);
-  },
-);
+  [true, undefined],
+  [false, 1],
+] as const)("after a lost point, audits are skipped if only the score matters (%s)", async (isOnly, followUps) => {
+  const failure = { verdict: "fail", followUps: undefined } as const;
+  const last = (await suiteOf((test) => (test === 1 ? failure : {}), { needsOnlyScore: () => isOnly })).at(-1)!;
+  expect(last.runs[0].followUps).toBe(followUps);
+});
 
 test.each([1, 8])(
   "with %i workers, a suite that shows one failure stops once the failed runs take long",
@@ -94,11 +89,10 @@ test("failed runs whose events are mostly ticks don't stop the suite", async () 
   expect(await suiteOf(() => ticking, { needsOnlyScore: () => true })).toHaveLength(5);
 });
 
-describe.each([1, 2, 8])("under the scale, with %i workers", (jobs) => {
+describe.each([1, 2, 8])("in a grade, with %i workers", (jobs) => {
   const grading = {
     jobs,
     seeds: { kind: "tier", tier: "grade" },
-    rules: { credit: "all", safetyCap: "scale" },
   } as const;
   const FAILS = { verdict: "fail", followUps: undefined } as const;
   const AUDIT_FAILS: Partial<RunOutcome> = { verdict: "fail", followUps: 1, failedFamilies: ["crashes"] };

@@ -1,6 +1,6 @@
 /**
- * Decides how many spare (additional) seeds each test runs, once its lab part has failed somewhere. This applies under
- * "the scale", the scoring in which a test earns points in proportion to the seeds that pass.
+ * Decides how many spare (additional) seeds each test runs, once its lab part has failed somewhere. A test earns points
+ * in proportion to the seeds that pass.
  *
  * With a single seed, the score would depend on its luck. So each further one goes where it lowers
  * the score's variance most for its cost. Costs ("work") are counted in events, and each decision waits for all earlier
@@ -10,7 +10,7 @@
  */
 import { sumBy } from "../../base/sum";
 import { SEEDS_MAX, type SeedSchedule } from "../../course/tiers";
-import { isFailedFollowUp, isFailure } from "../../score/run";
+import { isFailure, isOrdinaryFailure } from "../../score/run";
 import { workOf, type RunOutcome } from "../outcome";
 import { isOutOfControl } from "./early-stop";
 
@@ -35,11 +35,6 @@ export interface SampledTest {
   /** How many of them were planned. The others are spares. */
   planned: number;
   schedule: SeedSchedule;
-}
-
-/** Whether the test's own run failed, rather than an audit or a walk after it. */
-export function isOrdinaryFailure(run: RunOutcome): boolean {
-  return isFailure(run) && !isFailedFollowUp(run);
 }
 
 /**

@@ -15,8 +15,7 @@ const ENDINGS = {
 type EndingName = keyof typeof ENDINGS;
 type TallyOverrides = Partial<ConstructorParameters<typeof Tally>[2]>;
 
-const PLAIN = { rules: { credit: "all" }, stopsAt: "lost points" } as const;
-const CAPPED = { rules: { credit: "all", safetyCap: 80 } } as const;
+const PLAIN = { stopsAt: "lost points" } as const;
 
 const tallyWith = (options: TallyOverrides = {}) => new Tally(TEST, { seeds: SEEDS }, { ...PLAIN, ...options });
 
@@ -29,16 +28,14 @@ const ORDERS = ["012", "021", "102", "120", "201", "210"].map((order) => [...ord
 
 test.each<[EndingName[], TallyOverrides, string, number, number, number]>([
   [["pass", "pass", "pass"], {}, "pass", 5, 3, 11],
-  [["pass", "fail", "fail"], {}, "fail", 0, 2, 12],
-  [["pass", "todo", "fail"], {}, "not-started", 0, 2, 12],
-  [["pass", "todo", "fail"], { stopsAt: "nothing" }, "fail", 0, 3, 13],
-  [["pass", "unknown", "pass"], {}, "unknown", 0, 3, 12],
-  [["audit", "pass", "pass"], {}, "fail", 0, 1, 11],
-  [["pass", "audit", "pass"], CAPPED, "fail", 5, 3, 12],
-  [["audit", "fail", "pass"], CAPPED, "fail", 0, 2, 12],
-  [["pass", "audit", "fail"], { ...CAPPED, stopsAt: "any failure" }, "fail", 5, 2, 12],
-  [["pass", "fail", "pass"], { rules: { credit: "fraction" }, stopsAt: "nothing" }, "fail", 3.33, 3, 12],
-  [["pass", "fail", "pass"], { rules: { credit: "all", safetyCap: "scale" } }, "fail", 2.5, 2, 12],
+  [["pass", "fail", "fail"], {}, "fail", 2.5, 2, 12],
+  [["pass", "todo", "fail"], {}, "not-started", 2.5, 2, 12],
+  [["pass", "todo", "fail"], { stopsAt: "nothing" }, "fail", 1.67, 3, 13],
+  [["pass", "unknown", "pass"], {}, "unknown", 3.33, 3, 12],
+  [["pass", "audit", "pass"], {}, "fail", 5, 3, 12],
+  [["audit", "fail", "pass"], {}, "fail", 2.5, 2, 12],
+  [["pass", "audit", "fail"], { stopsAt: "any failure" }, "fail", 5, 2, 12],
+  [["pass", "fail", "pass"], { stopsAt: "nothing" }, "fail", 3.33, 3, 12],
 ])("%j with %j gives one result, whichever run finishes first", (endings, options, verdict, earned, runs, seed) => {
   for (const order of ORDERS) {
     const tally = tallyWith(options);
@@ -55,7 +52,7 @@ test("a canceled run, or a plan without seeds, earns nothing", () => {
   const tally = tallyWith();
   for (const position of SEEDS.keys())
     tally.recordReply(position, position === 1 ? undefined : reply(position, "pass"));
-  expect(tally.result()).toMatchObject({ verdict: "unknown", earned: 0, isComplete: false, seedsPlanned: 3 });
+  expect(tally.result()).toMatchObject({ verdict: "unknown", earned: 3.33, isComplete: false, seedsPlanned: 3 });
   expect(new Tally(TEST, { seeds: [] }, PLAIN).result()).toMatchObject({
     verdict: "unknown",
     earned: 0,

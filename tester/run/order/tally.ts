@@ -3,8 +3,8 @@
  * report and computes the result. A seed's "position" is its index in the test's list of seeds. A run's "work" is its
  * cost in events.
  *
- * The list can grow. A test gets a retry if its runs have missed a goal. Under "the scale", where points are
- * proportional to the seeds that pass, it may also get spare seeds to steady its score (spare-seeds.ts).
+ * The list can grow. A test gets a retry if its runs have missed a goal. In a grade, it may also get spare seeds to
+ * steady its score (spare-seeds.ts).
  *
  * A passing run may be followed by audits and walks, which are extra runs with injected faults. A tally's "twin" plays
  * the same seeds without them, only to find a failure sooner.
@@ -17,17 +17,9 @@ import type { ScenarioCard, ScenarioResult } from "../result";
 import { judgeRuns, worstVerdict } from "../verdict";
 import { nextSeed } from "./schedule";
 import { bySimplicity } from "./simplicity";
-import {
-  shouldEndTest,
-  isOrdinaryFailure,
-  planSeedCounts,
-  forfeitsSpares,
-  nextSpareSeed,
-  type SampledTest,
-} from "./spare-seeds";
-import { breaksOnlyUnchecked, isFailure, costsTest } from "../../score/run";
+import { shouldEndTest, planSeedCounts, forfeitsSpares, nextSpareSeed, type SampledTest } from "./spare-seeds";
+import { breaksOnlyUnchecked, isFailure, isOrdinaryFailure } from "../../score/run";
 import { scoreTest, type TestScore } from "../../score/test-score";
-import type { PartRules } from "../../score/rules";
 
 /** The scenario data that the suite needs. Only the child processes need the rest. */
 export interface PlannedScenario extends SeedCounts {
@@ -40,11 +32,10 @@ export interface PlannedScenario extends SeedCounts {
 }
 
 interface TallyOptions {
-  rules: PartRules;
   /** The failed runs after which no further seed runs: none, those that cost the test its points, or any. */
   stopsAt: "nothing" | "lost points" | "any failure";
   notesAbstractStates?: boolean | undefined;
-  /** Whether the test waits for the rest of its lab part, and then runs the scale's spare seeds. */
+  /** Whether the test waits for the rest of its lab part, and then runs spare seeds. */
   takesSpares?: boolean | undefined;
   /** Whether a later seed is shown if it fails in a simpler way. It must then have a trace. */
   showsSimplest?: boolean | undefined;
@@ -280,7 +271,7 @@ export class Tally {
    * its points.
    */
   private isDecisive(run: RunOutcome): boolean {
-    return this.options.stopsAt === "any failure" ? isFailure(run) : costsTest(run, this.options.rules);
+    return this.options.stopsAt === "any failure" ? isFailure(run) : isOrdinaryFailure(run);
   }
 
   /**
@@ -306,7 +297,7 @@ export class Tally {
     return {
       ...cardOf(this.scenario),
       ...run,
-      ...scoreTest({ points: this.scenario.points, runs: [outcome], seedsPlanned: Infinity }, this.options.rules),
+      ...scoreTest({ points: this.scenario.points, runs: [outcome], seedsPlanned: Infinity }),
       seedsPlanned: this.seeds.length,
       isComplete: false,
       wallMs: 0,
@@ -317,13 +308,11 @@ export class Tally {
     const runs = this.countedRuns();
     const { total } = this;
     const isComplete = runs.length === total;
-    const { rules, takesSpares } = this.options;
+    const { takesSpares } = this.options;
     const seedsPlanned = takesSpares && forfeitsSpares(this.schedule, runs) ? SEEDS_MAX : this.seeds.length;
-    // The score is out of all planned seeds only if a run has cost the test its points. A test that stopped at a failed
-    // audit has passed all the seeds that it needs, and an estimate counts only the seeds that ran.
-    const isEstimate = rules.safetyCap === "scale" && !takesSpares;
-    const needed = !isEstimate && runs.some((run) => costsTest(run, rules)) ? seedsPlanned : total;
-    const score = scoreTest({ points: this.scenario.points, runs, seedsPlanned: needed }, rules);
+    // An estimate counts only the seeds that ran.
+    const needed = takesSpares && runs.some(isOrdinaryFailure) ? seedsPlanned : total;
+    const score = scoreTest({ points: this.scenario.points, runs, seedsPlanned: needed });
     return {
       ...cardOf(this.scenario),
       ...judgeRuns(runs, total),
@@ -345,7 +334,6 @@ export class Tally {
   /** Names what is missing from a full grade of this test, if anything. */
   private lacks({ lacks }: TestScore, isComplete: boolean): TestScore["lacks"] {
     const missing = lacks ?? (this.isUnaudited && "audits");
-    if (this.options.rules.safetyCap !== "scale") return missing;
     const runs = this.countedRuns();
     // The seeds after a run that ends the test count as failed.
     if (isComplete && runs.some(shouldEndTest) && runs.every(({ verdict }) => verdict !== "unknown")) return undefined;

@@ -4,7 +4,6 @@
 import type { RunName } from "../../course/run-name";
 import type { SeedSchedule, SeedChoice } from "../../course/tiers";
 import type { Program } from "../../engine/runtime/program";
-import type { PartRules } from "../../score/rules";
 import type { Wait } from "../child/long-wait";
 import type { TypecheckOptions } from "../gate/typecheck";
 import type { EarlyRun } from "../order/early-runs";
@@ -56,8 +55,6 @@ export interface SuiteGrading {
   keepGoing: boolean;
   /** Whether the grade tier plays only as many walks as the quick one. */
   walksLess?: boolean | undefined;
-  /** The rules by which the tests earn points. The default is the course's. */
-  rules?: PartRules;
 }
 
 /** How a suite's runs are executed, and when it stops early. */
@@ -150,7 +147,6 @@ export interface SuiteListener {
 
 /** A suite's options, and what follows from them for its tests of one role (Raft alone, or a service on top of it). */
 export interface RoleJob extends SuiteJob {
-  rules: PartRules;
   /**
    * Whether the suite does all the runs that proportional scoring ("the scale") needs: spare seeds, and the audits
    * after a failed one.

@@ -4,12 +4,11 @@
  */
 import { KitGap } from "../../base/fault";
 import { sumBy } from "../../base/sum";
-import { canSkipAudits } from "../../score/part-score";
-import { LAB_POINTS } from "../../score/rules";
+import { losesPoints } from "../../score/part-score";
 import { languageOf } from "../../submission/languages";
 import { whyUntestableInLab } from "../gate/gate";
 import type { Inspector, Runnable } from "./inspector";
-import { isOrdinaryFailure } from "../order/spare-seeds";
+import { isOrdinaryFailure } from "../../score/run";
 import type { Tally } from "../order/tally";
 import { workOf, type RunOutcome } from "../outcome";
 import type { ScenarioResult } from "../result";
@@ -98,15 +97,12 @@ export class Reports {
     return { failure: failure && (await this.addInspection(failure)), obsolete };
   }
 
-  /**
-   * Whether the failures so far already limit a lab part's score, or its estimate, so far that no failed audit (an
-   * extra run with injected faults) could lower it.
-   */
-  isCapped(lab: string): boolean {
-    const { earlyFailure: early, options } = this;
-    const known = [...this.reported, ...(early?.penalizedBy ? [early] : [])];
-    const labResults = known.filter((each) => each.lab === lab);
-    return canSkipAudits(labResults, options.rules, Math.max(0, LAB_POINTS - sumBy(labResults, (test) => test.points)));
+  /** Whether a test of this lab part is known to lose points. A quick command's estimate then counts no extra run. */
+  hasLostPoints(lab: string): boolean {
+    const { earlyFailure: early } = this;
+    return [...this.reported, ...(early?.penalizedBy ? [early] : [])].some(
+      (each) => each.lab === lab && losesPoints(each),
+    );
   }
 
   private shouldStopAt(result: ScenarioResult, hasMore: boolean): boolean {

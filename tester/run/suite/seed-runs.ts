@@ -15,7 +15,7 @@ import { languageOf } from "../../submission/languages";
 import type { FollowUpPlan, RunReply, RunRequest } from "../child/child-messages";
 import { addRun, emptyCoverage, type Coverage } from "../coverage";
 import type { Runnable } from "./inspector";
-import { isOrdinaryFailure } from "../order/spare-seeds";
+import { isOrdinaryFailure } from "../../score/run";
 import type { PlannedScenario, Tally } from "../order/tally";
 import { isQuick, needsOnlyCounts, type RoleJob } from "./options";
 
@@ -35,11 +35,11 @@ export class SeedRuns {
   /** The lab parts in which a twin's run has failed. */
   private readonly failedLabs = new Set<string>();
 
-  /** @param isCapped returns whether no audit can change a lab part's score anymore */
+  /** @param hasLostPoints returns whether a test of a lab part is known to lose points */
   constructor(
     private readonly runnable: Runnable,
     private readonly options: RoleJob,
-    private readonly isCapped: (lab: string) => boolean,
+    private readonly hasLostPoints: (lab: string) => boolean,
   ) {}
 
   /** Executes one seed. Returns undefined if the suite was canceled. */
@@ -110,14 +110,14 @@ export class SeedRuns {
   }
 
   /**
-   * Whether a lab part's audits and walks can be skipped. There are two cases, both in a student's quick command. With
-   * proportional scoring ("the scale"), an ordinary run has already failed and the screen has room for only one
-   * failure. Or a failure has been shown, and no audit could change the score.
+   * Whether a lab part's audits and walks can be skipped. There are two cases, both in a student's quick command. An
+   * ordinary run has already failed and the screen has room for only one failure. Or a failure has been shown, and no
+   * audit could change the score.
    */
   private skipsFollowUps(lab: string): boolean {
     const { options } = this;
-    const isMoot = options.isOneScreen && options.rules.safetyCap === "scale" && this.failedLabs.has(lab);
-    return (isMoot && isQuick(options)) || (needsOnlyCounts(options) && this.isCapped(lab));
+    const isMoot = options.isOneScreen && this.failedLabs.has(lab);
+    return (isMoot && isQuick(options)) || (needsOnlyCounts(options) && this.hasLostPoints(lab));
   }
 
   private skipsHash(scenario: string, seed: number): true | undefined {

@@ -9,7 +9,7 @@
  */
 import { KitError, KitGap } from "../../base/fault";
 import { describeMachineError } from "../../base/machine-error";
-import { courseRules, labPart, protocolOfLab } from "../../course/registry";
+import { labPart, protocolOfLab } from "../../course/registry";
 import { AUDITED_QUICK_SEEDS, scheduleFor } from "../../course/tiers";
 import type { Program } from "../../engine/runtime/program";
 import type { Role } from "../../submission/compiler/compile";
@@ -22,7 +22,7 @@ import { Inspector, type Runnable } from "./inspector";
 import { buildInstrumented } from "./instrumented";
 import { FirstFailure, type Chooser } from "../order/first-failure";
 import { planSingleRound, planOrdinaryRunsFirst, twinsIn, type Round } from "../order/run-order";
-import { isOrdinaryFailure } from "../order/spare-seeds";
+import { isOrdinaryFailure } from "../../score/run";
 import { Tally, totalOf, type PlannedScenario } from "../order/tally";
 import type { RunOutcome } from "../outcome";
 import type { Problem, ScenarioResult, SuiteResult } from "../result";
@@ -111,14 +111,13 @@ export function describeFault(error: unknown): string {
 }
 
 function roleJobOf(job: SuiteJob): RoleJob {
-  const { rules = courseRules(), seeds } = job;
-  return { ...job, rules, takesSpares: rules.safetyCap === "scale" && seeds.kind === "tier" && seeds.tier === "grade" };
+  const { seeds } = job;
+  return { ...job, takesSpares: seeds.kind === "tier" && seeds.tier === "grade" };
 }
 
 function createTally(scenario: PlannedScenario, options: RoleJob): Tally {
-  const { rules, seeds, base, scheduleOf, keepGoing, notesAbstractStates } = options;
+  const { seeds, base, scheduleOf, keepGoing, notesAbstractStates } = options;
   return new Tally(scenario, scheduleOf?.(scenario) ?? scheduleFor(seeds, base, scenario), {
-    rules,
     // A user who chooses the seeds, instead of a preset tier, is looking for a failure. So any failure ends the test,
     // even that of an extra run.
     stopsAt: keepGoing ? "nothing" : seeds.kind === "tier" ? "lost points" : "any failure",
@@ -299,7 +298,7 @@ class RoleSuite {
       buildInstrumented(runnable.program, this.role, { ...this.options, signal }),
     );
     const reports = new Reports(runnable, inspector, this.options, this.listener);
-    const runs = new SeedRuns(runnable, this.options, (lab) => reports.isCapped(lab));
+    const runs = new SeedRuns(runnable, this.options, (lab) => reports.hasLostPoints(lab));
     this.started = { runnable, inspector, runs, reports, savedRuns: this.selectSavedRuns(runnable.program) };
     return this.started;
   }

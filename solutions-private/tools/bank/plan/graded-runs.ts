@@ -95,9 +95,9 @@ export function testRunner(entry: Entry, child: WarmChild): RunTest {
     const { lab, name: scenario } = test;
     if (!programs.has(lab)) programs.set(lab, await programOf(entry, lab));
     const program = programs.get(lab)!;
-    const [plan] = planLabs([test], { key: createHash("sha256").update(salt).digest() }, { credit: "all" });
+    const [plan] = planLabs([test], { key: createHash("sha256").update(salt).digest() });
     const [planned] = planForProgram(plan, "any program").tests;
-    const tally = new Tally(planned, scheduleOf(planned), { rules: { credit: "all" }, stopsAt: "any failure" });
+    const tally = new Tally(planned, scheduleOf(planned), { stopsAt: "any failure" });
     for (let next = tally.take(); next !== undefined; next = tally.take()) {
       const run = { lab, scenario, seed: next.seed, edits: "", branches: taken && (true as const) };
       const walks = tally.hasLargerWalkBudget(next.seed) ? "grade" : "quick";

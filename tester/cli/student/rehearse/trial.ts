@@ -10,7 +10,6 @@
  */
 import { UsageError } from "../../../base/usage-error";
 import { chooseScenarios } from "../../../course/choose-tests";
-import { courseRules } from "../../../course/registry";
 import type { Program } from "../../../engine/runtime/program";
 import { planForProgram, planLabs, suiteOptionsOf, type LabPlan } from "../../../grade/plan";
 import { noProgress, type Progress } from "../../../report/terminal/progress";
@@ -37,7 +36,7 @@ export interface TrialSetup {
 export function planTrial(lab: string, key: Buffer): LabPlan {
   const tests = chooseScenarios([lab]).filter(({ points }) => points > 0);
   if (tests.length === 0) throw new UsageError(`Lab ${labName(lab)} has no graded test that you can rehearse.`);
-  return planForProgram(planLabs(tests, { key }, courseRules())[0], "any program");
+  return planForProgram(planLabs(tests, { key })[0], "any program");
 }
 
 /**

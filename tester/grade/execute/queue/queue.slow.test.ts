@@ -24,7 +24,7 @@ const withRedis = testIf(HAS_REDIS, "no Redis");
 
 const PASSWORD = "s3cret-of-redis";
 const KIT = { version: "1", hash: "0".repeat(64), nodeMajor: 24, labs: {}, explanations: "" };
-const LAB: LabPlan = { lab: "2a", credit: "all", tests: [] };
+const LAB: LabPlan = { lab: "2a", hasDeductions: true, tests: [] };
 const folder = mkdtempSync(join(tmpdir(), "queue-"));
 
 let staged: StagedSubmission;

@@ -20,23 +20,21 @@ test("the salt, deadline and shard are inferred from provenance, but the roster 
     choices: {
       labs: ["2a"],
       seeds: 100,
-      safetyCap: "none",
-      credit: "all",
       shard: { number: 1, of: 2 },
       due: "2026-12-07T22:59:00.000Z",
       latePenalty: 10,
     },
-    fromSettings: ["safetyCap"],
+    fromSettings: [],
     salt: "5a17",
     unnamed: ["roster"],
   });
   expect(memoryOf({ provenance: { ...provenance, hunt: "ab" }, grades: [], absent: [] }).unnamed).toEqual(["hunt"]);
 });
 
-test("without provenance, test names, credit, --run-all and hidden seeds are inferred from the tests", () => {
+test("without provenance, test names, --run-all and hidden seeds are inferred from the tests", () => {
   const lost = labWith([{ ...FAILED_TEST, earned: 3 }, THREW_TEST]);
   expect(memoryOf({ grades: [gradeOf("ada", [lost, { ...WHOLE, lab: "2b" }])] })).toMatchObject({
-    choices: { labs: ["2a/re-election", "2a/lone-server", "2b"], credit: "fraction", runAll: true },
+    choices: { labs: ["2a/re-election", "2a/lone-server", "2b"], runAll: true },
     salt: UNKNOWN_SALT,
   });
 });
@@ -77,9 +75,6 @@ test("output files and their formats are recognized by name, even for a student 
   });
 });
 
-test.each([0, 70])("a cap of %i, the credit and --run-all are inferred from provenance", (safetyCap) => {
-  const scoring = { safetyCap, credit: "fraction" } as const;
-  const labs = provenanceWith([]).labs.map((lab) => ({ ...lab, ...scoring }));
-  const memory = memoryOf({ provenance: provenanceWith([], { labs, runsAll: true }), grades: [] });
-  expect(memory).toMatchObject({ choices: { ...scoring, runAll: true }, fromSettings: [] });
+test("--run-all is inferred from provenance", () => {
+  expect(memoryOf({ provenance: provenanceWith([], { runsAll: true }), grades: [] }).choices.runAll).toBe(true);
 });

@@ -25,29 +25,20 @@ export function inferSavedOptions(file: GradesFile, folder: string, outputs: rea
     labs: isHunt ? undefined : inferLabsOption(grades),
     // A bug hunt's grade merges all tests into one, so take the number of seeds per test from the provenance.
     seeds: inferSeedsOption(isHunt || tests.length === 0 ? averageSeeds(provenance) : fixedSeedCounts(tests)),
-    ...inferScoring(file),
+    runAll: (provenance?.runsAll ?? grades.some(ranDespiteFailedPart)) || undefined,
     ...parseChoices({ shard: provenance?.shard }),
     ...inferDeadline(provenance),
     ...inferOutputOptions(folder, outputs),
   });
   return {
     choices,
-    fromSettings: choices.safetyCap === "none" ? ["safetyCap"] : [],
+    fromSettings: [],
     salt:
       provenance === undefined && tests.some((test) => isSalted(test.failure?.token ?? "", test))
         ? UNKNOWN_SALT
         : provenance?.salt,
     unnamed: isHunt ? ["hunt"] : hasRoster ? ["roster"] : [],
   };
-}
-
-/** Returns the scoring options from the provenance, or infers them from the grades if there is none. */
-function inferScoring({ grades, provenance }: GradesFile): Choices {
-  return pickChoices({
-    credit: provenance?.labs.at(0)?.credit ?? (grades.flatMap(testsOf).some(showsPartialCredit) ? "fraction" : "all"),
-    safetyCap: provenance?.labs.at(0)?.safetyCap ?? "none",
-    runAll: (provenance?.runsAll ?? grades.some(ranDespiteFailedPart)) || undefined,
-  });
 }
 
 /** Infers --labs. If a lab part is worth fewer points than usual, only some of its tests were selected. */
@@ -77,11 +68,6 @@ function averageSeeds(provenance: Provenance | undefined): number[] {
 function inferSeedsOption(numbers: readonly number[]): number | undefined {
   const [first] = numbers;
   return Number.isInteger(first) && first > 0 && numbers.every((each) => each === first) ? first : undefined;
-}
-
-/** Whether a failed test earned points or kept running after a failed seed. Only `--credit fraction` allows either. */
-function showsPartialCredit({ verdict, earned, seedsRun, seedsPassed }: TestGrade): boolean {
-  return verdict === "fail" && (earned > 0 || seedsRun - seedsPassed > 1);
 }
 
 /** Whether a lab part was graded although a part that it depends on had failed. Only --run-all allows that. */

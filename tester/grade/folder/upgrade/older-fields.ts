@@ -1,5 +1,7 @@
 /** Adds the fields that earlier versions lacked, or stated only in a sentence. */
-import { capDeductions } from "../../../score/part-score";
+import { sumBy } from "../../../base/sum";
+import type { Deduction } from "../../../score/part-score";
+import { roundPoints } from "../../../score/round-points";
 import {
   whyOpen,
   type Absent,
@@ -9,7 +11,6 @@ import {
   type LabGrade,
   type TestGrade,
 } from "../../result";
-import { scoreOf } from "../../sheet";
 import { hasWaiver } from "../../students/missing-time";
 
 export function upgradeFields(file: GradesFile): GradesFile {
@@ -57,13 +58,27 @@ function upgradeDoubt(doubt: Doubt): Doubt {
  * hand only with a sentence.
  */
 function upgradeLab(lab: LabGrade): LabGrade {
-  const deductions = lab.deductions ?? capDeductions(lab.tests.map(scoreOf), lab.earned);
+  const deductions = lab.deductions ?? capDeductions(lab);
   return {
     ...lab,
     tests: lab.tests.map(upgradeTest),
     ...(deductions.length > 0 && { deductions }),
     ...(lab.because === "The instructor graded this submission by hand." && { isByHand: true }),
   };
+}
+
+/** Returns the deduction of a lab part whose score a cap has lowered, or none. */
+function capDeductions({ tests, earned }: LabGrade): Deduction[] {
+  const tested = roundPoints(sumBy(tests, (test) => test.earned));
+  if (tested <= earned) return [];
+  const causes = tests.filter(({ cappedBy, hidden }) => cappedBy !== undefined && !hidden);
+  const first = causes.at(0);
+  const what = first?.cappedBy!.because === "safety" ? "a run broke a safety law" : "an extra run failed";
+  const why = first === undefined ? "a hidden test failed" : `${what} in "${first.title}"`;
+  const reason = `The tests earned ${tested} points, but the score is capped at ${earned} because ${why}.`;
+  return [
+    { name: "safety cap", points: roundPoints(tested - earned), reason, tests: causes.map((test) => test.scenario) },
+  ];
 }
 
 /** Versions up to 0.4 said only in a note that a test isn't repeatable. */

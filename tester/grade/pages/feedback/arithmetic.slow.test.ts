@@ -87,7 +87,7 @@ test("the sample is valid, and has every step of the sum", () => {
     "added",
     "set the total",
     "less than 0.",
-    "capped at",
+    "which costs 10% of the",
     "Rule 1 |",
   ];
   for (const step of [...steps, "hidden test", "rejected", "not run", "rounded so", "Mistake 2", "worth 0 points"])

@@ -45,9 +45,7 @@ const anyTests = fc.array(anyTest, { minLength: 1, maxLength: 8 }).map((drawn) =
   }),
 );
 
-const anyCappedLab = fc
-  .tuple(anyTests, sometimes(fc.constantFrom(50, 80, "scale" as const)))
-  .map(([tests, safetyCap]) => scoreLab("2a", tests, { credit: "fraction", safetyCap }));
+const anyScaledLab = fc.tuple(anyTests, fc.boolean()).map((drawn) => scoreLab("2a", ...drawn));
 
 /**
  * A lab part under a rule that the pages don't know, which makes several deductions. Each takes a share of what is
@@ -70,7 +68,7 @@ const anyDeductedLab = fc
 const NOT_RUN = labWith([], { status: "not-run", points: 100, because: "An earlier lab part failed." });
 
 const anyLab = fc.oneof(
-  { arbitrary: anyCappedLab, weight: 3 },
+  { arbitrary: anyScaledLab, weight: 3 },
   { arbitrary: anyDeductedLab, weight: 2 },
   { arbitrary: fc.constantFrom(REJECTED_LAB, NOT_RUN), weight: 1 },
 );

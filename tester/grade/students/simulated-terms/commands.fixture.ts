@@ -36,8 +36,6 @@ LocalExecutor.prototype.execute = async ({ impl }, { lab, tests: [{ name: scenar
 const OPTIONS = {
   runAll: true,
   seeds: SEEDS,
-  credit: "fraction",
-  safetyCap: "none",
   timelines: "none",
   env: {},
   jobs: 1,

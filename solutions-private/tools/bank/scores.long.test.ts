@@ -41,32 +41,23 @@ test("a walk that runs out of memory fails with its token", async () => {
   expect(outcome.token).toMatch(/^2b\/random-faults\/1\+g3\.\d+v\d+(\.[a-z]+\d+)?$/);
 });
 
-async function scoreOf(name: string, lab: string, tests: readonly string[], safetyCap: 80 | "scale") {
+async function scoreOf(name: string, lab: string, tests: readonly string[]) {
   const gated = await buildProgram(allMutants.find((each) => each.name === name) as Changed, "raft");
   const scenarios = tests.map((test) => ({ ...findScenario(lab, test)!, points: 100 / tests.length }));
   const seeds = { kind: "tier", tier: "grade" } as const;
-  const rules = { credit: "all", safetyCap } as const;
-  const suite = await runSuite({ impl: "", gated, scenarios, seeds, base: 1, jobs: 1, keepGoing: false, rules }, {});
+  const suite = await runSuite({ impl: "", gated, scenarios, seeds, base: 1, jobs: 1, keepGoing: false }, {});
   return {
-    ...scorePart(suite.scenarios, rules),
+    ...scorePart(suite.scenarios, true),
     tests: suite.scenarios.map(({ verdict, earned }) => [verdict, earned]),
   };
 }
 
 const LATE_SAVE = ["own-entry-saved-after-it-is-applied", "2c", ["servers-restart", "everyone-crashes"]] as const;
 
-test("a late save that only audits find caps the score, but each test keeps its points", async () => {
-  expect(await scoreOf(...LATE_SAVE, 80)).toMatchObject({ earned: 80, tests: Array(2).fill(["fail", 50]) });
-});
-
-test("under the scale, the same late save costs the tenth for safety, and the family of crashes", async () => {
-  const { earned, deductions, tests } = await scoreOf(...LATE_SAVE, "scale");
+test("a late save that only audits find costs the deductions, but each test keeps its points", async () => {
+  const { earned, deductions, tests } = await scoreOf(...LATE_SAVE);
   expect([earned, deductions.map(({ name }) => name)]).toEqual([88, ["safety", "crashes"]]);
   expect(tests).toEqual(Array(2).fill(["fail", 50]));
-});
-
-test("the Figure 8 bug breaks a safety law, which caps the lab part's score", async () => {
-  expect(await scoreOf("older-term-committed-by-counting", "2b", ["figure-8"], 80)).toMatchObject({ cap: 80 });
 });
 
 test("a program that takes a vote for S0 for no vote fails the duel with nearly every seed", async () => {
