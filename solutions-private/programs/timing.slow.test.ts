@@ -117,6 +117,7 @@ test.each([
     false,
   ],
   ["timeouts in seconds", timeouts(0.3, 0.6), IN_STEP, SHORT, /^The timeout is far too short/, true],
+  ["a timeout beyond the limit", [WAITS_LONG], "2a/re-election/1", LONG, /Nobody ran/, false],
   ["long timeouts, polled", [WAITS_LONG, ...POLLS], "2a/re-election/1", LONG, /too long/, false],
   ["timeouts below a round trip", [...timeouts(30, 55), heartbeats(10)], SLOW, SHORT, /a round trip of/, true],
 ])("the diagnosis names the mistake of %s", async (_, changes, token, rule, what, hasPlace) => {

@@ -22,7 +22,7 @@ async function textWithLimit(traceMax: number): Promise<string> {
 }
 
 test("a failure whose trace was over the limit says why it has no diagnosis", async () => {
-  expect(await textWithLimit(100)).toContain("This run is long. Replay it for a diagnosis.\n");
+  expect(await textWithLimit(100)).toContain("This run is long, so only its replay has a diagnosis.\n");
   expect(await textWithLimit(1_000_000)).not.toContain("too large");
 });
 

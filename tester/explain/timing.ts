@@ -68,8 +68,8 @@ interface Scene extends ElectionTiming {
 
 interface Verdict {
   rule: keyof typeof TIMING_RULES;
-  /** The candidacy that shows the mistake. */
-  witness: Candidacy;
+  /** The candidacy that shows the mistake. There is none if nobody ran during the wait. */
+  witness: Candidacy | undefined;
   fault: TimerFault;
   /** Set if the mistake may as well be in another timer, so that no code is shown. */
   isUnplaced?: boolean;
@@ -137,7 +137,7 @@ function findSplitVotes({ attempts, recentSplits, timeouts: all }: Scene): Verdi
 }
 
 /** Finds timeouts that leave no time for a second round, or only for those that ended in split votes. */
-function findTooLong({ candidacies, attempts, recentSplits, timeouts, waitedUs }: Scene): Verdict | undefined {
+function findTooLong({ attempts, recentSplits, timeouts, waitedUs }: Scene): Verdict | undefined {
   const [, longestUs] = rangeOf(timeouts);
   const splits = recentSplits.length;
   const hasOnlySplits = recentSplits.flat().length === attempts.length;
@@ -146,7 +146,7 @@ function findTooLong({ candidacies, attempts, recentSplits, timeouts, waitedUs }
   const usualUs = medianOf(timeouts.map(({ lengthUs }) => lengthUs))!;
   if (waitedUs === 0 || usualUs <= LONGEST_US || rounds * longestUs < waitedUs) return undefined;
   const fault = { kind: "too-long", splits, hasCandidates: attempts.length > 0, waitedUs } as const;
-  return { rule: "timeouts-fit-the-limit", witness: candidacies.at(-1)!, fault };
+  return { rule: "timeouts-fit-the-limit", witness: attempts.at(-1), fault };
 }
 
 /** A program that polls may show no timeout except its first: a long silence of all servers, which a candidacy ends. */
@@ -189,7 +189,7 @@ export function findTimingMistake(
     ? findRacingTerms(scene)
     : (findTooShort(scene) ?? findSplitVotes(scene) ?? findTooLong(scene));
   if (verdict === undefined) return undefined;
-  const { server, fire, timeout } = verdict.witness;
+  const { server = violation.servers[0], fire = violation, timeout } = verdict.witness ?? {};
   return {
     rule: verdict.rule,
     servers: [server],

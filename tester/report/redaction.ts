@@ -18,7 +18,7 @@ export function renderRedactedFailure({ failure, run }: RunReport): Shown {
     withSource(shown(title), shown(source)),
     line`    ${place}`,
     ...(rule.length === 0 ? [] : [line``, line`  ${rule}`]),
-    ...(origin === undefined ? [] : [line`    ${origin.at}`]),
+    ...(origin === undefined ? [] : [line`    at ${origin.at}`]),
     ...adviceSection({ often: often === "" ? line`` : line`Often: ${shown(often)}`, readAgain }),
   ]);
 }

@@ -59,7 +59,7 @@ export function reportWithoutTrace(run: RunOutcome, limit: number): RunReport {
   const report = runReportOf(run);
   const rule =
     limit < REPLAY_TRACE_MAX
-      ? line`This run is long. Replay it for a diagnosis.`
+      ? line`This run is long, so only its replay has a diagnosis.`
       : line`No diagnosis: this run's trace is too large.`;
   const facts =
     run.stuckClerk === undefined ? [...report.failure!.facts, ...describeFailovers(run)] : [shown(run.stuckClerk)];

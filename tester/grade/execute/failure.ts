@@ -51,7 +51,10 @@ export function explainFailure(result: ScenarioResult, sources: string): TestGra
   const message = fitToWidth(paragraph(lines.map((each) => cutShown(shown(each), LINE_MAX))), WIDTH);
   const { failure } = runReport;
   const outline = renderRedactedFailure(runReport);
-  const found = { token: run.token, violation, message, outline, cause: failure!.cause, clarity: clarityOf(failure) };
+  // What a long run's outcome tells is no clue to its cause, so it doesn't set the failure apart from others.
+  const isUnread = result.traceExceeds !== undefined && runReport.diagnosis === undefined;
+  const clarity = clarityOf(isUnread ? { ...failure!, facts: [] } : failure);
+  const found = { token: run.token, violation, message, outline, cause: failure!.cause, clarity };
   return run.harm === "repeated" ? { ...found, isRepeated: true } : found;
 }
 

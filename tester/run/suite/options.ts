@@ -147,10 +147,7 @@ export interface SuiteListener {
 
 /** A suite's options, and what follows from them for its tests of one role (Raft alone, or a service on top of it). */
 export interface RoleJob extends SuiteJob {
-  /**
-   * Whether the suite does all the runs that proportional scoring ("the scale") needs: spare seeds, and the audits
-   * after a failed one.
-   */
+  /** Whether the suite does all the runs that a grade needs: spare seeds, and the audits after a failed one. */
   takesSpares: boolean;
 }
 

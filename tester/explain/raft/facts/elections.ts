@@ -53,9 +53,10 @@ function summarizeSilentCluster(ending: Ending): ElectionFact {
   const hasTimers = ending.eventsOf("arm").length > 0;
   const term = Math.max(0, ...ending.up.map((server) => server.term));
   const { id = 0, isLeader = false } = ending.up.at(0) ?? {};
-  if (ending.servers === 1 && hasTimers) return { kind: "only-server", term, isLeader, nodes: [0] };
+  const fired = ending.eventsOf("fire").length;
+  if (ending.servers === 1 && fired > 0) return { kind: "only-server", term, isLeader, nodes: [0] };
   const at = [ending.violation.n, ending.last(id, "boot")?.n ?? 0];
-  return { kind: "no-candidate", term, hasTimers, fired: ending.eventsOf("fire").length, nodes: [id], at };
+  return { kind: "no-candidate", term, hasTimers, fired, nodes: [id], at };
 }
 
 function findRepeatedTerm(ending: Ending, recent: readonly ObservedCall[]): ElectionFact[] {

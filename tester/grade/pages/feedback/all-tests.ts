@@ -52,8 +52,8 @@ function whyPointsStay(test: TestGrade): string {
 }
 
 /**
- * Describes how a test's seeds did, such as `all 20 passed` or `stopped at seed 3 of 20`. A test stops at the first
- * failing seed, unless each seed earns a share of the points.
+ * Describes how a test's seeds did, such as `all 20 passed`. In a grade from before 0.15, a test may have stopped at
+ * its first failing seed.
  */
 export function seedsInWords(test: TestGrade): string {
   const { verdict, earned, seedsRun, seedsPassed, seedsPlanned } = test;
@@ -62,7 +62,7 @@ export function seedsInWords(test: TestGrade): string {
   if (verdict === "pass") return seedsPlanned === 1 ? "1 passed" : `all ${seedsPlanned} passed`;
   if (keepsPoints(test)) return `${seedsRun} run; the test keeps its points, because ${whyPointsStay(test)}`;
   if (seedsPassed === seedsRun) return `${seedsRun} of ${seedsPlanned} run`;
-  if (earned === 0 && seedsPassed === seedsRun - 1 && test.seedsMax === undefined)
+  if (earned === 0 && seedsPassed === seedsRun - 1 && seedsRun < seedsPlanned && test.seedsMax === undefined)
     return `stopped at seed ${seedsRun} of ${seedsPlanned}`;
   return shareInWords(test);
 }
