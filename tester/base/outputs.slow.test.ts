@@ -1,7 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "./kit-root";
-import { labParts, withLabScripts } from "../build/lab-scripts";
 import { EXTERNALS, OUTPUTS, outputsOf } from "./outputs";
 import { collectImportClosure, packagesIn } from "../build/sources";
 
@@ -39,8 +38,4 @@ test("every entry point exists, unless solutions-private was deleted", () => {
   const isMissing = (entry: string) => !existsSync(join(kitRoot(), entry));
   const isDeleted = (entry: string) => entry.startsWith("solutions-private/") && isMissing("solutions-private");
   expect(entries.filter((entry) => isMissing(entry) && !isDeleted(entry))).toEqual([]);
-});
-
-test("package.json has the scripts of all labs: `npm run lab-scripts` writes them", () => {
-  expect(manifest.scripts).toEqual(withLabScripts(labParts(kitRoot()), manifest.scripts));
 });

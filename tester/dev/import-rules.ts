@@ -103,7 +103,6 @@ const SCRIPTS = [
   "tester/build/install.cjs",
   "tester/build/raftlab.cjs",
   "tester/build/serve-site.ts",
-  "tester/build/write-lab-scripts.ts",
 ];
 
 /** Matches the optional modules. The kit builds and grades without them. */

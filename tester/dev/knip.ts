@@ -4,7 +4,7 @@ import { OUTPUTS } from "../base/outputs";
 export default {
   entry: [
     ...Object.values(OUTPUTS).map(({ entry }) => entry),
-    "tester/build/{build,write-lab-scripts,serve-site}.ts",
+    "tester/build/{build,serve-site}.ts",
     "tester/dev/before-suites.ts",
     "solutions-private/tools/judge/plugin.ts",
     "tester/released/{programs/*,write-samples.fixture}.ts",

@@ -120,7 +120,6 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
     "service/request-entries",
     "service/request-steps",
     "service/service-run",
-    "replay/rarest-lines",
     "parsed-trace",
     "picture",
     "pictures",

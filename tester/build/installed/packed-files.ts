@@ -7,6 +7,7 @@ import { readManifest } from "./find-course";
 export function listPackedFiles(kit: string): string[] {
   const listed = ["package.json", ...readManifest(kit).files!];
   const leftOut = listed.filter((entry) => entry.startsWith("!")).map((entry) => entry.slice(1));
+  // Every command in a course lists these files, and `path.matchesGlob` takes five times as long.
   const isLeftOut = picomatch([...leftOut, ...leftOut.map((glob) => `${glob}/**`)], { dot: true });
   const found = listed.filter((entry) => !entry.startsWith("!")).flatMap((entry) => listFiles(kit, entry));
   return [...new Set(found)].filter((file) => listed.includes(file) || !isLeftOut(file)).sort();
