@@ -66,7 +66,7 @@ export function formatWait({ text, background }: Pick<ServerWait, "text" | "back
 export interface Explanation {
   /** The broken rules, with the most likely cause of the violation first. Empty if the trace shows none. */
   broken: Broken[];
-  /** A proven mistake that the run doesn't link to the violation (cause-link.ts), if `broken` has no proven one. */
+  /** A proven mistake that the run doesn't link to the violation (ranking.ts), if `broken` has no proven one. */
   otherMistake?: Broken | undefined;
   /** The most useful fact comes first. */
   facts?: Fact[] | undefined;

@@ -189,7 +189,7 @@ export function findTimingMistake(
     ? findRacingTerms(scene)
     : (findTooShort(scene) ?? findSplitVotes(scene) ?? findTooLong(scene));
   if (verdict === undefined) return undefined;
-  const { server = violation.servers[0], fire = violation, timeout } = verdict.witness ?? {};
+  const { server, fire, timeout } = verdict.witness ?? { server: violation.servers[0], fire: violation };
   return {
     rule: verdict.rule,
     servers: [server],

@@ -94,7 +94,7 @@ test("lab parts depend on each other as the manual says", () => {
 });
 
 test("a seed is the first 53 bits of an HMAC-SHA256", () => {
-  // Computed with Python's hmac module. The key is the hex HMAC of "own seeds 2a", and the text "c0de initial-election 1".
+  // From Python's hmac. The key is the hex HMAC of "own seeds 2a", and the text "c0de initial-election 1".
   expect(seedsOf({ ...SPRING, count: 1 })).toEqual([5884625780037415]);
 });
 

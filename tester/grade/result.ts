@@ -182,7 +182,7 @@ const plainLabSchema = z.strictObject({
   openKind: z.enum(OPEN_KINDS).optional(),
   /** With `isOpen`, what is wrong with the upload itself. The student may see it. */
   objection: z.string().optional(),
-  /** Set if the salt gave these seeds to this program alone. Other salted seeds are the whole class's, and so secret. */
+  /** Set if the salt gave these seeds to this program alone. Other salted seeds are the class's, and so secret. */
   hasOwnSeeds: z.literal(true).optional(),
   /** Set if the instructor entered a total instead. */
   isByHand: z.literal(true).optional(),

@@ -1,7 +1,24 @@
 /** Chooses the lines of the student's code that a frame shows, for the terminal and the pages alike. */
 import type { Site } from "../explain/locate/site";
-import type { ListedLine, StepLine } from "../explain/replay/ran-line";
-import { rarestLines } from "../explain/replay/rarest-lines";
+import { type ListedLine, type StepLine, isSameFunction } from "../explain/replay/ran-line";
+
+const JUMP = /\b(return|continue|break|case)\b/;
+
+/**
+ * Keeps the `count` lines that ran in the fewest turns, in their order, and the first line of each of their functions.
+ * Among equally rare lines, a condition comes first, then a jump, and then the later line. A condition that was never
+ * true comes last. The rarest lines are the most specific to the request.
+ */
+function rarestLines(lines: readonly StepLine[], count: number): StepLine[] {
+  const decisiveness = ({ outcome, text }: StepLine) => 2 * Number(outcome !== undefined) + Number(JUMP.test(text));
+  const body = lines.filter(({ part }) => part !== "head").reverse();
+  const rarest = body
+    .sort((a, b) => Number(a.isIdle) - Number(b.isIdle) || a.turns - b.turns || decisiveness(b) - decisiveness(a))
+    .slice(0, count);
+  return lines.filter((line) =>
+    line.part === "head" ? rarest.some((each) => isSameFunction(each, line)) : rarest.includes(line),
+  );
+}
 
 /** Only the lines of a listing have values and outcomes. */
 export type ExcerptLine = ListedLine & Partial<StepLine>;

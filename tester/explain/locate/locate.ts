@@ -21,9 +21,34 @@ import { locateLastPrint, RULE_LOCATORS } from "./raft-locators";
 import type { Suspect, Locator } from "./run-cursor";
 import { showFailingRequest } from "./service-code";
 import { SERVICE_FACT_LOCATORS, SERVICE_RULE_LOCATORS } from "./service-locators";
-import { locateFromStack } from "./stack";
 import { Search } from "./search";
 import { StuckSearch, type Located } from "./stuck-search";
+import { parseFrame } from "../../engine/trace/stack-frame";
+import type { Violation } from "../../laws/violation";
+import type { AnnotatedStep } from "../annotated-step";
+
+/** The most frames of a stack to look at for one that isn't an accessor. */
+const FRAMES_MAX = 3;
+
+/**
+ * Shows where the stack ends. An exception gets no caret, because its line usually only used a bad value from
+ * elsewhere.
+ */
+function locateFromStack(run: Recording, violation: Violation): Suspect {
+  const turn = run.lines.turnAt(violation.n);
+  const steps = violation.frames.slice(0, FRAMES_MAX).flatMap((frame, depth): AnnotatedStep[] => {
+    const place = parseFrame(frame);
+    if (turn === undefined || place === undefined) return [];
+    const note = { kind: depth === 0 ? "stopped-here" : "stopped-in-call" } as const;
+    return [{ ...run.stepAtLine(turn, place), note, column: place.column }];
+  });
+  const event = run.events.at(violation.n);
+  const isException = event?.kind === "throw" && ["throw", "rejection"].includes(event.error.how);
+  if (!isException) return steps.at(0);
+  // An exception in an accessor or in an assertion comes from its caller.
+  const step = steps.find(({ probe }) => !run.structure.isInAccessor(probe)) ?? steps.at(1) ?? steps.at(0);
+  return step && { ...step, isUnmarked: true };
+}
 
 const BY_RULE = new Map(Object.entries({ ...RULE_LOCATORS, ...SERVICE_RULE_LOCATORS }));
 

@@ -8,7 +8,6 @@ import type { Violation } from "../../laws/violation";
 import { Findings } from "../finding";
 import { isAboutProgress, rankFindings, type RankedFindings } from "../ranking";
 import { guessServiceMistake } from "../service/hints";
-import { withoutHarmlessRepeats } from "./confirming/harmless-repeats";
 import { createDetectors } from "./detectors/detectors";
 import type { RaftMistake } from "./detectors/mistakes";
 import { collectFacts, findNeedlessElection, type RaftFact } from "./facts/facts";
@@ -21,6 +20,7 @@ import { RULES, type RuleName, type RaftFinding } from "./rule";
 import { type UnreadablePart, findUnreadableParts } from "./unreadable-parts";
 import { type RaftWait, findWaits } from "./waiting";
 import { World } from "./world";
+import { isTrigger } from "../../engine/trace/turns";
 
 export interface RaftCauses extends RankedFindings<RaftFinding> {
   world: World;
@@ -129,4 +129,45 @@ function runDetectors(
   const isContradicted = ({ rule, n }: RaftFinding) =>
     RULES_READ_FROM_SAVES.includes(rule) && world.misleadingSaves.has(n);
   return { world, findings: findings.all.filter((each) => !isContradicted(each)) };
+}
+
+/**
+ * If servers seem to break a rule more than once and then apply new commands as usual, the repeats are harmless, and
+ * may be a convention that we misread. A finding about such a rule stays only if the violation confirms it.
+ */
+function withoutHarmlessRepeats(
+  found: readonly RaftFinding[],
+  events: readonly TraceEvent[],
+  violation: Violation,
+): RaftFinding[] {
+  const healthyUntil = lastHealthyEvents(events.slice(0, violation.n));
+  const inHealthyPart = found.filter(({ servers, n }) => n < (healthyUntil.get(servers[0]) ?? 0));
+  const byRule = Map.groupBy(inHealthyPart, ({ rule }) => rule);
+  const isHarmlessRepeat = ({ rule }: RaftFinding) => new Set(byRule.get(rule)?.map(({ atUs }) => atUs)).size > 1;
+  const confirmed = new Set(found.filter((each) => isAtViolation(each, events, violation)).map(({ rule }) => rule));
+  return found.filter((each) => !isHarmlessRepeat(each) || confirmed.has(each.rule));
+}
+
+/**
+ * Returns, for each server, the event up to which it counts as healthy: the first appearance of the newest command that
+ * it has applied. Whatever the server did before then didn't stop it from applying new commands.
+ */
+function lastHealthyEvents(events: readonly TraceEvent[]): Map<NodeId, number> {
+  const appeared = new Map<string, number>();
+  const last = new Map<NodeId, number>();
+  for (const event of events) {
+    if (event.kind !== "start" && event.kind !== "apply") continue;
+    const first = appeared.get(event.command) ?? event.n;
+    appeared.set(event.command, first);
+    if (event.kind === "apply") last.set(event.server, Math.max(last.get(event.server) ?? 0, first));
+  }
+  return last;
+}
+
+/** Whether a finding is about the turn, the index or the election in which a server violated the law. */
+function isAtViolation({ n, index, term }: RaftFinding, events: readonly TraceEvent[], violation: Violation): boolean {
+  const last = events.at(violation.n);
+  if (last === undefined || !("server" in last)) return false;
+  if (last.kind === "state" ? term === last.term : "index" in last && index === last.index) return true;
+  return n >= events.findLastIndex((event) => event.n <= last.n && isTrigger(event));
 }

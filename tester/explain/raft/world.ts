@@ -10,7 +10,6 @@ import { ConfirmedParse } from "./confirming/confirmed-parse";
 import { Memory } from "./memory";
 import type { SentNumber } from "./message";
 import { ObservedNode, type ObservedCall } from "./observed-node";
-import { countMessages } from "./message-counts";
 
 export class World extends ConfirmedParse {
   readonly observedNodes = new Map<NodeId, ObservedNode>();
@@ -88,4 +87,26 @@ export class World extends ConfirmedParse {
   server(id: NodeId): ObservedNode {
     return getOrInsert(this.observedNodes, id, () => new ObservedNode(id, this.parsed.savesNothing));
   }
+}
+
+interface MessageCount {
+  /** Whether any such request can be read. */
+  isSeen: boolean;
+  readableReplies: number;
+  unreadableReplies: number;
+}
+
+/** Counts how many replies to RequestVote and to AppendEntries can be read in a Raft run. */
+function countMessages(run: ConfirmedParse): Record<"vote" | "append", MessageCount> {
+  const none = { isSeen: false, readableReplies: 0, unreadableReplies: 0 };
+  const counts = { vote: { ...none }, append: { ...none } };
+  for (const event of run.events) {
+    if (event.kind !== "send" && event.kind !== "answer") continue;
+    const kind = run.requestOf(event)?.kind;
+    if (kind !== "vote" && kind !== "append") continue;
+    counts[kind].isSeen = true;
+    if (event.kind === "answer")
+      counts[kind][run.replyOf(event).isSuccess === undefined ? "unreadableReplies" : "readableReplies"]++;
+  }
+  return counts;
 }

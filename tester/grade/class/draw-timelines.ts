@@ -24,6 +24,7 @@ import { EXIT } from "../../run/outcome";
 import { GRADED_TRACE_MAX, REPLAY_TRACE_MAX } from "../../run/limits";
 import { runSuite, WarmProcesses } from "../../run/suite-in-children";
 import type { PlannedScenario } from "../../run/order/tally";
+import type { ScenarioResult } from "../../run/result";
 import { buildCodeContext } from "../../report/code-context";
 import { renderRunPage } from "../../report/timeline/run-page";
 import { readPageParts } from "../../report/page-parts";
@@ -198,6 +199,10 @@ async function renderTimelinePage(
   // `shown` is the run that the result reports. It must fail with the same message as the graded run did.
   if (result?.shown?.violation?.what !== failure!.violation.what) return undefined;
   if (result.trace === undefined && (length === "short" || result.beginning === undefined)) return "";
+  return renderResult(result, timeline);
+}
+
+function renderResult(result: ScenarioResult, timeline: PlannedTimeline): string | undefined {
   const parts = readPageParts("timeline-page");
   try {
     const explained = withRunReport(result);

@@ -37,13 +37,17 @@ import { quotedList } from "../roster/table/table";
 import { splitByMember } from "../students/own-grade";
 import { withGradesPublished } from "../students/published";
 import { gradedPartsOf, partsIn, describeParts } from "../folder/one-assignment";
-import { EXIT } from "../../run/outcome";
+import { EXIT, worstExitCode } from "../../run/outcome";
+import { reportGrades } from "../folder/grades-file";
+import type { Adjustments } from "../students/adjustments/adjustments-file";
+import { reportUnusedAdjustments } from "../students/adjustments/folder-adjustments";
 import { lateInWords } from "../time/deadline";
 import { todayIn, zoneNamed } from "../time/zone";
 
 interface PublishedContents {
   graded: GradesFile;
-
+  /** Those that `graded` has been given, including any that have no effect. */
+  adjustments: Adjustments;
   /** Set if the grades are merged from shards. The folder's previous grades may then have come from other shards. */
   isMerge?: boolean;
   /** The grades that --compare names. */
@@ -73,6 +77,8 @@ const SHOWN_MAX = 10;
  */
 export class Publication {
   private readonly graded: GradesFile;
+  private readonly adjustments: Adjustments;
+  private gradesCode: number = EXIT.pass;
   private readonly timelines: PublishedContents["timelines"];
   private readonly options: RequestedOutputs["options"];
   private readonly context: FormatContext;
@@ -95,13 +101,14 @@ export class Publication {
 
   /** Prepares the outputs without writing them. */
   constructor(
-    { graded: unpublished, timelines, sent = new Map(), isMerge, compared }: PublishedContents,
+    { graded: unpublished, adjustments, timelines, sent = new Map(), isMerge, compared }: PublishedContents,
     { options, memory, context, book }: RequestedOutputs,
     private readonly past: EarlierGrading,
     private readonly log: NoticeLog,
   ) {
     const { out } = options;
     this.options = options;
+    this.adjustments = adjustments;
     const inputs = optionsWithTrait("file").flatMap((name) => memory.choices[name] ?? []);
     this.context = context;
     this.timelines = timelines;
@@ -137,7 +144,7 @@ export class Publication {
     ]);
   }
 
-  get exitCode(): number {
+  private get waitingCode(): number {
     const { absent = [], provenance } = this.graded;
     // An absent student with `open` is waiting for a decision. `mayOwn` lists the submissions that may be hers, and is
     // empty if her graded submission has been lost. In a shard only a loss counts, because the other submissions may
@@ -148,7 +155,7 @@ export class Publication {
     return isWaiting ? EXIT.unknown : EXIT.pass;
   }
 
-  /** Reports the changes, backs up the old grades, replaces every output, and removes outdated timelines. */
+  /** Reports the changes, backs up the old grades, replaces every output, and reports the grades. */
   write(copies?: SubmissionCopies): void {
     const { timelines, options } = this;
     const files = this.renderAllFiles(new Set(timelines && findStaleTimelines(timelines, options.out)));
@@ -170,15 +177,22 @@ export class Publication {
       );
     if (this.gradebook === undefined && [GRADEBOOK_FILE, CANVAS_FILE].some((path) => this.past.written.has(path)))
       warning(this.listener).note("The old gradebook was removed, because this command has no --gradebook.");
+    this.gradesCode = reportGrades(this.graded.grades, options.out, this.listener);
   }
 
-  /** Reports the outputs, and writes them again: with links to the timelines that exist now, and with all warnings. */
-  finish(): void {
+  /**
+   * Reports the outputs, and writes them again: with links to the timelines that exist now, and with all warnings.
+   *
+   * @returns the exit code
+   */
+  finish(): number {
+    const unusedCode = reportUnusedAdjustments(this.adjustments, this.graded.grades, warning(this.listener));
     this.reportOutputs();
     const files = this.renderAllFiles(new Set());
     const { feedback, options } = this;
     const zip = feedback ? [[feedback.zip, buildFeedbackZip(feedback, files, options.out)] as const] : [];
     this.outputs.replace(new Map<string, string | Uint8Array>([...files, ...zip]));
+    return worstExitCode([this.gradesCode, unusedCode, this.waitingCode]);
   }
 
   /** Reports the late rule, missed goals, the changed pages, and where the optional outputs are. */

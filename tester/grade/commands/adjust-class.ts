@@ -8,26 +8,21 @@ import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { isFile } from "../../base/disk";
 import { UsageError } from "../../base/usage-error";
-import { withAdjustments } from "../students/adjustments/apply";
-import { buildClassList } from "../students/adjustments/class-list";
-import { collectAdjustments, reportUnusedAdjustments } from "../students/adjustments/folder-adjustments";
 import { LockedFolder, readEarlierGrading, type EarlierGrading } from "../folder/graded-folder";
-import { hasGrades, reportGrades } from "../folder/grades-file";
+import { hasGrades } from "../folder/grades-file";
 import type { RememberedOptions } from "../folder/memory-file";
-import { AssignmentCheck, partsIn } from "../folder/one-assignment";
 import { findWrittenGradebook } from "../folder/outputs";
 import { reusedChoices } from "../folder/saved-options";
-import { worstExitCode } from "../../run/outcome";
 import { warning, type Listener } from "../listener";
 import { NoticeLog, collectNotices } from "../notices";
 import { CHOICES, pickChoices, flagNameOf } from "../options";
-import { hasTotal, pageNameOf, rowProblemsOf, submissionsOfOtherShards, type Grade } from "../result";
+import { hasTotal, pageNameOf, rowProblemsOf, type Grade } from "../result";
 import { areSameAdjustments } from "../students/adjustments/adjustments-file";
 import { recipientsOf, splitByMember } from "../students/own-grade";
 import { studentKey } from "../student";
 import { studentPagePath, Publication } from "../class/publication";
 import type { GradeOptions } from "../class/resolve-options";
-import { chooseOutputs, withGradebook, type ExportSource } from "./stored-class";
+import { updateStoredGrades, type ExportSource } from "../stages/stored";
 
 type AdjustOptions = Omit<GradeOptions, "jobs" | "timeoutMs" | "confined">;
 
@@ -65,11 +60,7 @@ function checkOptions(typed: AdjustOptions): void {
     );
 }
 
-/**
- * Does the command's work while the folder is locked: reads the saved grades, joins the gradebook's students to them,
- * applies the adjustments, and writes the outputs. `memory` is the options that the folder saved. Returns the exit
- * code.
- */
+/** Does the command's work while the folder is locked. @returns the exit code */
 function adjust(typed: AdjustOptions, baseListener: Listener): number {
   const { out, env } = typed;
   const earlier = collectNotices("outcome", (listener) => readEarlierGrading(out, listener));
@@ -78,35 +69,17 @@ function adjust(typed: AdjustOptions, baseListener: Listener): number {
   const listener = log.about("outcome");
   const stored = past.before!;
   listener.note(`Adjusting the grades in ${out}. New files, times, rosters or settings need the class folder.`);
-
-  const check = new AssignmentCheck(out, past, partsIn(stored));
-  const folder = { out, memory: updateSavedOptions(typed, past.memory!), before: stored };
-  const { choices } = folder.memory;
-  const { graded: joined, book } = withGradebook(stored, chooseExportSource(typed, past), choices, log.about("tables"));
-  const { adjustments, memory } = collectAdjustments(
-    { ...folder, hasLegacyNames: joined.hasLegacyNames },
-    buildClassList(joined, submissionsOfOtherShards(joined)),
-    check,
-    log.about("tables"),
-  );
-
-  const graded = withAdjustments(joined, adjustments);
-  const { grades } = graded;
-  const unchangedPages = readStudentPages(
-    out,
-    findUnchangedGrades(splitByMember(grades), splitByMember(stored.grades)),
-  );
-  const outputs = { ...chooseOutputs(memory, grades, { out, env }), book };
-  const publication = new Publication({ graded, sent: unchangedPages }, outputs, past, log);
+  const memory = updateSavedOptions(typed, past.memory!);
+  const sources = { out, env, past, memory, exported: chooseExportSource(typed, past) };
+  const { graded, adjustments, outputs } = updateStoredGrades(stored, sources, log.about("tables"));
+  const sent = readUnchangedPages(out, splitByMember(graded.grades), splitByMember(stored.grades));
+  const publication = new Publication({ graded, adjustments, sent }, outputs, past, log);
   publication.write();
-  const code = reportGrades(grades, out, listener);
-  if (!grades.every((grade) => hasTotal(grade) || rowProblemsOf(grade).length > 0))
+  if (!graded.grades.every((grade) => hasTotal(grade) || rowProblemsOf(grade).length > 0))
     listener.result("To grade a submission again, add the class folder to the command.");
-  const unusedAdjustmentsCode = reportUnusedAdjustments(adjustments, grades, warning(listener));
-  if (typed.gradebook === undefined && (book ?? choices.gradebook) !== undefined)
-    warning(listener).result(`gradebook: ${book === undefined ? NO_GRADEBOOK_HINT : STALE_EXPORT_WARNING}`);
-  publication.finish();
-  return worstExitCode([code, unusedAdjustmentsCode, publication.exitCode]);
+  if (typed.gradebook === undefined && (outputs.book ?? memory.choices.gradebook) !== undefined)
+    warning(listener).result(`gradebook: ${outputs.book === undefined ? NO_GRADEBOOK_HINT : STALE_EXPORT_WARNING}`);
+  return publication.finish();
 }
 
 function updateSavedOptions(typed: AdjustOptions, memory: RememberedOptions): RememberedOptions {
@@ -131,11 +104,11 @@ function chooseExportSource(
   return memory!.exported === undefined ? { file: findWrittenGradebook(out, written) } : { text: memory!.exported };
 }
 
-/** Returns the grades whose pages can stay as they were sent. */
-function findUnchangedGrades(grades: readonly Grade[], before: readonly Grade[]): Grade[] {
+/** Returns the texts of the pages that can stay as they were sent, by path. */
+function readUnchangedPages(out: string, grades: readonly Grade[], before: readonly Grade[]): Map<string, string> {
   const earlier = new Map(before.map((grade) => [pageNameOf(grade), grade]));
   const pageFactsOf = (grade: Grade): unknown => [hasTotal(grade), recipientsOf(grade)?.map(studentKey)];
-  return grades.filter((grade) => {
+  const unchanged = grades.filter((grade) => {
     const was = earlier.get(pageNameOf(grade));
     return (
       was !== undefined &&
@@ -143,9 +116,6 @@ function findUnchangedGrades(grades: readonly Grade[], before: readonly Grade[])
       isDeepStrictEqual(pageFactsOf(was), pageFactsOf(grade))
     );
   });
-}
-
-function readStudentPages(out: string, grades: readonly Grade[]): Map<string, string> {
-  const paths = grades.map(studentPagePath).filter((path) => isFile(join(out, path)));
+  const paths = unchanged.map(studentPagePath).filter((path) => isFile(join(out, path)));
   return new Map(paths.map((path) => [path, readFileSync(join(out, path), "utf8")]));
 }

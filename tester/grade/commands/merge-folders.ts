@@ -8,24 +8,16 @@ import { keepOutOfGit } from "../../base/private-files";
 import { realPath } from "../../base/real-path";
 import { UsageError } from "../../base/usage-error";
 import { writeWholeFile } from "../../base/whole-file";
-import { withAdjustments } from "../students/adjustments/apply";
 import { argumentsOf, type Choices, pickChoices } from "../options";
 import type { RememberedOptions } from "../folder/memory-file";
 import { isReleased } from "../formats/formats";
 import { graderKit } from "../execute/grader-kit";
 import { mergeGrades, formatMissingNames, type Merged, type ShardGrades } from "../merge";
-import { worstExitCode } from "../../run/outcome";
 import { possibleTimelines, TIMELINES, removeStaleTimelines, type PlannedTimeline } from "../pages/timelines";
-import { chooseOutputs, withGradebook } from "./stored-class";
-import {
-  collectAdjustments,
-  reportUnusedAdjustments,
-  mergeShardAdjustments,
-  type Shard,
-} from "../students/adjustments/folder-adjustments";
-import { AssignmentCheck, partsIn } from "../folder/one-assignment";
+import { updateStoredGrades } from "../stages/stored";
+import type { Shard } from "../students/adjustments/folder-adjustments";
 import { LockedFolder, createOutputFolder, readEarlierGrading, revisionOf } from "../folder/graded-folder";
-import { readGradesFile, hasGrades, reportGrades } from "../folder/grades-file";
+import { readGradesFile, hasGrades } from "../folder/grades-file";
 import { inheritUploads } from "../folder/uploads-file";
 import { JOURNAL_FILE } from "../folder/outputs";
 import { gatherOlderTimeline, warnOfOlderShards } from "../folder/upgrade/older-layout";
@@ -35,7 +27,6 @@ import { NoticeLog } from "../notices";
 import { GradeJournal } from "../execute/journal";
 import type { Grade, GradesFile } from "../result";
 import { mergeMatches } from "../folder/saved-options";
-import { buildClassList } from "../students/adjustments/class-list";
 import { existsSync, lstatSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { folderName } from "../candidate/folder-name";
 import { olderFolderName } from "../folder/upgrade/older-names";
@@ -56,32 +47,17 @@ export interface MergeOptions {
 export function mergeFolders(folders: readonly string[], options: MergeOptions, baseListener: Listener): number {
   const { out, env = {} } = options;
   const revision = revisionOf(out);
-  const earlierOutput = readEarlierGrading(out, noListener);
-  const log = new NoticeLog(baseListener, earlierOutput.memory?.remarks);
+  const past = readEarlierGrading(out, noListener);
+  const log = new NoticeLog(baseListener, past.memory?.remarks);
   const listener = log.about("outcome");
   const { merged, shards } = readShards(folders, options, listener);
-  const shardOptions = mergeSavedOptions(shards);
-  const withTable = withStudents(merged, shards, earlierOutput.before, shardOptions.choices);
-  const { graded: unadjusted, book } = withGradebook(
-    withTable,
-    { file: shardOptions.choices.gradebook },
-    shardOptions.choices,
+  const memory = { ...mergeSavedOptions(shards), fitted: past.memory?.fitted };
+  const { graded, adjustments, outputs } = updateStoredGrades(
+    withStudents(merged, shards, past.before, memory.choices),
+    { out, env, past, memory, shards, exported: { file: memory.choices.gradebook } },
     listener,
   );
-  const list = buildClassList(unadjusted, merged.missing);
-  const fromShards = mergeShardAdjustments(shards, list, listener);
-  const check = new AssignmentCheck(out, earlierOutput, partsIn(merged));
-  const adjustmentSource = {
-    out,
-    memory: { ...shardOptions, fitted: earlierOutput.memory?.fitted },
-    fromShards,
-    before: earlierOutput.before,
-    hasLegacyNames: unadjusted.hasLegacyNames,
-  };
-  const { adjustments, memory } = collectAdjustments(adjustmentSource, list, check, listener);
-  const graded = withAdjustments(unadjusted, adjustments);
   const { grades } = graded;
-  const outputs = { ...chooseOutputs(memory, grades, { out, env }), book };
   // Identify the timelines by the kit that graded the shards, because `merge` may be running a different version.
   const timelines = possibleTimelines(grades, merged.provenance?.kit ?? graderKit(), isReleased(outputs.context));
   folders.forEach(keepOutOfGit);
@@ -90,7 +66,7 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   try {
     // Read the output folder again now that it is locked.
     const lockedState = readEarlierGrading(out, listener);
-    const contents = { graded, timelines, isMerge: true };
+    const contents = { graded, adjustments, timelines, isMerge: true };
     const publication = new Publication(contents, outputs, lockedState, log);
     reportReplacedOptions(lockedState.memory?.choices ?? {}, memory.choices, warning(listener));
     gatherSubmissions(folders, lockedFolder.copies.path, grades);
@@ -98,11 +74,8 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
     for (const folder of folders) journal.importFrom(join(folder, JOURNAL_FILE));
     publication.write(lockedFolder.copies);
     for (const folder of folders) inheritUploads(folder, out);
-    const code = reportGrades(grades, out, listener);
-    const unusedAdjustmentsCode = reportUnusedAdjustments(adjustments, grades, warning(listener));
     gatherTimelines(folders, merged, timelines, out);
-    publication.finish();
-    return worstExitCode([code, unusedAdjustmentsCode, publication.exitCode]);
+    return publication.finish();
   } finally {
     lockedFolder.release();
   }

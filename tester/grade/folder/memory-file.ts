@@ -77,6 +77,12 @@ export interface RememberedOptions {
   assignment?: Assignment | undefined;
 }
 
+/** JSON has no maps, so the file has their entries. */
+const mapOf = <T>(value: z.ZodType<T>) => z.array(z.tuple([z.string(), value])).transform((all) => new Map(all));
+
+/** The names of options that no longer exist are dropped. */
+const namesSchema = z.array(z.string()).transform((names) => CHOICES.filter((name) => names.includes(name)));
+
 const fileSchema = z.object({
   format: z.literal(FORMAT),
   /** Paths are absolute. */
@@ -85,16 +91,16 @@ const fileSchema = z.object({
    * The same paths relative to the folder, with forward slashes. They stay valid if the folder moves with the files.
    */
   nearby: z.record(z.string(), z.string()),
-  fromSettings: z.array(z.string()),
+  fromSettings: namesSchema,
   followsLateRule: z.boolean().optional(),
   writtenDue: z.string().optional(),
   zoneSource: z.enum(["settings", "machine"]).optional(),
   salt: z.string().optional(),
-  unnamed: z.array(z.string()).optional(),
+  unnamed: namesSchema.default([]),
   firstParts: z.array(z.string()).optional(),
-  carried: z.array(z.tuple([z.string(), z.array(adjustmentSchema)])).optional(),
+  carried: mapOf(z.array(adjustmentSchema)).optional(),
   carriedFrom: z.string().optional(),
-  fitted: z.array(z.tuple([z.string(), z.array(z.string())])).optional(),
+  fitted: mapOf(z.array(z.string())).optional(),
   exported: z.string().optional(),
   cautions: z.array(z.array(z.string())).optional(),
   remarks: z.array(z.string()).optional(),
@@ -115,7 +121,7 @@ const fileSchema = z.object({
  * @param folder must exist
  */
 export function formatMemoryFile(memory: RememberedOptions, folder: string): string {
-  const { choices, fromSettings, writtenDue, salt, unnamed, firstParts, carried, exported, cautions } = memory;
+  const { choices, carried, fitted, cautions, ...others } = memory;
   const texts = choicesToTexts(choices);
   const nearby: Record<string, string> = {};
   for (const name of optionsWithTrait("file")) {
@@ -127,21 +133,10 @@ export function formatMemoryFile(memory: RememberedOptions, folder: string): str
     format: FORMAT,
     choices: texts,
     nearby,
-    fromSettings,
-    followsLateRule: memory.followsLateRule,
-    writtenDue,
-    zoneSource: memory.zoneSource,
-    salt,
-    unnamed,
-    firstParts,
+    ...others,
     carried: carried?.size ? [...carried] : undefined,
-    carriedFrom: memory.carriedFrom,
-    fitted: memory.fitted?.size ? [...memory.fitted] : undefined,
-    exported,
+    fitted: fitted?.size ? [...fitted] : undefined,
     cautions: cautions?.length ? cautions : undefined,
-    remarks: memory.remarks,
-    history: memory.history,
-    assignment: memory.assignment,
   });
 }
 
@@ -175,29 +170,11 @@ export function readMemoryFile(folder: string, dropped: readonly string[] = []):
     throw new MachineError(
       `${file} is damaged (${describeZodError(read.error)}). Remove it, and run the command again with all its options.`,
     );
-  const texts = upgradeChoices(read.data.choices);
-  const { fromSettings, nearby, writtenDue, salt, unnamed = [], firstParts, carried, exported, cautions } = read.data;
-  const choices = parseStoredChoices(texts, file, dropped);
+  const { format: _, nearby, ...stored } = read.data;
+  const choices = parseStoredChoices(upgradeChoices(stored.choices), file, dropped);
   for (const name of optionsWithTrait("file")) {
     const path = choices[name] && nearby[name] && resolve(realpathSync(folder), nearby[name]);
     if (path && existsSync(path)) choices[name] = path;
   }
-  return {
-    choices,
-    fromSettings: CHOICES.filter((name) => fromSettings.includes(name)),
-    followsLateRule: read.data.followsLateRule,
-    writtenDue,
-    zoneSource: read.data.zoneSource,
-    salt,
-    unnamed: CHOICES.filter((name) => unnamed.includes(name)),
-    firstParts,
-    carried: carried && new Map(carried),
-    carriedFrom: read.data.carriedFrom,
-    fitted: read.data.fitted && new Map(read.data.fitted),
-    exported,
-    cautions,
-    remarks: read.data.remarks,
-    history: read.data.history,
-    assignment: read.data.assignment,
-  };
+  return { ...stored, choices };
 }

@@ -5,7 +5,8 @@ import { labTitle } from "../../report/terminal/test-lines";
 import type { Grade } from "../result";
 import { sheetLines, sheetOf, type GradeSheet } from "../sheet";
 import { notesOf, partItems } from "./item";
-import { labScores } from "./lab-scores";
+import { roundPreservingSum } from "../../score/round-points";
+import type { Sheet } from "../../score/sheet";
 
 /**
  * Returns the feedback, followed by the scores on the last line. Each lab part is one Autolab problem, named like `2a`,
@@ -37,4 +38,20 @@ export function formatAutolab(grade: Grade, sheet: GradeSheet = sheetOf(grade)):
 
 function indentLines(text: Shown): Shown[] {
   return text.split("\n").map((each) => trimEnd(line`    ${shown(each)}`));
+}
+
+/**
+ * Divides the total among the lab parts, so that their scores add up to it. The subtotal is their sum before the late
+ * penalty and the adjustments. A penalty is divided in proportion to the points that each part earned, and an addition
+ * in proportion to the points that each part lost. A total above the maximum is divided in proportion to the parts'
+ * maximums.
+ */
+export function labScores({ earned: total, points: maximum, subtotal, parts }: Sheet): number[] {
+  const exact = parts.map(({ weighted: { earned, points } }) => {
+    if (total === subtotal) return earned;
+    if (total < subtotal) return (earned * total) / subtotal;
+    if (total <= maximum) return earned + ((points - earned) * (total - subtotal)) / (maximum - subtotal);
+    return maximum === 0 ? total / parts.length : (points * total) / maximum;
+  });
+  return roundPreservingSum(exact);
 }

@@ -2,7 +2,7 @@ import { gradeWith, labWith, LOST_TEST, testWith } from "../grade.fixture";
 import { gradesCsv } from "./grades-csv";
 import type { Grade } from "../result";
 import { FORMAT_NAMES, formatGrade, type FormatContext, type FormatName } from "./formats";
-import { labScores } from "./lab-scores";
+import { labScores } from "./autolab";
 import { sheetOf } from "../sheet";
 
 /** Two lab parts, which score 20/40 and 20/20. */

@@ -12,11 +12,12 @@ import type { Skipped, Unpacked } from "../../submission/unpack-zip";
 import type { Directory, KnownStudent } from "../students/match/directory";
 import { matchSubmission } from "../students/match/owners";
 import { isCollection } from "./folder-names";
-import { readManifests, type DownloadManifest } from "./manifest";
 import { parseUploadNames } from "./read-names";
-import type { Assignment, ListedSubmission, Platform, Upload } from "../platforms/platform";
+import type { Assignment, ListedSubmission, Platform, Upload, Manifest } from "../platforms/platform";
 import { platformOfManifest } from "../platforms/platforms";
 import { lostItems, NOTHING_UNPACKED } from "./skipped-files";
+import { isDeepStrictEqual } from "node:util";
+import { FileError, readTextFile } from "../../base/platform/text-file";
 
 export interface Download {
   folder: string;
@@ -106,4 +107,36 @@ export function listEntries(
     const dismissal = whyNotASubmission(item, path, platformInfo, roster);
     return { ...defaults, ...platformInfo, name, path, isWhole, dismissal, skipped };
   });
+}
+
+interface DownloadManifest extends Manifest {
+  submissions: ReadonlyMap<string, ListedSubmission & { platform: Platform }>;
+}
+
+/**
+ * Reads a download's manifests: the metadata files in which a platform lists the submissions, with their authors and
+ * times.
+ *
+ * @param names the folder's entries
+ * @throws FileError if a file is unreadable or contradicts another, because the names and the late days depend on it
+ */
+function readManifests(folder: string, names: readonly string[], saved?: Assignment): DownloadManifest {
+  const submissions = new Map<string, ListedSubmission & { platform: Platform }>();
+  let last: Manifest | undefined;
+  for (const name of names) {
+    const platform = platformOfManifest(name);
+    if (platform?.manifest === undefined) continue;
+    const file = join(folder, name);
+    last = platform.manifest.read(readTextFile(file, platform.manifest.bytesMax).text, file, saved);
+    for (const [entry, listed] of last.submissions) {
+      const each = { ...listed, platform };
+      const [old, now] = [submissions.get(entry) ?? each, each].map(({ writtenTime: _, ...facts }) => facts);
+      if (!isDeepStrictEqual(old, now))
+        throw new FileError(
+          `${file}, ${entry}: Another metadata file has other students or another time for it. Keep only the newest export.`,
+        );
+      submissions.set(entry, each);
+    }
+  }
+  return { ...last, submissions };
 }

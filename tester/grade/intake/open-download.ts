@@ -12,7 +12,7 @@ import { Refusal, type TreeItem } from "../../submission/tree";
 import { isUnpackedIn, unpackZip } from "../../submission/unpack-zip";
 import type { Directory, KnownStudent } from "../students/match/directory";
 import { matchSubmission } from "../students/match/owners";
-import { isHousekeeping, listDownload, type Download } from "./download";
+import { isHousekeeping, listDownload, type Download, listEntries } from "./download";
 import { mayNameStudent } from "./folder-names";
 import { listInnerUploads } from "./inner-uploads";
 import type { Assignment } from "../platforms/platform";
@@ -74,4 +74,16 @@ export function withoutWrapper(rawDownload: Download, scratch: string, roster?: 
   if (listInnerUploads(path, { roster, isStudentFolder }).length === 0) return download;
   const inner = openDownload(path, scratch);
   return withoutWrapper({ ...inner, unpacked: enterWrapper(download.unpacked, name, inner.unpacked) }, scratch, roster);
+}
+
+/**
+ * The first stage of grading a class: lists the folder of submissions.
+ *
+ * @param scratch a folder to unpack a zip into
+ * @throws UsageError if the folder is missing or has no submissions
+ */
+export function openClass(folder: string, scratch: string, saved?: Assignment): Download {
+  const download = openDownload(folder, scratch, saved);
+  if (listEntries(download, undefined).some(({ dismissal }) => dismissal === undefined)) return download;
+  throw new UsageError(`${folder} has no submissions in it. It must contain a folder or a zip for each submission.`);
 }

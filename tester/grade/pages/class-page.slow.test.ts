@@ -6,7 +6,7 @@ import { renderClassPage, headlineOf } from "./class-page";
 import { type ClassData, columnsBy, rowsBy, failureRate } from "./class-data";
 import { clusterFailures } from "./failure-clusters";
 import { medianOf } from "../../base/median";
-import { buildHistogram } from "./distribution";
+import { buildHistogram } from "./sections/points-section";
 import { buildClassData, buildTestColumns } from "./test-column";
 import { ODD_NAMES, sampleGrades } from "./class-grades.fixture";
 import { withoutNames } from "./reports";

@@ -1,4 +1,4 @@
-import { buildHistogram } from "./distribution";
+import { buildHistogram } from "./sections/points-section";
 
 test.each([
   [7.27, 7.5, "7"],

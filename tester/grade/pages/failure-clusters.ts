@@ -1,6 +1,6 @@
 /** Groups a class's failed tests by their cause, so that the class report can show the most common mistakes. */
 import { testsOf, type Grade, type TestGrade } from "../result";
-import { causeAmong } from "./cause";
+import { causeAmong } from "./best-explained";
 import { sheetOf } from "../sheet";
 
 /** The failures of one test that have the same cause. */

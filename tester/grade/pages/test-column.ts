@@ -1,7 +1,7 @@
 /** The class's results on each test, as columns of the class report and as data for its script. */
 import { displayStatusOf } from "../hand-graded";
 import { hasTotal, noGradeWords, testsOf, type Grade, type LabGrade, type TestGrade } from "../result";
-import { causeAmong } from "./cause";
+import { causeAmong } from "./best-explained";
 import type { GradeMark, TestColumn, ClassData, SubmissionData } from "./class-data";
 import type { FailureCluster } from "./failure-clusters";
 import { pageLink, visibleName } from "./markup";

@@ -4,18 +4,15 @@ import { Publication } from "../class/publication";
 import type { ExecutorContext } from "../class/class-tests";
 import { graderKit } from "../execute/grader-kit";
 import type { SubmissionCopies } from "../folder/graded-folder";
-import { reportGrades } from "../folder/grades-file";
 import { inheritUploads } from "../folder/uploads-file";
 import { isReleased } from "../formats/formats";
 import { planTimelines } from "../pages/timelines";
 import { reportMatchProblems } from "../students/report-matches";
 import type { ClassGrades } from "./grades";
 import type { AdjustedGrading } from "./adjustments";
-import { reportUnusedAdjustments } from "../students/adjustments/folder-adjustments";
-import { warning } from "../listener";
 import type { NoticeLog } from "../notices";
 
-/** Returns the exit codes for the grades, the adjustments, the gradebook and the timelines. */
+/** Returns the exit codes for the outputs and the timelines. */
 export async function writeOutputs(
   { graded, attributed }: ClassGrades,
   grading: AdjustedGrading,
@@ -25,13 +22,10 @@ export async function writeOutputs(
   const { out, compare, jobs, timelines: choice } = grading.options;
   const listener = log.about("outcome");
   const timelines = planTimelines(graded.grades, graderKit(), { choice, isReleased: isReleased(grading.context) });
-  const publication = new Publication({ graded, timelines, compared: grading.compared }, grading, grading.past, log);
+  const publication = new Publication({ ...grading, graded, timelines }, grading, grading.past, log);
   publication.write(copies);
   if (compare !== undefined) inheritUploads(compare, out);
-  const code = reportGrades(graded.grades, out, listener);
   reportMatchProblems(attributed, log.about("grading"));
   const timelinesCode = await drawTimelines(timelines, { out, listener, atOnce: jobs, confinement, signal });
-  const unusedAdjustmentsCode = reportUnusedAdjustments(grading.adjustments, graded.grades, warning(listener));
-  publication.finish();
-  return [code, unusedAdjustmentsCode, publication.exitCode, timelinesCode];
+  return [publication.finish(), timelinesCode];
 }

@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { sumBy } from "../../base/sum";
 import { FAILED_RESULT } from "../../run/result.fixture";
 import { scoreLab } from "../lab-scores";
-import { describeLosses } from "./losses";
+import { describeLosses } from "./score-line";
 
 const penalizedBy = { token: "t", because: "safety" } as const;
 

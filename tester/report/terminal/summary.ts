@@ -16,7 +16,6 @@ import { isCopyable, countRows, sentencesPart } from "./rows";
 import { WIDTH } from "./width";
 import { labName } from "./test-lines";
 import { nextLines, type NextStepOptions } from "./next-step";
-import { describeNotRun } from "./not-run";
 import { deductionLines, scoreLine } from "./score-line";
 import type { Paint } from "./paint";
 import { LAB_POINTS } from "../../score/rules";
@@ -146,4 +145,39 @@ export function renderBriefSummary(suite: SuiteResult, options: SummaryOptions, 
     ...(points.length > 0 ? points : countLines(what, scenarios, paint)),
     ...replay,
   ]);
+}
+
+/** Returns terms for the tests without a result, such as `21 not run (the tests were stopped)`. */
+function describeNotRun(
+  suite: SuiteResult,
+  scoredTests: readonly ScenarioResult[],
+  testCount?: (lab: string) => number,
+): Shown[] {
+  // `leftOut` counts the tests that were skipped because of an earlier result. A `fault` is a problem on the tester's
+  // side.
+  const { scenarios, leftOut = 0, isInterrupted, fault } = suite;
+  const labs = new Set(scoredTests.map(({ lab }) => lab));
+  const totalTests = sumBy([...labs], (lab) => testCount?.(lab) ?? 0);
+  const missing = totalTests - scoredTests.length;
+  if (isInterrupted || fault !== undefined) {
+    const count = Math.max(0, missing) + scenarios.filter(isUnfinished).length;
+    return count === 0 ? [] : [line`${count} not run (the tests were stopped)`];
+  }
+  return [
+    ...(leftOut > 0 ? [line`${leftOut} not run (${whyLeftOut(suite)})`] : []),
+    ...(missing > leftOut ? [line`${missing - leftOut} not run (not selected)`] : []),
+  ];
+}
+
+function whyLeftOut({ scenarios, problems, hasTakenLong }: SuiteResult): Shown {
+  if (problems.length > 0) return line`the code doesn't compile`;
+  // Look at the last complete test. An incomplete result, from a failure that was reported early, may come after the
+  // test that ended the suite.
+  const last = scenarios.findLast(({ isComplete }) => isComplete);
+  if (last !== undefined && isStuck(last)) return line`a server got stuck or used too many resources`;
+  return hasTakenLong ? line`the failed runs took too long` : line`you asked to stop at a failure`;
+}
+
+function isUnfinished({ verdict, isComplete }: ScenarioResult): boolean {
+  return verdict === "unknown" && !isComplete;
 }

@@ -1,5 +1,5 @@
 import type { TraceEvent } from "../../engine/trace/event";
-import { markFocus } from "./code-focus";
+import { markFocus } from "./step-code";
 import type { MessageEnd } from "./step-ends";
 import type { CodeSection } from "./timeline-data";
 

@@ -2,7 +2,7 @@
  * Collects everything that a run's timeline page shows: the headline and notes of its failure, the numbered steps of
  * its narrative, its events and server states, and the code that ran. html.ts renders the result.
  */
-import type { TraceEvent } from "../../engine/trace/event";
+import type { TraceEvent, DemandName } from "../../engine/trace/event";
 import { splitIntoSpans } from "../../engine/trace/turns";
 import type { Inspected } from "../../engine/trace/inspected";
 import { protocolIn } from "../../protocols/protocols";
@@ -22,9 +22,31 @@ import { isServiceRun } from "./service-lines";
 import { buildListings } from "./listings";
 import { collectStepCode } from "./step-code";
 import type { TimelineData, TimelineReport } from "./timeline-data";
-import { measureFailedWaitUs } from "./wait";
 import { findTopPlace } from "../../engine/trace/stack-frame";
 import { findScenario } from "../../course/registry";
+import { operationsIn } from "../clerk-operations";
+
+/**
+ * The demands (kinds of progress that a test requires) that fail by timing out. A quiet period is suspicious only if it
+ * precedes one of these failures.
+ */
+const TIMEOUTS: readonly DemandName[] = ["leader", "same-term", "agreement", "operation", "longest-wait", "recovery"];
+
+/** Returns how long a clerk or the tester waited, or undefined if the run didn't fail for taking too long. */
+export function measureFailedWaitUs(events: readonly TraceEvent[]): number | undefined {
+  const last = events.at(-1);
+  if (last?.kind !== "unmet") return undefined;
+  // An open operation lasts until the end.
+  const operations = operationsIn(events)
+    .map(({ invoke, ok }) => (ok ?? last).atUs - invoke.atUs)
+    .sort((a, b) => a - b);
+  // If the operations were too slow, use their median duration. Here and below, a length of 0 is no scale, so it
+  // becomes undefined.
+  if (last.demand === "operation-speed") return operations.at(operations.length >> 1) || undefined;
+  if (!TIMEOUTS.includes(last.demand)) return undefined;
+  const sinceUs = events.findLast(({ kind }) => kind === "apply" || kind === "fault" || kind === "step")?.atUs ?? 0;
+  return Math.max(last.atUs - sinceUs, operations.at(-1) ?? 0) || undefined;
+}
 
 /** The maximum number of events on a page. In a longer run, the earliest events are dropped. */
 const EVENTS_MAX = 200_000;

@@ -3,7 +3,7 @@ import type { EventData } from "../../engine/trace/event";
 import { Trace } from "../../engine/trace/trace";
 import { findFolds } from "./folds";
 import { layOutRows } from "./rows";
-import { measureFailedWaitUs } from "./wait";
+import { measureFailedWaitUs } from "./page-content";
 import { ALL, splitIntoSpans } from "../../engine/trace/turns";
 
 const TRACE = new Trace();

@@ -153,7 +153,7 @@ test("--only rejects an unknown submission, and a second grader on a locked fold
   lock.release();
   expect(locked.code).toBe(1);
   expect(locked.stderr).toMatch(
-    /\nraftlab: Process \d+ on \S+ has been writing into this folder since \S+ \(it holds /,
+    /^raftlab: Process \d+ on \S+ has been writing into this folder since \S+ \(it holds /m,
   );
   expect(locked.stderr).toContain(`Process ${process.pid} on ${hostname()} `);
   expect(locked.stderr).toContain(` (it holds ${file}): wait for it to finish, or stop it.\n`);

@@ -2,14 +2,13 @@
  * Collects facts for the report on a Raft run that exceeded a limit: too many messages, or too many entries in a saved
  * log.
  */
-import type { EventOf } from "../../../engine/trace/event";
+import type { EventOf, TraceEvent } from "../../../engine/trace/event";
 import type { Cited } from "../../finding";
 import { endOf } from "../message";
 import type { ObservedCall } from "../observed-node";
 import type { SavedState } from "../saved-state";
 import { REPEATS_MIN, type Ending } from "./ending";
 import { confirmedBy } from "./follower-calls";
-import { findLateRefusal } from "./late-refusal";
 import { findRefusals, type RefusalFact } from "./refusals";
 
 export type ExcessFact = Cited &
@@ -79,4 +78,30 @@ export function compactionFacts(ending: Ending): ExcessFact[] {
   if (snapshot && disk === undefined) return [];
   const saved = snapshot ? disk : undefined;
   return [{ kind: "no-compaction", last: snapshots.at(-1)!, snapshots: snapshots.length, saved, nodes: [id] }];
+}
+
+/**
+ * Returns the arrival of the last refusal that was out of date: the leader already had a confirmation, from the same
+ * term, of the entry that the follower had lacked.
+ *
+ * @param calls those of one link
+ */
+export function findLateRefusal(
+  events: readonly TraceEvent[],
+  calls: readonly ObservedCall[],
+): EventOf<"return"> | undefined {
+  const byNumber = new Map(calls.map((call) => [call.send.call, call]));
+  const { server, to } = calls[0].send;
+  const confirmedByTerm = new Map<number | undefined, number>();
+  let late: EventOf<"return"> | undefined;
+  for (const event of events) {
+    if (event.kind !== "return" || event.server !== server || event.from !== to) continue;
+    const call = byNumber.get(event.call);
+    if (call?.request?.kind !== "append") continue;
+    const { term, prevLogIndex } = call.request;
+    const confirmed = confirmedByTerm.get(term) ?? -1;
+    if (call.reply?.isSuccess === false && prevLogIndex <= confirmed) late = event;
+    confirmedByTerm.set(term, Math.max(confirmed, confirmedBy(call) || -1));
+  }
+  return late;
 }

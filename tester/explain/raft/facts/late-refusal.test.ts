@@ -1,6 +1,6 @@
 import type { TraceEvent } from "../../../engine/trace/event";
 import type { ObservedCall } from "../observed-node";
-import { findLateRefusal } from "./late-refusal";
+import { findLateRefusal } from "./excess";
 
 type Reply = [term: number, prevLogIndex: number, isSuccess: boolean];
 

@@ -1,6 +1,6 @@
 import { splitIntoTurns } from "../../../engine/trace/turns";
 import { TraceBuilder } from "../trace-builder.fixture";
-import { mergeSimultaneousTurns } from "./simultaneous-turns";
+import { mergeSimultaneousTurns } from "./parsed-run";
 
 test("events that arrive at the same time, before the server acts on them, form one turn", () => {
   const builder = new TraceBuilder();

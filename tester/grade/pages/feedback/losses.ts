@@ -4,7 +4,7 @@
 import { sumBy } from "../../../base/sum";
 import { isHandGraded } from "../../hand-graded";
 import { type LabGrade, type TestGrade, isPending } from "../../result";
-import { causeAmong } from "../cause";
+import { causeAmong } from "../best-explained";
 import type { GradeSheet, LabSheet } from "../../sheet";
 
 /** The failed tests of one lab part that have the same cause. */

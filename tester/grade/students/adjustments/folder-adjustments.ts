@@ -155,7 +155,7 @@ interface Folder extends Pick<GradesFile, "hasLegacyNames"> {
   out: string;
   memory: RememberedOptions;
   /** In a merge, the shards' adjustments, which belong to the grades that they come with. */
-  fromShards?: Adjustments;
+  fromShards?: Adjustments | undefined;
   /** The table of students from before this command, if it may have changed whose the submissions are. */
   students?: readonly StudentRow[];
   /** The folder's last grades. */

@@ -8,13 +8,33 @@ import { find } from "../../element";
 import { escape } from "../../html-text";
 import type { NarrativeRow, NarrativeStep } from "../../narrative/step";
 import { linkFieldNames } from "./field-links";
-import { fitFindings } from "./fit-findings";
 import { renderMoment, type StepSelection } from "./moment-view";
 import { STEP_SYMBOLS } from "./remarks";
 import type { PageRun } from "./run";
 import { renderService } from "./service-state";
 import type { StepCodeView } from "./step-code-view";
 import { ARROWHEADS, badge, renderLanes, TERM_STYLES } from "./story-lanes";
+
+/** This many notes are never hidden. The "Report" tab has all of them. */
+const NOTES_ALWAYS_SHOWN = 2;
+
+/**
+ * If the steps and the findings don't both fit, hides the last notes, and then moves the remaining findings below the
+ * code.
+ */
+function fitFindings(): void {
+  const steps = find("steps");
+  const home = find("findings");
+  const parts = [...document.querySelectorAll<HTMLElement>(".finding")];
+  const notes = [...document.querySelectorAll<HTMLElement>("#notes li")];
+  home.append(...parts.sort((a, b) => a.id.localeCompare(b.id)));
+  for (const note of notes) note.hidden = false;
+  // In a narrow window, the code follows the steps directly.
+  if (find("side").offsetLeft === find("story").offsetLeft) return find("more-findings").append(...parts);
+  const isCramped = (): boolean => steps.scrollHeight > steps.clientHeight;
+  for (const note of notes.slice(NOTES_ALWAYS_SHOWN).reverse()) note.hidden = isCramped();
+  for (const part of parts.reverse()) if (isCramped()) find("more-findings").prepend(part);
+}
 
 /** The possible entries of the legend: a selector that finds the symbol in the diagram, the symbol, and its meaning. */
 const LEGEND: readonly [selector: string, symbol: string, meaning: string][] = [

@@ -1,13 +1,13 @@
 /**
- * Helpers for the commands that work from saved grades and run no tests (adjusting and merging): they choose the
- * outputs to write, and read the gradebook to fill in.
+ * The stage that turns stored grades into current ones, for the commands that run no tests: adjusting and merging. It
+ * joins the gradebook's students to the grades, applies the adjustments, and chooses the outputs.
  */
 import { isFile } from "../../base/disk";
 import type { RememberedOptions } from "../folder/memory-file";
 import { buildFormatContext } from "../formats/formats";
 import { warning, warnOf, type Listener } from "../listener";
 import type { Choices } from "../options";
-import { testsOf, type Grade, type GradesFile } from "../result";
+import { submissionsOfOtherShards, testsOf, type GradesFile } from "../result";
 import { openGradebook, type Gradebook } from "../roster/gradebook-rows";
 import { ConfirmedMatches } from "../students/match/confirmed";
 import { withTableErrors } from "../roster/roster-options";
@@ -22,25 +22,50 @@ import { rowsBySubmission } from "../students/table";
 import { statusDispute } from "../students/timing";
 import { loadGradebook } from "../class/gradebook-file";
 import type { RequestedOutputs } from "../class/publication";
-import { gradedPartsOf } from "../folder/one-assignment";
+import type { EarlierGrading } from "../folder/graded-folder";
+import { AssignmentCheck, gradedPartsOf, partsIn } from "../folder/one-assignment";
+import type { Adjustments } from "../students/adjustments/adjustments-file";
+import { withAdjustments } from "../students/adjustments/apply";
+import { buildClassList } from "../students/adjustments/class-list";
+import { collectAdjustments, mergeShardAdjustments, type Shard } from "../students/adjustments/folder-adjustments";
 
-/** Returns the outputs that the folder remembers, unless the command asks for others. */
-export function chooseOutputs(
-  memory: RememberedOptions,
-  grades: readonly Grade[],
-  { env, ...requested }: Choices & { out: string; env: Readonly<NodeJS.ProcessEnv> },
-): Omit<RequestedOutputs, "book"> {
-  const options = { ...memory.choices, ...requested };
-  const hasHiddenTests = grades.flatMap(testsOf).some(({ hidden }) => hidden);
+interface StoredSources {
+  out: string;
+  env: Readonly<NodeJS.ProcessEnv>;
+  /** What the output folder held before this command. */
+  past: EarlierGrading;
+  memory: RememberedOptions;
+  exported: ExportSource;
+  /** In a merge, the folders whose adjustments are carried over. */
+  shards?: readonly Shard[];
+}
+
+/** @throws UsageError */
+export function updateStoredGrades(
+  stored: GradesFile,
+  { out, env, past, shards, ...sources }: StoredSources,
+  listener: Listener,
+): { graded: GradesFile; adjustments: Adjustments; outputs: RequestedOutputs } {
+  const { graded, book } = withGradebook(stored, sources.exported, sources.memory.choices, listener);
+  const list = buildClassList(graded, submissionsOfOtherShards(graded));
+  const fromShards = shards && mergeShardAdjustments(shards, list, listener);
+  const { adjustments, memory } = collectAdjustments(
+    { out, memory: sources.memory, fromShards, before: past.before, hasLegacyNames: graded.hasLegacyNames },
+    list,
+    new AssignmentCheck(out, past, partsIn(stored)),
+    listener,
+  );
+  const options = { ...memory.choices, out };
+  const hasHiddenTests = graded.grades.flatMap(testsOf).some(({ hidden }) => hidden);
   const context = buildFormatContext({ hasHidden: memory.salt !== undefined, hasHiddenTests }, options, env);
-  return { options, memory, context };
+  return { graded: withAdjustments(graded, adjustments), adjustments, outputs: { options, memory, context, book } };
 }
 
 /** The path of a gradebook export, or the text of the copy that the output folder has saved. */
 export type ExportSource = { file: string | undefined } | { text: string };
 
 /** Reads a gradebook, if there is one, and joins its students into the grades' table. @throws UsageError */
-export function withGradebook(
+function withGradebook(
   stored: GradesFile,
   source: ExportSource,
   choices: Choices,
