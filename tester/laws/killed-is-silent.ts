@@ -1,5 +1,5 @@
 import type { LimitUse } from "../engine/cluster/limit-uses";
-import { nameOf, serverOf, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/event";
+import { formatSeconds, nameOf, serverOf, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/event";
 import type { Law } from "./law";
 
 /** The time that a server has to stop working after `kill()` (docs/students/interface.md#crash-restart-pause-kill). */
@@ -26,11 +26,13 @@ export const killedIsSilent: Law = {
       const at = killedAt.get(event.server);
       if (at === undefined || event.atUs <= at + GRACE_US) return undefined;
       const did = { send: "sent a message", save: "saved", apply: "applied an entry" }[event.kind];
+      const name = nameOf(event.server, servers);
       return {
         servers: [event.server],
-        what: `${nameOf(event.server, servers)} was killed, but it keeps running.`,
+        what: `${name} was killed, but it keeps running.`,
         expected: "no calls, saves or applied entries more than 1,000 ms after kill()",
-        got: `${nameOf(event.server, servers)} ${did} ${Math.round((event.atUs - at) / 1000)} ms after kill()`,
+        got: `${name} ${did} ${Math.round((event.atUs - at) / 1000)} ms after kill()`,
+        meanwhile: `This was owed from ${formatSeconds(at)} on, when ${name} got kill().`,
         isBeyondLuck: true,
       };
     };

@@ -38,7 +38,7 @@ import { loadOwnTest } from "../run/own-scenarios/own-test";
 import { runOnce } from "../run/run-once";
 import { toyRaft } from "../run/toy.fixture";
 import { parseToken } from "../course/token";
-import { upgradeCourse } from "./upgrade-steps.fixture";
+import { upgradeCourse, withoutRemovedOptions } from "./upgrade-steps.fixture";
 
 const scratch = mkdtempSync(join(tmpdir(), "released-"));
 // Work on a copy, because some readers repair the files they read.
@@ -113,7 +113,7 @@ test("a graded folder from version 0.3 keeps its options, outputs, late days and
   const { choices } = memory!;
   expect(choices).toMatchObject({ labs: ["2a/lone-server"], seeds: 2, latePenalty: 10, format: ["junit", "autolab"] });
   const stored = (text: string): object => ({ ...(JSON.parse(text) as { choices: object }).choices, roster: "" });
-  const { credit: _, ...old } = stored(readSample("0.3/graded/grading.json")) as { credit: string };
+  const old = withoutRemovedOptions(stored(readSample("0.3/graded/grading.json")));
   expect(stored(formatMemoryFile(memory!, out))).toEqual(old);
   expect(written.get("grades.csv")).toEqual(expect.any(String));
 
@@ -167,7 +167,7 @@ describe("version 0.4", () => {
     const { memory, written, before } = readEarlierGrading(out, noListener);
     expect(JSON.parse(formatMemoryFile(memory!, out))).toMatchObject({
       salt,
-      choices: { ...choices, roster: expect.stringContaining("roster.csv") },
+      choices: { ...withoutRemovedOptions(choices), roster: expect.stringContaining("roster.csv") },
     });
     expect(written.get("grades.csv")).toEqual(expect.any(String));
     expect(before).toMatchObject(grades);
@@ -243,7 +243,7 @@ describe("an early build of version 0.5", () => {
     expect(JSON.parse(formatMemoryFile(memory!, out))).toMatchObject({
       salt,
       firstParts,
-      choices: { ...choices, roster: expect.stringContaining("roster.csv") },
+      choices: { ...withoutRemovedOptions(choices), roster: expect.stringContaining("roster.csv") },
     });
     expect(before).toMatchObject(jsonOf("graded/grades.json"));
     expect(before!.grades.map((grade) => sheetOf(grade).earned)).toEqual([2.7, 0]);

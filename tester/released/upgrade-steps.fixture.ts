@@ -4,3 +4,10 @@ export function upgradeCourse(files: Readonly<Record<string, string>>): Record<s
     text.replace("promises:", "faults:").replace(/^export const (defaults|continuations)\b.*\n/gm, "");
   return Object.fromEntries(Object.entries(files).map(([path, text]) => [path, upgrade(text)]));
 }
+
+/** A graded folder's provenance still says which rule for points its totals follow. */
+export const REMOVED_OPTIONS = ["credit", "safetyCap"];
+
+export function withoutRemovedOptions(choices: object): object {
+  return Object.fromEntries(Object.entries(choices).filter(([name]) => !REMOVED_OPTIONS.includes(name)));
+}

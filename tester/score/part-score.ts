@@ -19,14 +19,14 @@ export interface PartScore {
   atLeast?: number;
 }
 
-/** @param hasDeductions the course's setting. Without them, the score is only rounded down. */
+/** @param hasDeductions the course's setting. Without them, the score is the sum of the tests' points. */
 export function scorePart(tests: readonly NamedTestScore[], hasDeductions: boolean): PartScore {
   const lacks = (what: TestScore["lacks"]): boolean => tests.some((test) => test.points > 0 && test.lacks === what);
   const hasFailed = tests.some(({ points, earned, penalizedBy }) => earned < points || penalizedBy !== undefined);
   const isFinal = !lacks("runs") && !lacks("audits") && !(hasFailed && lacks("spare seeds"));
   // Timing decides which audits a quick command skips, so its estimate counts none once a test has failed.
   const counted = !isFinal && tests.some(losesPoints) ? tests.map(withoutAudits) : tests;
-  const deductions = scaleDeductions(hasDeductions ? counted : tests.map(({ points, earned }) => ({ points, earned })));
+  const deductions = hasDeductions ? scaleDeductions(counted) : [];
   // Spare seeds can raise or lower a test's points, so one that lacks any run adds nothing to the lower bound.
   const certain = sumEarned(tests.filter((test) => test.lacks === undefined));
   return {

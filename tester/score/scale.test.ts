@@ -100,9 +100,9 @@ test("a test earns the share of its own runs that pass, and names its unsafe run
   expect(testOf(0, runs)).toEqual({ points: 0, earned: 0 });
 });
 
-test("without deductions, a lab part earns what its tests do, rounded down", () => {
+test("without deductions, a lab part earns what its tests do", () => {
   const tests = [makeAudited(90, "crashes"), earning(5.5, 6), unsafe(4)];
-  expect(scorePart(tests, false)).toMatchObject({ earned: 95, deductions: [{ name: "rounding" }] });
+  expect(scorePart(tests, false)).toMatchObject({ earned: 95.5, deductions: [] });
   expect(scorePart([earning(50), { ...earning(0, 50), lacks: "runs" }], false).atLeast).toBe(50);
 });
 

@@ -37,7 +37,7 @@ const AUDIT = { ...SLOW, followUps: 1, failedFamilies: ["crashes" as const] };
 const SCRIPTED_RUN = "2a/initial-election/1";
 let scripted: Partial<RunOutcome>;
 
-/** The outcome has no trace hash, so the grader doesn't repeat the run. */
+/** The outcome has no trace hash, so the grader doesn't repeat the run, and a failure ends its test. */
 function outcomeOf({ lab, scenario, seed, edits }: RunRequest): RunOutcome {
   const token = tokenOf({ lab, scenario, seed, edits });
   return outcomeWith({ lab, scenario, seed, token, traceHash: "", ...(token === SCRIPTED_RUN && scripted) });
@@ -67,9 +67,9 @@ async function totals({ out = folderWith(), ...options }: Partial<GradeOptions> 
 }
 
 test.each([
-  ["a slow run costs its share of its test", SLOW, true, 99],
-  ["an unsafe run also costs a tenth", UNSAFE, true, 89],
-  ["without deductions, an unsafe run costs only its share", UNSAFE, false, 99],
+  ["a slow run costs only its test", SLOW, true, 98],
+  ["an unsafe run also costs a tenth", UNSAFE, true, 88],
+  ["without deductions, an unsafe run costs only its test", UNSAFE, false, 98],
   ["a failed audit costs a deduction", AUDIT, true, 98],
   ["without deductions, it costs nothing", AUDIT, false, 100],
 ] as const)("%s", async (_, outcome, deductions, total) => {
@@ -82,9 +82,9 @@ test.each([
 test("a class that is graded again gets the course's new setting for deductions", async () => {
   scripted = UNSAFE;
   const out = folderWith();
-  expect(await totals({ out })).toEqual([89, 89]);
+  expect(await totals({ out })).toEqual([88, 88]);
   jest.replaceProperty(currentCourse(), "grading", { deductions: false });
-  expect(await totals({ out })).toEqual([99, 99]);
+  expect(await totals({ out })).toEqual([98, 98]);
 });
 
 test("only the submissions that are asked for are graded again", async () => {

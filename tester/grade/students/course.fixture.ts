@@ -1,5 +1,6 @@
 /** A course with two students, whose files a test can change between commands. */
 import { join } from "node:path";
+import { currentCourse } from "../../course/course";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { adjustClass } from "../commands/adjust-class";
 import { gradeClass } from "../commands/grade-class";
@@ -24,6 +25,9 @@ const USUAL = {
 
 export const earning = { share: 0.5 };
 afterEach(() => void (earning.share = 0.5));
+
+// Without deductions, no score is rounded to whole points.
+currentCourse().grading.deductions = false;
 
 /** Nothing runs: each submission earns that share of the points, unless it has a comment such as `// earns 0.2`. */
 LocalExecutor.prototype.execute = async ({ impl }, { lab, tests: [{ name: scenario, title, points }] }) => {

@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { isUsageError } from "../../../base/usage-error";
+import { currentCourse } from "../../../course/course";
 import { UNCONFINED } from "../../../run/sandbox/sandbox";
 import { adjustClass } from "../../commands/adjust-class";
 import { gradeClass } from "../../commands/grade-class";
@@ -24,6 +25,9 @@ export function earnedIn(lab: string, earned: number): number {
 export function programEarning(earned: number): string {
   return `export class Raft { n = ${earned}; } // ${earned}`;
 }
+
+// Without deductions, no score is rounded to whole points.
+currentCourse().grading.deductions = false;
 
 // Not a spy, which would keep every call's arguments.
 LocalExecutor.prototype.execute = async ({ impl }, { lab, tests: [{ name: scenario, title, points }] }) => {
