@@ -44,6 +44,17 @@ test.each(["class", "https://c.example/courses/12", "https://m.example/course/vi
   },
 );
 
+test("an empty reply may be marked as gzip", async () => {
+  const server = await serve(() => ({
+    status: 200,
+    body: "",
+    headers: { "content-encoding": "gzip", "content-length": "0" },
+  }));
+  const url = new URL(server.origin);
+  const reply = await new Connection(url, TOKEN).send({ url }).finally(() => server.close());
+  expect(reply.body).toHaveLength(0);
+});
+
 describe("the token", () => {
   test("needs HTTPS, except on loopback", () => {
     for (const site of ["http://c.example", "http://127.0.0.1.example", "http://localhost.example"])

@@ -236,7 +236,8 @@ function formOf(fields: NonNullable<Request["fields"]>): FormData | URLSearchPar
 async function readBody(response: IncomingMessage, url: URL, bytesMax: number, onPiece: () => void): Promise<Buffer> {
   const pieces: Uint8Array[] = [];
   let sizeBytes = 0;
-  const body = response.headers["content-encoding"] === "gzip" ? response.compose(createGunzip()) : response;
+  const { "content-encoding": encoding, "content-length": length } = response.headers;
+  const body = encoding === "gzip" && length !== "0" ? response.compose(createGunzip()) : response;
   for await (const piece of body as AsyncIterable<Uint8Array>) {
     sizeBytes += piece.length;
     if (sizeBytes > bytesMax)

@@ -15,6 +15,7 @@ export interface Grading {
   out: string;
   /** The assignment's, on the platform. */
   maximum: number;
+  takesBonus: boolean;
   /** Whether the course has a late penalty. */
   isFinal: boolean;
   changes: History["lastChanges"];
@@ -32,9 +33,10 @@ function withNotice(page: string, notice: string): string {
 }
 
 /** @param isPenalized whether the platform's own late penalty applies to her */
-export function markFor(grade: Grade, isPenalized: boolean, { out, maximum, isFinal, changes }: Grading): Mark {
+export function markFor(grade: Grade, isPenalized: boolean, grading: Grading): Mark {
+  const { out, maximum, takesBonus, isFinal, changes } = grading;
   const sheet = sheetOf(grade);
-  const points = scalePoints(sheet, maximum);
+  const points = Math.min(scalePoints(sheet, maximum), takesBonus ? Infinity : maximum);
   const penalty = isPenalized && !isFinal ? PENALTY_NOTICE : "";
   const last = changes.find(({ submission }) => submission === pageNameOf(grade));
   // The causes of the last change are hers only if it began at these points.

@@ -83,7 +83,7 @@ function consentLines(plan: readonly Decision[], upload: Upload): string[] {
       ? []
       : [
           ...changeLines("Held, because a person has graded them", byHand),
-          `To keep her points, make them her "total" in adjustments.csv. To overwrite the cell, name the student, as in ${example(byHand)}`,
+          `To keep her points, make them her "total" in adjustments.csv, as in "${byHand[0].cell.points ?? 0} of ${upload.assignment.maximum}". To overwrite the cell, name the student, as in ${example(byHand)}`,
         ]),
     ...(askable.length === 0
       ? []

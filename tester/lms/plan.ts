@@ -133,8 +133,7 @@ function whyRefused(cell: Cell, mark: Mark, assignment: Assignment): string | un
     return `the gradebook has locked or overridden the grade${cell.points === undefined ? "" : ` at ${cell.points}`}`;
   if (mark.keepsFeedback && cell.pages.length > 0)
     return `the old page can't be replaced until ${cell.pageWaitsUntil}. Then upload again`;
-  const isTooHigh = mark.points > assignment.maximum && !assignment.takesBonus;
-  return isTooHigh ? "the platform takes no more than the maximum" : undefined;
+  return undefined;
 }
 
 export function isPenalizedTwice(cell: Cell, { points, isFinal }: Mark): boolean {

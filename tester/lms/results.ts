@@ -13,6 +13,7 @@ import type { StudentRow } from "../grade/students/row";
 import { personOf } from "../grade/students/table";
 import { extendDeadline } from "../grade/time/deadline";
 import { markFor } from "./marks";
+import { recognizeAddress } from "./open-service";
 import type { Result } from "./plan";
 
 export interface GradedClass {
@@ -41,7 +42,9 @@ export function readGradedClass(out: string): GradedClass {
   if (unapplied !== undefined) throw new UsageError(`Nothing was uploaded. ${unapplied}`);
   const { url, maximum } = origin;
   const late = provenance?.late ?? { percentADay: 0 };
-  const grading = { out, maximum, isFinal: late.percentADay > 0, changes: memory?.history?.lastChanges ?? [] };
+  const { takesBonus } = recognizeAddress(url).platform;
+  const changes = memory?.history?.lastChanges ?? [];
+  const grading = { out, maximum, takesBonus, isFinal: late.percentADay > 0, changes };
   const hasUnmatched = grades.some(({ students = [], isForNobody }) => students.length === 0 && !isForNobody);
   const gradeOf = gradeFinder(grades);
   const byUser = new Map(rows.map((row) => [personOf(row).canvasId, row]));

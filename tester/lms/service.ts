@@ -9,8 +9,6 @@ export interface Assignment {
   /** The assignment's full points. */
   maximum: number;
   dueMs: number | undefined;
-  /** Whether a grade may exceed the maximum. */
-  takesBonus: boolean;
   /** How the instructor turns off the platform's late penalty, as a clause. Absent if `save` can waive it. */
   howToEndPenalty?: string;
   /** A sentence for each setting that rules out an upload. */
@@ -147,6 +145,8 @@ export interface Service {
 
 export interface WebPlatform {
   name: string;
+  /** Whether a grade may exceed the maximum. */
+  takesBonus: boolean;
   /** Where a teacher gets her access token, as a sentence. */
   tokenAdvice: string;
   /** Returns the usual form of an assignment's address, or undefined if the address isn't one of this platform's. */

@@ -261,6 +261,15 @@ test("a grade by hand stays, even if an earlier upload without a page had the sa
   expect(mira.grade).toBe(20);
 });
 
+test("a bonus above Moodle's maximum sends the maximum", async () => {
+  const moodle = await new MoodleStandIn().start();
+  const mira = moodle.enroll("mira");
+  moodle.submit(mira, earning(1), -1);
+  course.write({ "out/adjustments.csv": "student,add,reason\nmira,2 of 20,Found a typo\n" });
+  await threeCommands({}, moodle.url).finally(() => moodle.server.close());
+  expect(moodle.countedOf(mira)).toBe(20);
+});
+
 test("her page tells only of changes from a grade that she was sent", async () => {
   const adjust = (points: number): Promise<unknown> => {
     course.write({ "out/adjustments.csv": `${ADJUSTMENTS}bob,${points},Style\n` });

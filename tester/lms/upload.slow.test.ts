@@ -70,7 +70,7 @@ test("a regrade sends only what differs, and names those whom it leaves alone", 
     "No submission, and no grade: Student 10 (s10).",
     "Held, because a person has graded them:",
     "  Student 6 (s6)  19 → 1  entered by hand",
-    'To keep her points, make them her "total" in adjustments.csv. To overwrite the cell, name the student, as in --replace s6',
+    'To keep her points, make them her "total" in adjustments.csv, as in "19 of 20". To overwrite the cell, name the student, as in --replace s6',
     "Held for a second answer, which --yes doesn't give:",
     "  Student 4 (s4)  18 → 17  regraded",
     "To agree for one student, name her, as in --replace s4",
@@ -134,6 +134,13 @@ describe("Canvas's late policy", () => {
     const { cautions } = await send();
     expect([canvas.scoreOf(student(4)), student(4).comments.length]).toEqual([18, 1]);
     expect(cautions[0]).toContain('1 late student becomes "None"');
+  });
+
+  test("doesn't lower a grade while its page can't be attached", async () => {
+    const refusal = { status: 400, json: { message: "no room" } };
+    canvas.site.interfere = ({ url }, handle) => (url.pathname.endsWith("/comments/files") ? refusal : handle());
+    await send();
+    expect([4, 8].map((n) => student(n).entered !== undefined)).toEqual([false, true]);
   });
 
   test("deducts once if the course has no penalty, and the command shows that", async () => {

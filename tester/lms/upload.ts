@@ -7,7 +7,7 @@ import { Failures } from "./failures";
 import { mapInParallel } from "./in-parallel";
 import type { Session } from "./open-service";
 import { pointsOnPage } from "./page-name";
-import { decide, planUpload, type Decision, type Upload } from "./plan";
+import { decide, isPenalizedTwice, planUpload, type Decision, type Upload } from "./plan";
 import type { Cell, Mark, OnProgress, Service } from "./service";
 
 /**
@@ -73,7 +73,9 @@ function deliver({ service, retry }: Session, planned: Cell, upload: Upload): Pr
     if (decision.kind !== "send") return decision;
     const { points, keepsFeedback } = decision.mark;
     const mark = withHistory(decision.mark, planned, upload);
-    if (keepsFeedback || (decision.cell.points !== points && !decision.cell.takesOneWrite)) {
+    // Only the write with the page waives the platform's penalty, which would meanwhile lower points that came first.
+    const takesOneWrite = decision.cell.takesOneWrite || isPenalizedTwice(decision.cell, mark);
+    if (keepsFeedback || (decision.cell.points !== points && !takesOneWrite)) {
       decision = await write(service, decision.cell, { ...mark, sendsPage: false }, upload);
       if (decision.kind !== "send" || decision.cell.points !== points || decision.mark.keepsFeedback)
         return confirm(decision, points);

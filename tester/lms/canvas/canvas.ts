@@ -52,6 +52,7 @@ type Group = Named & { members: string[] };
 
 export const canvas: WebPlatform = {
   name: "Canvas",
+  takesBonus: true,
   tokenAdvice: "In Canvas, choose Account → Settings → New Access Token.",
   recognize({ origin, pathname, searchParams }) {
     const [, course, id = searchParams.get("assignment_id")] =
@@ -104,7 +105,6 @@ function describeAssignment(settings: Settings): Assignment {
     title: settings.name,
     maximum,
     dueMs: settings.due_at ?? undefined,
-    takesBonus: true,
     obstacles: obstacles.filter((each) => typeof each === "string"),
     cautions: [],
   };
@@ -152,7 +152,7 @@ class CanvasService implements Service {
     return this.api.download(file);
   }
 
-  /** The late status follows with the page, whose name records it. */
+  /** A late status needs `save`, because the page's name records it. */
   async savePoints(user: string, points: number): Promise<void> {
     await this.api.write("PUT", this.pathOf(user), [["submission[posted_grade]", String(points)]]);
   }

@@ -18,7 +18,7 @@ async function downloaded(scene: string): Promise<{ url: string; out: string }> 
 }
 
 describe("an assignment for single students", () => {
-  const POINTS = { ada: 100, jose: 27.5, ming: 90, sean: 100, olga: 105, dana: 0, rita: 27 };
+  const POINTS = { ada: 100, jose: 27.5, ming: 90, sean: 100, dana: 0, rita: 27 };
   let out: string;
   beforeEach(async () => ({ out } = await downloaded("plain: first")));
 
@@ -40,7 +40,6 @@ describe("an assignment for single students", () => {
     expect(inWords(plan)).toMatchObject({
       nora: "no submission",
       remy: "has no grade yet",
-      olga: "doesn't get 105: the platform takes no more than the maximum",
     });
     const ofDana = moodle.saves.find((form) => form.get("grade") === "0")!;
     expect(ofDana.get("plugindata[assignfeedbackcomments_editor][text]")).toBe(

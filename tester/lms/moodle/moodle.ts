@@ -39,6 +39,7 @@ type Reading = GradeReading & { user: User };
 
 export const moodle: WebPlatform = {
   name: "Moodle",
+  takesBonus: false,
   tokenAdvice: 'In Moodle, you need a token for the "Moodle mobile web service".',
   recognize({ origin, pathname, searchParams }) {
     const id = searchParams.get("id") ?? "";

@@ -80,7 +80,6 @@ export function describeAssignment(settings: Settings): Assignment {
     title: plainName(settings.name),
     maximum: grade,
     dueMs: duedate === 0 ? undefined : duedate * 1_000,
-    takesBonus: false,
     howToEndPenalty: 'set the assignment\'s "Grade penalties" to "No"',
     obstacles: obstacles.filter((each) => typeof each === "string"),
     cautions: cautions.filter((each) => typeof each === "string"),
