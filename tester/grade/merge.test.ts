@@ -91,7 +91,7 @@ test.each<[string, Partial<Provenance>, RegExp]>([
   [
     "rule",
     { labs: [{ ...LABS[0], credit: "all", safetyCap: 80 }] },
-    /points \(the scale vs. cap 80, credit all\)\. Run/,
+    /points \(deductions vs. cap 80, credit all\)\. Run/,
   ],
   [
     "files",

@@ -17,6 +17,7 @@ const labSchema = z.strictObject({
   tests: count,
   /** The total number of seeds across all tests. */
   seeds: count,
+  withoutDeductions: z.literal(true).optional(),
   /** Only from before 0.15: the rule for points, of which there were several. */
   credit: z.enum(["all", "fraction"]).optional(),
   safetyCap: z.union([count, z.literal("scale")]).optional(),
@@ -91,8 +92,14 @@ function summarizeLabPlan(plan: LabPlan): Provenance["labs"][number] {
     points: sumBy(plan.tests, ({ points }) => points),
     tests: plan.tests.length,
     seeds: sumBy(plan.tests, ({ seeds }) => seeds.length),
+    ...(!plan.hasDeductions && { withoutDeductions: true }),
     hash: planHash(plan),
   };
+}
+
+function describeRule({ labs: [lab] }: Provenance): string {
+  if (lab?.credit && lab.safetyCap !== "scale") return `cap ${lab.safetyCap ?? "none"}, credit ${lab.credit}`;
+  return lab?.withoutDeductions ? "no deductions" : "deductions";
 }
 
 /**
@@ -150,11 +157,7 @@ function findDifferences(one: Provenance, other: Provenance): [what: string, fir
     ]),
     ["different labs", ({ labs }) => labs.map(({ lab }) => lab).join(", ")],
     ["a different --run-all", ({ runsAll }) => (runsAll ? "yes" : "no")],
-    [
-      "a different rule for points",
-      ({ labs: [lab] }) =>
-        lab?.credit && lab.safetyCap !== "scale" ? `cap ${lab.safetyCap ?? "none"}, credit ${lab.credit}` : "the scale",
-    ],
+    ["a different rule for points", describeRule],
     ["a different salt", ({ salt }) => (salt === undefined ? "none" : `fingerprint ${salt}`)],
     ["different points", perLab("points")],
     ["different tests", perLab("tests")],

@@ -4,7 +4,7 @@ import { describeAdjustment } from "../grade/changes/inputs";
 import { changeNotice } from "../grade/pages/feedback/change-notice";
 import { standalonePage } from "../grade/pages/standalone-page";
 import { pageNameOf, type Grade } from "../grade/result";
-import { scalePoints, sheetLines, sheetOf } from "../grade/sheet";
+import { scalePoints, sheetLines, sheetOf, type GradeSheet } from "../grade/sheet";
 import { daysInWords } from "../grade/students/timing";
 import { todayIn } from "../grade/time/zone";
 import { pageName } from "./page-name";
@@ -36,13 +36,14 @@ function withNotice(page: string, notice: string): string {
 export function markFor(grade: Grade, isPenalized: boolean, grading: Grading): Mark {
   const { out, maximum, takesBonus, isFinal, changes } = grading;
   const sheet = sheetOf(grade);
-  const points = Math.min(scalePoints(sheet, maximum), takesBonus ? Infinity : maximum);
+  const sent = (total: GradeSheet): number => Math.min(scalePoints(total, maximum), takesBonus ? Infinity : maximum);
+  const points = sent(sheet);
   const penalty = isPenalized && !isFinal ? PENALTY_NOTICE : "";
   const last = changes.find(({ submission }) => submission === pageNameOf(grade));
   // The causes of the last change are hers only if it began at these points.
   const causesSince = (old: number | undefined): string[] => {
     const { before = NaN, inputs = [] } = last ?? {};
-    return scalePoints({ ...sheet, earned: before, share: before / sheet.points }, maximum) === old ? inputs : [];
+    return sent({ ...sheet, earned: before, share: before / sheet.points }) === old ? inputs : [];
   };
   const read = (seenPoints = points): string => {
     const page = withNotice(standalonePage(out, pageNameOf(grade)).replace(STORED_NOTICE, ""), penalty);

@@ -77,13 +77,15 @@ function consentLines(plan: readonly Decision[], upload: Upload): string[] {
   const all = ofKind(plan, "needs consent");
   const byHand = all.filter((each) => !isAskable(each));
   const askable = all.filter(isAskable);
+  const { maximum } = upload.assignment;
+  const points = byHand.find(({ cell }) => cell.points !== undefined)?.cell.points ?? "POINTS";
   const example = ([{ cell }]: readonly Decision[]): string => `--replace ${shellWord(handleOf(cell))}`;
   return [
     ...(byHand.length === 0
       ? []
       : [
           ...changeLines("Held, because a person has graded them", byHand),
-          `To keep her points, make them her "total" in adjustments.csv, as in "${byHand[0].cell.points ?? 0} of ${upload.assignment.maximum}". To overwrite the cell, name the student, as in ${example(byHand)}`,
+          `To keep her points, make them her "total" in adjustments.csv, as in "${points} of ${maximum}". To overwrite the cell, name the student, as in ${example(byHand)}`,
         ]),
     ...(askable.length === 0
       ? []

@@ -41,7 +41,7 @@ interface ProgressRow {
   failed: number;
   /** The number of tests that reached unwritten code. */
   notStarted: number;
-  /** Notes for a lab part that loses more than the points of its failed tests, such as "2 deductions" or "capped". */
+  /** Notes for a lab part that loses more than the points of its failed tests, such as "2 deductions". */
   deducted: Shown[];
   isRun: boolean;
   /**

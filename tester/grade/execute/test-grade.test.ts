@@ -28,6 +28,17 @@ test.each<[PlayedEnding[], string, number, string | undefined]>([
   expect(grade.failure !== undefined).toBe(["fail", "not-started"].includes(verdict));
 });
 
+test("a preview that stops at a failure counts the seeds that didn't run, as the journal expects", () => {
+  const runs = [outcomeWith({}), outcomeWith({ verdict: "fail", violation: VIOLATION })];
+  const estimate = resultWith(runs, { points: 6, earned: 3, seedsPlanned: 3 });
+  expect(buildTestGrade(estimate, PLAN, undefined).earned).toBe(2);
+});
+
+test("without deductions, no run is said to count against the lab part", () => {
+  const cappedBy = (hasDeductions: boolean) => playLab({ ...PLAN, hasDeductions }, () => "unsafe").tests[1].cappedBy;
+  expect([cappedBy(true)?.because, cappedBy(false)]).toEqual(["safety", undefined]);
+});
+
 const hashOf = (...traces: string[]) =>
   buildTestGrade(
     resultWith(traces.map((traceHash) => outcomeWith({ verdict: "fail", violation: VIOLATION, traceHash }))),

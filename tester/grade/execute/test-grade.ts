@@ -6,7 +6,7 @@ import { collectWarnings, type RunOutcome } from "../../run/outcome";
 import type { ScenarioResult } from "../../run/result";
 import type { LabPlan, PlannedTest } from "../plan";
 import type { TestGrade } from "../result";
-import { countPassedSeeds } from "../../score/test-score";
+import { countPassedSeeds, earnedBySeeds } from "../../score/test-score";
 
 const OUT_OF_TIME = "grading ran out of time";
 
@@ -17,7 +17,8 @@ export function outOfTimeGrade(test: PlannedTest): TestGrade {
 }
 
 export function buildTestGrade(result: ScenarioResult, plan: LabPlan, failure: TestGrade["failure"]): TestGrade {
-  const { scenario, title, points, earned, penalizedBy, failedFamilies, seedsPlanned, runs } = result;
+  const { scenario, title, points, penalizedBy, failedFamilies, seedsPlanned, runs } = result;
+  const seedsPassed = countPassedSeeds(runs);
   const planned = plan.tests.find(({ name }) => name === scenario)!;
   const warnings = collectWarnings(runs);
   const notExercised = result.verdict === "pass" ? findUnreachedGoals(runs) : [];
@@ -27,14 +28,14 @@ export function buildTestGrade(result: ScenarioResult, plan: LabPlan, failure: T
     scenario,
     title,
     points,
-    earned,
+    earned: earnedBySeeds({ points, seedsPassed, seedsPlanned }),
     verdict: reason === undefined ? result.verdict : "unknown",
     seedsPlanned,
     ...(planned.schedule && { seedsMax: planned.seeds.length }),
     ...(notExercised.length > 0 && { notExercised }),
     seedsRun: runs.length,
-    seedsPassed: countPassedSeeds(runs),
-    cappedBy: penalizedBy,
+    seedsPassed,
+    cappedBy: plan.hasDeductions ? penalizedBy : undefined,
     ...(failedFamilies && { failedFamilies }),
     reason,
     failure: reason === undefined ? failure : undefined,
