@@ -1,6 +1,9 @@
 /**
- * Tests the goals of Labs 2C and 2D. Each story reaches its goal, and misses it without any one of the steps marked
- * with "!".
+ * Tests the goals of Labs 2C and 2D. A goal is what a run must contain to have tested anything, such as a restart
+ * between two requests for one vote.
+ *
+ * A story is a made-up run: clauses of a server, a verb and its arguments, such as "S0 accepts 1 x" (the command x, at
+ * index 1). `VERBS` names the arguments. Each story reaches its goal, and misses it without any clause marked with "!".
  */
 import * as logs from "../../labs/shared/goals/compacted-logs";
 import * as crashes from "../../labs/shared/goals/crashes";
@@ -33,17 +36,19 @@ const VERBS: Record<string, (...words: string[]) => object[]> = {
   restarts: (midway) => [{ kind: "crash", kept: midway ? 1 : 0, cut: 0 }, { kind: "boot" }],
 };
 
-function runOf(steps: readonly string[]): IndexedRun {
-  const events = steps.flatMap((step) => {
-    const [server, verb, ...words] = step.replace(/^!?S/, "").split(" ");
+function runOf(clauses: readonly string[]): IndexedRun {
+  const events = clauses.flatMap((clause) => {
+    const [server, verb, ...words] = clause.replace(/^!?S/, "").split(" ");
     return VERBS[verb](...words).map((event) => ({ ...event, server: +server }));
   });
   return new IndexedRun([runEvent(), ...events].map((event, n) => ({ ...event, n, atUs: 0 }) as TraceEvent));
 }
 
+/** S0 and S1 both run in term 2. In `VOTE`, S2 then elects S0, while the request of S1 is still under way. */
 const STAND = "S0 enters 2, !S1 enters 2, S0 sends 01, S1 sends 11";
 const VOTE = `${STAND}, !S2 gets 01, S2 enters 2, !S0 leads 2`;
 const COMMIT = "S0 accepts 1 x, !S0 applies 1 x";
+/** S0 sends its snapshot up to index 1, as message 09. */
 const SHIP = "S0 compacts 1, S0 ships 09";
 
 const STORIES: readonly [Goal, string][] = [
@@ -93,11 +98,16 @@ const STORIES: readonly [Goal, string][] = [
   ],
 ];
 
-test.each(STORIES.map(([goal, story]) => ({ ...goal, steps: story.split(", ") })))("$name", ({ isReached, steps }) => {
-  expect(isReached(runOf(steps))).toBe(true);
-  const needless = steps.filter((step, i) => step.startsWith("!") && isReached(runOf(steps.filter((_, j) => j !== i))));
-  expect(needless).toEqual([]);
-});
+test.each(STORIES.map(([goal, story]) => ({ ...goal, clauses: story.split(", ") })))(
+  "$name",
+  ({ isReached, clauses }) => {
+    expect(isReached(runOf(clauses))).toBe(true);
+    const needless = clauses.filter(
+      (clause, i) => clause.startsWith("!") && isReached(runOf(clauses.filter((_, j) => j !== i))),
+    );
+    expect(needless).toEqual([]);
+  },
+);
 
 test("a server isn't the sole holder of an entry if the leader reaches the third server too", () => {
   const story = `${COMMIT}, S1 restarts, S2 gets 01, S2 gets 11, S2 applies 1 x`;

@@ -1,3 +1,4 @@
+/** Tests which of several failures a student is shown first. The results are in the order of the lab's tests. */
 import { LONG_EVENTS } from "../run/limits";
 import { FAILED, PASSED_RESULT, resultWith, VIOLATION } from "../run/result.fixture";
 import { withRunReport, type ExplainedResult } from "./explain";
@@ -5,10 +6,13 @@ import { chooseFirstToFix, firstToFix } from "./first-to-fix";
 import { runReportOf } from "./wording/failure";
 
 interface FailureKind {
+  /** The name of a rule that the diagnosis has proven broken. */
   certain?: string;
+  /** The name of a rule that it only suspects. */
   perhaps?: string;
   fact?: string;
   throws?: true;
+  /** Set if the test's own run passed, and an extra run failed. */
   isAudit?: true;
 }
 
@@ -34,6 +38,7 @@ function passes(count: number, events = 0): ExplainedResult[] {
   return Array.from({ length: count }, () => withRunReport({ ...PASSED_RESULT, shown }));
 }
 
+// The number says which of the two failures is chosen: 0 for the first, and 1 for the second.
 test.each<[string, FailureKind, FailureKind, number]>([
   ["an error comes before a broken law", { certain: "a" }, { throws: true }, 1],
   ["a test's own run comes before an audit", { certain: "a", isAudit: true }, {}, 1],
@@ -48,6 +53,7 @@ test.each<[string, FailureKind, FailureKind, number]>([
   expect(firstToFix([...passes(1), failures[0], ...passes(1), failures[1]])).toBe(failures[chosen]);
 });
 
+// The number of later tests that must have passed before the failure is shown, or -1 if 30 are too few.
 test.each<[string, FailureKind, number]>([
   ["an error", { throws: true }, 0],
   ["a broken law", { certain: "a" }, 5],

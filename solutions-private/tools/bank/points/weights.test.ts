@@ -1,3 +1,7 @@
+/**
+ * Tests how a lab part's 100 points are divided among its tests. A mutant is a program with a planted bug, and is worth
+ * one credit to the tests that catch it.
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../../../tester/base/kit-root";
@@ -23,6 +27,7 @@ const tests = defaultLabs()
   .filter(({ name }) => !(name in TAKEN));
 
 const column = (lab: string, scenario: string) => ({ lab, scenario }) as Matrix["scenarios"][number];
+/** A mutant with a bug of this lab part, and the tests that catch it. */
 const row = (lab: string, ...caughtBy: string[]): MutantRow =>
   ({
     lab,
@@ -32,10 +37,12 @@ const row = (lab: string, ...caughtBy: string[]): MutantRow =>
 test("a mutant's credit is split equally among the tests of its lab part that catch it", () => {
   const scenarios = [column("2a", "x"), column("2a", "y"), column("2b", "x")];
   const mutants = [row("2a", "2a/x", "2a/y", "2b/x"), row("2a", "2a/x"), row("2a"), row("2b", "2b/x")];
+  // 2a/x shares the first mutant with 2a/y, and has the second alone. The first is not of 2B, so 2b/x gets none of it.
   expect(creditsOf({ scenarios, mutants })).toEqual({ "2a/x": 1.5, "2a/y": 0.5, "2b/x": 1 });
 });
 
 test("half of the points are split equally, and half by credit", () => {
+  // Each gets 25. In 2A, the other 50 are split 3 to 1. In 2B, no test has any credit to claim them.
   expect(pointsByRule({ "2a/x": 3, "2a/y": 1, "2b/x": 0, "2b/y": 0 })).toEqual({
     "2a/x": 62.5,
     "2a/y": 37.5,
