@@ -24,7 +24,9 @@ test.each<[string, TimedEventData]>([
     expected: "no calls, saves or applied entries more than 1,000 ms after kill()",
     got: `S1 ${did} 1001 ms after kill()`,
   });
-  expect(violationIn([start(0, "1"), KILL, event])!.meanwhile).toBe("This was owed from 1.000 s on, when S1 got kill().");
+  expect(violationIn([start(0, "1"), KILL, event])!.meanwhile).toBe(
+    "This was owed from 1.000 s on, when S1 got kill().",
+  );
 });
 
 test("allows activity within a second of the kill, idle timers, and activity on other servers", () => {

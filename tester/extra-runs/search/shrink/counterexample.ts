@@ -30,7 +30,7 @@ import type { Pacing } from "./recorder";
 import { PUBLIC_SEEDS, Shrinker, type FailingList } from "./shrinker";
 import { OutOfBudget, Trials, type ShrinkPlan } from "./trials";
 
-export interface Counterexample {
+interface Counterexample {
   list: StepList;
   /** Its failed run, with the trace and the size. The outcome has its token. */
   reply: RunReply;

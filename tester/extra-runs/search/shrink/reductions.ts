@@ -36,7 +36,7 @@ function rounded(us: number, digits: number): number {
 }
 
 /** An exact time comes from the original seed, and might identify it. */
-export function hasExactTime(step: Step): boolean {
+function hasExactTime(step: Step): boolean {
   return step.kind === "wait" && step.us !== rounded(step.us, 2);
 }
 
