@@ -88,10 +88,10 @@ export function describeStartPage(): void {
       expect(importedRows()).toEqual(['"Lovelace, Ada",5012,ada,Monday,0', '"Hopper, Grace",5013,grace,Monday,0']);
     });
 
-    test("a token on the instructor's page replays the student's failure", () => {
+    test("a token that both pages show replays the student's failure", () => {
       [reader.TOKEN] = /2a\/re-election\/\d{3,}/.exec(readInCourse("grades/instructor/grace/index.html"))!;
       expect(run(replay, 1)).toContain(BUG);
-      expect(readInCourse("grades/students/grace/index.html")).not.toContain(reader.TOKEN);
+      expect(readInCourse("grades/students/grace/index.html")).toContain(reader.TOKEN);
     });
 
     test("git takes the salt's fingerprint, but not the salt or anything about the students", () => {
