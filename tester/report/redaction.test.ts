@@ -19,7 +19,7 @@ test("an outline keeps the law, rule, times and servers", () => {
     at 1.204 s, S0 and S2
 
   Broken first: a server must vote for at most one candidate in a term (Raft §5.2, Figure 2 (RequestVote 2))
-    1.190 s
+    at 1.190 s
 
   Read: labs/2a/README.md, «What to build»`);
 });
