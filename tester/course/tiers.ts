@@ -52,7 +52,7 @@ export interface SeedSchedule {
   seeds: readonly number[];
   /** These run one at a time, until they and the last of `seeds` have reached the test's goals. */
   retries?: readonly number[] | undefined;
-  /** With proportional scoring, the test takes further seeds from this list, in order. It skips those that have run. */
+  /** After a failure, a graded test takes further seeds from this list, in order. It skips those that have run. */
   spares?: readonly number[] | undefined;
 }
 

@@ -8,7 +8,7 @@ import { findTestMismatch, findVersionMismatch } from "./folder/upgrade/older-sh
 import { byEntry } from "./intake/ledger";
 import { withoutCounterexamples } from "./hidden";
 import { differenceBetween } from "./provenance";
-import type { GradesFile, Grade } from "./result";
+import { submissionsOfOtherShards, type GradesFile, type Grade } from "./result";
 import { studentKey, type Student } from "./student";
 import { disagreementBetween } from "./students/shards/shard-tables";
 
@@ -64,7 +64,7 @@ export function mergeGrades(allShards: readonly ShardGrades[]): Merged | { confl
       : { conflict: `${conflict}. ${REGRADE_ADVICE}` };
   }
   const { shard, ...provenance } = first.provenance;
-  const missing = provenance.submissions.map(({ name }) => name).filter((name) => !known.has(name));
+  const missing = submissionsOfOtherShards({ grades, provenance });
   return { provenance, grades, absent, ledger: mergeLedgers(allShards), missing, ...flags };
 }
 

@@ -348,7 +348,7 @@ export const gradesFileSchema = z.strictObject({
 export type GradesFile = z.infer<typeof gradesFileSchema>;
 
 /** Returns the submissions that another shard grades. */
-export function submissionsOfOtherShards({ grades, provenance }: GradesFile): string[] {
+export function submissionsOfOtherShards({ grades, provenance }: Pick<GradesFile, "grades" | "provenance">): string[] {
   const graded = new Set(grades.map(({ submission }) => submission));
   return provenance?.submissions.map(({ name }) => name).filter((name) => !graded.has(name)) ?? [];
 }

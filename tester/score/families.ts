@@ -1,7 +1,7 @@
 /**
  * Groups the extra runs of a test into families, by the kind of fault that they inject. An extra run is an audit, which
- * replays a passing run and then injects new faults, or a walk, which injects random faults from the start. With
- * the scale (scale.ts), each family that fails costs the same share of a lab part's points.
+ * replays a passing run and then injects new faults, or a walk, which injects random faults from the start. Each
+ * family that fails costs the same share of a lab part's points (scale.ts).
  *
  * A family costs only once, because audits show one late save in nearly every test, while the bug of Figure 8 shows in
  * only one. It costs just 2 %, because a rare failure comes and goes with the salt. Charging the share of a family's

@@ -113,6 +113,6 @@ ${classText(evidence, walks)}
 
 ${table(["Figure", "Observed", "Share"], pointsRowsOf(points))}
 
-Every edit draws new seeds. Each program gets [points](how-grades-work.md) in its bug's lab part, and each program with two bugs gives two fixes. The tests were tuned on the bank, so other programs may score less steadily.
+An edit of the code draws new seeds. Each program gets [points](how-grades-work.md) in its bug's lab part, and each program with two bugs gives two fixes. The tests were tuned on the bank, so other programs may score less steadily.
 `;
 }

@@ -1,4 +1,4 @@
-/** Chooses which failed test a student's page shows first: the one that is likely to be easiest to fix. */
+/** Chooses the cause under which a page lists a failure, and which failure it shows first: the easiest to fix. */
 import { byEaseOfFixing, type FailureTraits } from "../../explain/ease-of-fixing";
 import { LONG_EVENTS } from "../../run/limits";
 import { isOwnError } from "../../run/order/simplicity";

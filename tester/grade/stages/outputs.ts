@@ -22,7 +22,8 @@ export async function writeOutputs(
   const { out, compare, jobs, timelines: choice } = grading.options;
   const listener = log.about("outcome");
   const timelines = planTimelines(graded.grades, graderKit(), { choice, isReleased: isReleased(grading.context) });
-  const publication = new Publication({ ...grading, graded, timelines }, grading, grading.past, log);
+  const { adjustments, compared, past } = grading;
+  const publication = new Publication({ graded, adjustments, compared, timelines }, grading, past, log);
   publication.write(copies);
   if (compare !== undefined) inheritUploads(compare, out);
   reportMatchProblems(attributed, log.about("grading"));

@@ -35,7 +35,7 @@ function rounded(us: number, digits: number): number {
   return Number(us.toPrecision(digits));
 }
 
-/** An exact time comes from the original seed, and might identify it. */
+/** A wait with a rounded time is simpler than one with the exact time of the original run. */
 function hasExactTime(step: Step): boolean {
   return step.kind === "wait" && step.us !== rounded(step.us, 2);
 }
