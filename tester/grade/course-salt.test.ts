@@ -143,7 +143,7 @@ test("a command for many machines uses the course's salt, but never creates one"
 describe("a graded folder, in a course with a salt", () => {
   function regrade(gradedWith: string | undefined, options: Partial<TypedOptions>): string | undefined {
     put(mockRoot, { "salt.txt": OURS });
-    const memory = { choices: {}, fromSettings: [], salt: gradedWith && fingerprintOfSalt(gradedWith) };
+    const memory = { choices: {}, sources: {}, salt: gradedWith && fingerprintOfSalt(gradedWith) };
     return chooseSalt(options, { folder: "out", memory }, noListener);
   }
 

@@ -16,8 +16,6 @@ type Trait =
    * on.
    */
   | "rule"
-  /** raftlab.config.ts can give this rule. A folder keeps it when the settings move on to the next lab. */
-  | "setting"
   /** It isn't a rule, but it can change a total, so `--compare` inherits it. */
   | "inherited"
   /** It is chosen for one assignment, so it doesn't pass to another one in the same folder. */
@@ -76,7 +74,7 @@ const TABLE = {
     argument: "labs",
     help: "lab parts, separated by commas: 2a,2b (default: those that a download's title names, or else those in raftlab.config.ts)",
     text: plain.transform((typed): readonly string[] => typed.split(",")),
-    traits: ["rule", "setting"],
+    traits: ["rule"],
     field: listField("strings", TEXT.fits),
   },
   seeds: {
@@ -121,12 +119,12 @@ const TABLE = {
     traits: ["inherited", "assignment", "list"],
     needs: "roster",
   },
-  // The deadline stays a string until the time zone is known. Folders and bundles store it with its UTC offset.
+  // The deadline stays as it was written, so that a corrected time zone applies to it.
   due: {
     argument: "time",
     help: "the deadline, such as 2026-12-07T23:59+01:00; adds late days to the results",
     text: plain,
-    traits: ["rule", "setting", "assignment"],
+    traits: ["rule", "assignment"],
     field: {
       wanted: "a valid Date or a string",
       fits: (due) => TEXT.fits(due) || (due instanceof Date && !isNaN(+due)),
@@ -152,7 +150,7 @@ const TABLE = {
       "a percentage, such as 10",
       (typed) => /^\d{1,3}(\.\d+)?$/.test(typed) && Number(typed) <= 100 && Number(typed),
     ),
-    traits: ["rule", "setting", "assignment"],
+    traits: ["rule", "assignment"],
     needs: "due",
     field: { wanted: "a percentage", fits: (each) => typeof each === "number" && each >= 0 && each <= 100 },
   },
@@ -160,7 +158,7 @@ const TABLE = {
     argument: "n",
     help: "count each submission as this many minutes earlier than it was",
     text: textParser("a number of minutes, such as 15", (typed) => /^\d{1,4}$/.test(typed) && Number(typed)),
-    traits: ["rule", "setting"],
+    traits: ["rule"],
     needs: "due",
     field: within(0, 9_999),
   },
@@ -223,6 +221,26 @@ export function optionsWithTrait<T extends Trait>(trait: T): NameWith<T>[] {
 /** Returns the options among `names` that have a value. */
 export function pickChoices(options: { [K in ChoiceName]?: Choices[K] | undefined }, names = CHOICES): Choices {
   return Object.fromEntries(names.flatMap((name) => (options[name] === undefined ? [] : [[name, options[name]]])));
+}
+
+/**
+ * Where an option's value comes from. A graded folder keeps the values of a command, and `first settings`, which the
+ * settings gave to its first grading. Each grading asks the others again, except that a title is read only once.
+ */
+export const SOURCES = ["command", "download", "first settings", "settings", "machine"] as const;
+export type Source = (typeof SOURCES)[number];
+
+export interface SourcedChoices {
+  choices: Choices;
+  /** It omits the choices that come from a command. */
+  sources: Partial<Record<ChoiceName, Source>>;
+}
+
+export function choicesFrom({ choices, sources }: SourcedChoices, source: Source): Choices {
+  return pickChoices(
+    choices,
+    CHOICES.filter((name) => (sources[name] ?? "command") === source),
+  );
 }
 
 /** Returns an option's command-line name, such as `late-penalty` for `latePenalty`. */

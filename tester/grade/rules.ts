@@ -5,7 +5,8 @@
 import type { Zone } from "luxon";
 import { type Choices, OptionError, pickChoices, type Rules } from "./options";
 import { lateInWords, type LateRule } from "./time/deadline";
-import { zoneNamed } from "./time/zone";
+import { machineZoneName, zoneNamed } from "./time/zone";
+import type { Assignment } from "./platforms/platform";
 import { parseDeadline, formatIsoTime, parseMoment } from "./time/parse-date";
 import { courseSettings } from "./settings";
 import { chooseScenarios } from "../course/choose-tests";
@@ -47,11 +48,18 @@ export function lateRuleFrom({ due, latePenalty = 0, graceMinutes, dateOrder }: 
   return { dueMs, percentADay: latePenalty, graceMinutes, dateOrder, zone };
 }
 
+/** Returns the rule with the assignment's deadline, if that is later. */
+export function notBeforeAssignment(rule: LateRule, assignment: Assignment | undefined): LateRule {
+  return assignment?.dueMs === undefined ? rule : { ...rule, dueMs: Math.max(rule.dueMs ?? 0, assignment.dueMs) };
+}
+
 /** Returns the rules in a form that means the same on every machine. Without a deadline, they have no penalty. */
-export function pinDeadline<T extends Rules>(rules: T, dueMs: number | undefined, zone: Zone, timeZone: string): T {
+export function pinDeadline(rules: Rules): Rules {
+  const { timeZone = machineZoneName() } = rules;
+  const { dueMs, zone } = lateRuleFrom(rules, zoneNamed(timeZone));
   if (dueMs !== undefined) return { ...rules, due: formatIsoTime(dueMs, zone), timeZone };
   const { latePenalty: _, graceMinutes: __, ...others } = rules;
-  return others as T;
+  return others;
 }
 
 /** Returns a sentence with the deadline, its time zone and the penalty. @throws UsageError */

@@ -318,7 +318,7 @@ describe("once the settings have a late penalty", () => {
     await download(canvas.url, course.at("class"));
     await course.grade({ ...UNTYPED, ...typed });
     const memory = JSON.parse(readFileSync(course.at("out/grading.json"), "utf8"));
-    if (isOld) course.write({ "out/grading.json": JSON.stringify({ ...memory, followsLateRule: undefined }) });
+    if (isOld) course.write({ "out/grading.json": JSON.stringify({ ...memory, fromSettings: ["latePenalty"] }) });
     setPenalty();
     course.adjust();
     await send();

@@ -31,7 +31,7 @@ import { sheetOf } from "../grade/sheet";
 import { resultsSchema, type Results } from "../report/results-schema";
 import { loadOwnTest } from "../run/own-scenarios/own-test";
 import { runOnce } from "../run/run-once";
-import { REMOVED_OPTIONS, upgradeCourse, withoutRemovedOptions } from "./upgrade-steps.fixture";
+import { upgradeCourse, withoutRemovedOptions } from "./upgrade-steps.fixture";
 
 const FAILURE = "2a/initial-election/1";
 
@@ -100,10 +100,14 @@ describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals, wal
 
   test("a graded folder keeps its options and its list of outputs", () => {
     const { memory, written } = readEarlierGrading(at("graded"), noListener);
-    const stored = jsonOf("graded/grading.json");
-    const fromSettings = (stored.fromSettings as string[]).filter((name) => !REMOVED_OPTIONS.includes(name));
-    const choices = { ...withoutRemovedOptions(stored.choices), roster: at("roster.csv") };
-    expect(JSON.parse(formatMemoryFile(memory!, at("graded")))).toMatchObject({ ...stored, choices, fromSettings });
+    const { fromSettings, followsLateRule: _, writtenDue, zoneSource, ...stored } = jsonOf("graded/grading.json");
+    const choices = {
+      ...withoutRemovedOptions(stored.choices),
+      ...(writtenDue !== undefined && { due: writtenDue }),
+      roster: at("roster.csv"),
+    };
+    expect(JSON.parse(formatMemoryFile(memory!, at("graded")))).toMatchObject({ ...stored, choices });
+    expect(Object.keys(memory!.sources)).toEqual([...(fromSettings as string[]), ...(zoneSource ? ["timeZone"] : [])]);
     expect(Object.fromEntries(written)).toEqual(jsonOf("graded/outputs.json").files);
   });
 

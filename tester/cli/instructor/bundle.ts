@@ -22,8 +22,7 @@ import { buildRelease } from "../../build/course-sources/release";
 import { EXIT } from "../../run/outcome";
 import { checkSandboxKind, parseMemory } from "../../run/sandbox/choose-confinement";
 import { argumentsOf, pickChoices, optionsWithTrait, type Choices, type ChoiceTexts } from "../../grade/options";
-import { deadlineInWords, lateRuleFrom, pinDeadline } from "../../grade/rules";
-import { machineZoneName, zoneNamed } from "../../grade/time/zone";
+import { deadlineInWords, pinDeadline } from "../../grade/rules";
 import { reportList } from "../../grade/listener";
 import { findOrCreateSalt, NO_SALT } from "../../grade/course-salt";
 import { buildPlanFromOptions, loadSubstituteReplica } from "../../grade/class/plan-options";
@@ -77,14 +76,7 @@ const PLATFORMS = {
  * @throws UsageError
  */
 function buildRuleArguments(options: BundleFlags, platform: Platform): string[] {
-  const timeZone = options.timeZone ?? machineZoneName();
-  const zone = zoneNamed(timeZone);
-  const rules = pinDeadline(
-    pickChoices(options, optionsWithTrait("rule")),
-    lateRuleFrom(options, zone).dueMs,
-    zone,
-    timeZone,
-  );
+  const rules = pinDeadline(pickChoices(options, optionsWithTrait("rule")));
   if (rules.latePenalty) {
     if (platform.hasTime) printer.note(deadlineInWords(rules));
     printer.note(platform.lateAdvice);

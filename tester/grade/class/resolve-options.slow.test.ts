@@ -70,22 +70,11 @@ describe("a corrected option", () => {
     expect(corrected(out, options).late.dueMs).toBe(Date.parse(instant));
   });
 
-  test("asks for the deadline if an older folder doesn't say how it was written", () => {
-    const out = gradedFolder(LATE);
-    put(out, {
-      "grading.json": formatMemoryFile(
-        { choices: { due: "2026-12-07T23:59:59Z", timeZone: "UTC" }, fromSettings: [] },
-        out,
-      ),
-    });
-    expect(() => corrected(out, { timeZone: "Asia/Tokyo" })).toThrow("pass --due again");
-  });
-
   test("replaces one of the matches that an older folder kept in two lists", () => {
     const out = gradedFolder({ gradebook: rosterOf("login,grade"), match: ["x=ada", "z=dov"] });
     const stored = JSON.parse(filesIn(out)["grading.json"]) as { choices: object };
     const choices = { ...stored.choices, gradebookMatch: ["x=al1", "y=cyd", "z=dt4"] };
-    put(out, { "grading.json": JSON.stringify({ ...stored, choices }) });
+    put(out, { "grading.json": JSON.stringify({ ...stored, choices, fromSettings: [] }) });
     expect(corrected(out, { match: ["x=bob"] }).options.match).toEqual(["y=cyd", "z=dov", "x=bob"]);
   });
 });

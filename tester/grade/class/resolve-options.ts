@@ -1,6 +1,6 @@
 /**
- * Works out the options for grading a class. Those on the command line come first, then those saved in the output
- * folder by earlier commands, then the course's settings. It also reads the roster and the gradebook that they name.
+ * Turns the options of a grading into the one value that its stages read: the tests, the salt, the late rule, the
+ * roster and the gradebook.
  */
 import { labNames } from "../../course/registry";
 import { labsIn } from "../../course/choose-tests";
@@ -11,24 +11,23 @@ import { chooseSalt } from "../folder/folder-salt";
 import { readGradesFile } from "../folder/grades-file";
 import { refreshInheritedAdjustments, inheritOptions } from "../folder/inheritance";
 import { AssignmentCheck, checkSameAssignment, isOtherAssignment, partsOf } from "../folder/one-assignment";
-import { reusedChoices, SavedOptions, type TypedOptions } from "../folder/saved-options";
+import { announceReusedOptions, type FolderOptions, type TypedOptions } from "../folder/saved-options";
 import type { Listener } from "../listener";
 import type { GradingPlan } from "../plan";
 import type { LateRule } from "../time/deadline";
 import type { Roster, RosterOptions } from "../roster/roster";
-import { lateRuleFrom, type Defaults } from "../rules";
+import { lateRuleFrom, notBeforeAssignment, type Defaults } from "../rules";
 import { rosterFromDownload, loadRoster } from "../roster/roster-options";
 import { courseSettings } from "../settings";
 import { formatContextFromPlan } from "../formats/formats";
 import type { ExecutorOptions } from "./class-tests";
 import { buildPlanFromOptions, loadSubstituteReplica } from "./plan-options";
-import { notBeforeAssignment, withPlatformsDeadline, type DeadlineChoice } from "./platform-deadline";
+import { chooseOptions } from "./choose-options";
 import type { RequestedOutputs } from "./publication";
-import { pickChoices } from "../options";
+import { pickChoices, type Choices } from "../options";
 import type { GradesFile } from "../result";
 import { type Hunt, loadHunt } from "../hunt/hunt-grade";
 import type { StudentRow } from "../students/row";
-import { labsForTitle } from "./title";
 import { zoneNamed } from "../time/zone";
 import { loadGradebook } from "./gradebook-file";
 import { collectNotices, type Noticed } from "../notices";
@@ -48,7 +47,7 @@ export interface GradeOptions extends ExecutorOptions, TypedOptions {
 
 /** A grading's resolved options. */
 export interface ResolvedOptions extends Omit<RequestedOutputs, "book"> {
-  /** The command's options, completed from the folder and the settings. */
+  /** The command's options, completed from the other sources, which `memory` names. */
   options: GradeOptions & Defaults;
   /** The `--match` options (which assign a submission to a student) on this command line. */
   typedMatches: readonly string[] | undefined;
@@ -64,14 +63,12 @@ export interface ResolvedOptions extends Omit<RequestedOutputs, "book"> {
   labs: readonly string[];
   substitute: SubstituteReplica | undefined;
   /** The options that came from the folder. */
-  reused: SavedOptions<GradeOptions>["reused"];
+  reused: Choices;
   /** The table of students from the previous grading. */
   students: readonly StudentRow[];
   late: LateRule;
   /** The deadline that the instructor has typed. No student's is earlier. */
   typedDueMs: number | undefined;
-  /** Whether the assignment's title has chosen the lab parts in this command. */
-  hasLabsOfTitle: boolean;
   /** How to read a table's times and teams. */
   reading: RosterOptions;
   /** The weight of each lab part in the total. */
@@ -116,34 +113,35 @@ export function readTables(resolved: ResolvedOptions, people?: readonly ListedPe
 
 function completeOptions(typed: GradeOptions, listed: Assignment | undefined, listener: Listener): ResolvedOptions {
   const compared = typed.compare === undefined ? undefined : readGradesFile(typed.compare);
-  const { past, earlier, savedOptions, assignment, isDueTyped, hasLabsOfTitle } = loadSavedOptions(
-    typed,
-    listed,
-    listener,
-  );
-  const requested = savedOptions.options;
-  const hunt = requested.hunt === undefined ? undefined : loadHunt(requested.hunt);
-  const seedSource = { ...earlier, folder: earlier === past ? typed.out : typed.compare! };
-  const salt = chooseSalt(requested, seedSource, listener);
-  const tests = buildPlanFromOptions({ ...requested, labs: hunt?.labs ?? requested.labs, salt });
-  savedOptions.check();
-  const { options } = savedOptions;
-  const stated = lateRuleFrom(options, savedOptions.zone);
+  const { past, earlier, saved } = loadSavedOptions(typed, listed, listener);
+  const { choices, sources } = chooseOptions(typed, saved.memory, listed);
+  const reused = announceReusedOptions(typed, saved, { choices, sources }, listener);
+  const options = { ...typed, ...(choices as Choices & Defaults) };
+  const hunt = options.hunt === undefined ? undefined : loadHunt(options.hunt);
+  const salt = chooseSalt(options, { ...earlier, folder: saved.folder }, listener);
+  const tests = buildPlanFromOptions({ ...options, labs: hunt?.labs ?? options.labs, salt });
+  const stated = lateRuleFrom(options, zoneNamed(options.timeZone));
+  const assignment = listed && { ...listed, dueMs: sources.due === "download" ? stated.dueMs : listed.dueMs };
   const late = notBeforeAssignment(stated, assignment);
   const labs = { graded: labsIn(tests.labs), all: labNames() };
 
   const reading = { ...late, labs, isIndividual: hunt !== undefined, keepsProblems: true };
   const check = new AssignmentCheck(typed.out, past, partsOf(tests.labs, hunt?.id));
-
+  const { carried, carriedFrom, fitted } = saved.memory;
   const memory = {
-    ...savedOptions.memory(tests.salt, stated.dueMs),
+    // A bug hunt's key file names its lab part.
+    choices: hunt === undefined ? choices : pickChoices({ ...choices, labs: undefined }),
+    sources,
+    salt: tests.salt,
+    ...(!typed.forget?.includes("adjustments") && { carried, carriedFrom }),
+    fitted,
     firstParts: check.firstParts,
     assignment,
   };
   return {
     options,
     typedMatches: typed.match,
-    newMatches: unsavedMatches(typed, earlier),
+    newMatches: typed.match?.filter((each) => !saved.memory.choices.match?.includes(each)),
     past,
     compared,
     check,
@@ -151,11 +149,10 @@ function completeOptions(typed: GradeOptions, listed: Assignment | undefined, li
     tests,
     labs: labs.graded,
     substitute: loadSubstituteReplica(options.replica, tests),
-    reused: savedOptions.reused,
+    reused,
     students: earlier.before?.students ?? [],
     late,
-    typedDueMs: isDueTyped ? stated.dueMs : undefined,
-    hasLabsOfTitle,
+    typedDueMs: sources.due === "download" || sources.due === "settings" ? undefined : stated.dueMs,
     reading,
     // If a lab part has been removed from the settings, it keeps its weight from the previous grading.
     worth: hunt ? {} : { ...earlier.before?.grades.at(0)?.worth, ...courseSettings().grading.labs },
@@ -164,23 +161,17 @@ function completeOptions(typed: GradeOptions, listed: Assignment | undefined, li
   };
 }
 
-function unsavedMatches({ match }: GradeOptions, { memory }: EarlierGrading): string[] | undefined {
-  return match?.filter((each) => !memory?.choices.match?.includes(each));
-}
-
-interface LoadedOptions
-  extends Omit<DeadlineChoice<unknown>, "typed">, Pick<ResolvedOptions, "past" | "hasLabsOfTitle"> {
-  earlier: EarlierGrading;
-  savedOptions: SavedOptions<GradeOptions>;
-}
-
 /**
  * Loads the options that earlier commands saved. A folder that has none starts with those of the folder that --compare
  * names.
  *
  * @returns `past`, the output folder's own previous grading, and `earlier`, the grading that the options come from
  */
-function loadSavedOptions(typed: GradeOptions, assignment: Assignment | undefined, listener: Listener): LoadedOptions {
+function loadSavedOptions(
+  typed: GradeOptions,
+  assignment: Assignment | undefined,
+  listener: Listener,
+): { past: EarlierGrading; earlier: EarlierGrading; saved: FolderOptions } {
   const { out, compare, forget = [] } = typed;
   const dropped = [...forget, ...Object.keys(pickChoices(typed))];
   const past = readEarlierGrading(out, listener, dropped);
@@ -189,29 +180,7 @@ function loadSavedOptions(typed: GradeOptions, assignment: Assignment | undefine
     past.memory === undefined && compare !== undefined ? readEarlierGrading(compare, listener, dropped) : undefined;
   const isComparable = compared !== undefined && !isOtherAssignment(compared, assignment);
   const inherited = isComparable ? inheritOptions(compare!, compared, typed, listener) : undefined;
-  const earlier = inherited === undefined ? past : compared!;
-  const titled = withLabsOfTitle(typed, assignment, earlier);
-  const { typed: requested, ...deadline } = withPlatformsDeadline(titled, assignment, earlier.memory);
-  return {
-    ...deadline,
-    hasLabsOfTitle: titled.labs !== typed.labs,
-    past,
-    earlier,
-    savedOptions: new SavedOptions(requested, past, listener, inherited ?? refreshInheritedAdjustments(past, typed)),
-  };
-}
-
-/** The download's title decides on the lab parts, unless this command or an earlier one has chosen them. */
-function withLabsOfTitle(
-  typed: GradeOptions,
-  assignment: Assignment | undefined,
-  { memory }: EarlierGrading,
-): GradeOptions {
-  const saved = memory ? reusedChoices(memory, typed, typed.forget ?? []) : {};
-  if (memory?.fromSettings.includes("labs")) delete saved.labs;
-  const chosen = { ...saved, ...pickChoices(typed) };
-  if (assignment?.title === undefined || chosen.hunt !== undefined) return typed;
-  const courseParts = Object.keys(courseSettings(zoneNamed(chosen.timeZone)).grading.labs);
-  const labs = labsForTitle(assignment.title, chosen, courseParts);
-  return chosen.labs === undefined ? { ...typed, labs } : typed;
+  if (inherited !== undefined) return { past, earlier: compared!, saved: inherited };
+  const own = { folder: out, memory: past.memory ?? { choices: {}, sources: {} } };
+  return { past, earlier: past, saved: refreshInheritedAdjustments(past, typed) ?? own };
 }

@@ -83,12 +83,10 @@ function adjust(typed: AdjustOptions, baseListener: Listener): number {
 }
 
 function updateSavedOptions(typed: AdjustOptions, memory: RememberedOptions): RememberedOptions {
-  const { forget = [] } = typed;
-  const reused = reusedChoices(memory, typed, forget);
   return {
     ...memory,
-    choices: { ...reused, ...pickChoices(typed) },
-    ...(forget.includes("adjustments") && { carried: undefined, carriedFrom: undefined }),
+    choices: { ...reusedChoices(memory, typed), ...pickChoices(typed) },
+    ...(typed.forget?.includes("adjustments") && { carried: undefined, carriedFrom: undefined }),
   };
 }
 

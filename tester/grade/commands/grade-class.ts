@@ -101,9 +101,8 @@ function planClass(
     { ...grading.options, book: grading.book, parts: grading.labs },
     log.about("class"),
   );
-  const checked = withTitleChecked({ ...ledger, zoneDependent }, grading);
-  const plan = planGrading(checked.ledger, checked.grading);
-  return { plan, grading: log.accept(readAdjustments(plan, checked.grading)) };
+  const plan = planGrading(withTitleChecked({ ...ledger, zoneDependent }, grading), grading);
+  return { plan, grading: log.accept(readAdjustments(plan, grading)) };
 }
 
 /** The stages that write into the graded folder. */

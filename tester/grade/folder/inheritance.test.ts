@@ -19,7 +19,7 @@ function pastWith(choices: Choices, hunt?: string): EarlierGrading {
   const grades = [gradeWith([], { adjustments }), gradeOf("bob")];
   return {
     before: { format: "raftlab/grades/1", grades, provenance: provenanceWith([], { hunt }) },
-    memory: { choices, fromSettings: ["due"] },
+    memory: { choices, sources: { due: "settings" } },
     written: new Map(),
     isOfSubmission: () => false,
   };
@@ -34,7 +34,7 @@ test("the rules, the roster and the adjustments are inherited, but the outputs a
   const memory = inherit(pastWith({ ...choices, anonymous: true, gradebook: "canvas.csv" }));
   expect(memory).toEqual({
     choices,
-    fromSettings: ["due"],
+    sources: { due: "settings" },
     unnamed: [],
     carried: CARRIED,
     carriedFrom: expect.stringMatching(/old$/),
@@ -44,7 +44,7 @@ test("the rules, the roster and the adjustments are inherited, but the outputs a
 test("an old folder's unrecorded roster is needed only with a deadline", () => {
   const before = { format: "raftlab/grades/1" as const, grades: [] };
   const unnamedWith = (choices: Choices) =>
-    inherit({ ...pastWith({}), before, memory: { choices, fromSettings: [], unnamed: ["roster"] } })?.unnamed;
+    inherit({ ...pastWith({}), before, memory: { choices, sources: {}, unnamed: ["roster"] } })?.unnamed;
   expect([unnamedWith(LATE), unnamedWith({})]).toEqual([["roster"], []]);
 });
 
@@ -75,7 +75,7 @@ describe("with files", () => {
   ])("old table %# counts as it is now, or is reported", (row, carried, points, notes) => {
     if (row !== undefined) writeFileSync(join(folder, "adjustments.csv"), row && `student,add,reason\n${row},Bonus`);
     const hear = jest.fn();
-    const past = { ...pastWith({}), memory: { choices: {}, fromSettings: [], carried } };
+    const past = { ...pastWith({}), memory: { choices: {}, sources: {}, carried } };
     const saved = inheritOptions(folder, past, { out: "new" }, { ...noListener, note: hear, result: hear });
     expect(saved?.memory?.carried?.get("ada")).toEqual(points && [{ ...adjustments[0], points }]);
     expect(hear.mock.calls).toEqual(Array(notes).fill([expect.stringContaining("keeps the adjustments")]));

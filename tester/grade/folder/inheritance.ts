@@ -55,10 +55,7 @@ export function inheritOptions(
     folder,
     memory: {
       choices,
-      fromSettings: memory.fromSettings,
-      followsLateRule: memory.followsLateRule,
-      writtenDue: memory.writtenDue,
-      zoneSource: memory.zoneSource,
+      sources: memory.sources,
       salt: memory.salt,
       unnamed,
       fitted: memory.fitted,
@@ -80,7 +77,7 @@ export function refreshInheritedAdjustments(
   if (typed.forget?.includes("adjustments")) return undefined;
   if (compare === undefined || memory?.carriedFrom !== relative(out, compare)) return undefined;
   const other = readEarlierGrading(compare, noListener);
-  const adjustments = inheritOptions(compare, other, typed, noListener)?.memory?.carried;
+  const adjustments = inheritOptions(compare, other, typed, noListener)?.memory.carried;
   if (adjustments === undefined || before === undefined) return undefined;
   const carried = withCurrentSubmissionNames(
     adjustments,

@@ -24,9 +24,11 @@ import {
   type Choices,
   type ChoiceName,
   optionsWithTrait,
+  SOURCES,
+  type SourcedChoices,
 } from "../options";
 import type { Adjustment } from "../../score/corrections";
-import { upgradeChoices } from "./upgrade/older-choices";
+import { completeMemoryFile } from "./upgrade/required-fields";
 import { historySchema, type History } from "../changes/history";
 import type { Caution } from "../listener";
 import type { Assignment } from "../platforms/platform";
@@ -38,16 +40,7 @@ const FORMAT = "raftlab/grading/1";
 export const UNKNOWN_SALT = "unknown";
 
 /** The options that a folder was last graded with. */
-export interface RememberedOptions {
-  choices: Choices;
-  /** The choices that came from raftlab.config.ts. */
-  fromSettings: readonly ChoiceName[];
-  /** Whether the late rule's choices among those follow the settings. If this is absent, the folder keeps them. */
-  followsLateRule?: boolean | undefined;
-  /** The deadline as the instructor wrote it. In `choices`, it has a UTC offset. Absent if it wasn't recorded. */
-  writtenDue?: string | undefined;
-  /** Where the time zone came from, unless the instructor typed it. The settings may then replace it. */
-  zoneSource?: "settings" | "machine" | undefined;
+export interface RememberedOptions extends SourcedChoices {
   /** The salt's fingerprint, or {@link UNKNOWN_SALT}; absent if no seed was hidden. */
   salt?: string | undefined;
   /** File options, such as --roster, whose paths are unknown because the folder didn't record them. */
@@ -80,23 +73,17 @@ export interface RememberedOptions {
 /** JSON has no maps, so the file has their entries. */
 const mapOf = <T>(value: z.ZodType<T>) => z.array(z.tuple([z.string(), value])).transform((all) => new Map(all));
 
-/** The names of options that no longer exist are dropped. */
-const namesSchema = z.array(z.string()).transform((names) => CHOICES.filter((name) => names.includes(name)));
-
 const fileSchema = z.object({
   format: z.literal(FORMAT),
   /** Paths are absolute. */
-  choices: z.looseObject({ gradebookMatch: z.array(z.string()).optional() }),
+  choices: z.looseObject({}),
+  sources: z.record(z.string(), z.enum(SOURCES)),
   /**
    * The same paths relative to the folder, with forward slashes. They stay valid if the folder moves with the files.
    */
   nearby: z.record(z.string(), z.string()),
-  fromSettings: namesSchema,
-  followsLateRule: z.boolean().optional(),
-  writtenDue: z.string().optional(),
-  zoneSource: z.enum(["settings", "machine"]).optional(),
   salt: z.string().optional(),
-  unnamed: namesSchema.default([]),
+  unnamed: z.array(z.enum(CHOICES)).default([]),
   firstParts: z.array(z.string()).optional(),
   carried: mapOf(z.array(adjustmentSchema)).optional(),
   carriedFrom: z.string().optional(),
@@ -165,16 +152,19 @@ function parseStoredChoices(texts: Record<string, unknown>, file: string, droppe
 export function readMemoryFile(folder: string, dropped: readonly string[] = []): RememberedOptions | undefined {
   const file = join(folder, MEMORY_FILE);
   if (!existsSync(file)) return undefined;
-  const read = fileSchema.safeParse(tryParseJson(withFile(file, () => readFileSync(file, "utf8"))));
+  const read = fileSchema.safeParse(completeMemoryFile(tryParseJson(withFile(file, () => readFileSync(file, "utf8")))));
   if (!read.success)
     throw new MachineError(
       `${file} is damaged (${describeZodError(read.error)}). Remove it, and run the command again with all its options.`,
     );
   const { format: _, nearby, ...stored } = read.data;
-  const choices = parseStoredChoices(upgradeChoices(stored.choices), file, dropped);
+  const choices = parseStoredChoices(stored.choices, file, dropped);
   for (const name of optionsWithTrait("file")) {
-    const path = choices[name] && nearby[name] && resolve(realpathSync(folder), nearby[name]);
-    if (path && existsSync(path)) choices[name] = path;
+    if (choices[name] === undefined) continue;
+    const moved = nearby[name] && resolve(realpathSync(folder), nearby[name]);
+    const path = moved && existsSync(moved) ? moved : choices[name];
+    const near = relative(process.cwd(), path);
+    choices[name] = near.length < path.length ? near : path;
   }
   return { ...stored, choices };
 }

@@ -13,7 +13,7 @@ const labsOf = (parts: string) => parts.split(",").map((lab) => labWith([], { la
 function checkOf(first: string, old: string, now: string): AssignmentCheck {
   const grades = [gradeOf("bob", labsOf(old)), gradeWith(labsOf(old))];
   const before: GradesFile | undefined = old ? { format: "raftlab/grades/1", grades } : undefined;
-  const memory = first ? { choices: {}, fromSettings: [], firstParts: first.split(",") } : undefined;
+  const memory = first ? { choices: {}, sources: {}, firstParts: first.split(",") } : undefined;
   return new AssignmentCheck("out", { before, memory }, now.split(","));
 }
 

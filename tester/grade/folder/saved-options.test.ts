@@ -7,7 +7,7 @@ import { choicesToTexts, parseChoices } from "../options";
 
 const MEMORY: RememberedOptions = {
   choices: { labs: ["2a"], seeds: 4, due: "2026-12-07T23:59:00Z", timeZone: "UTC", latePenalty: 10, anonymous: true },
-  fromSettings: [],
+  sources: {},
 };
 
 test("choices round-trip between text and values", () => {
@@ -27,15 +27,19 @@ test.each([{ dateOrder: "us" }, { seeds: "0" }, { shard: "3/2" }, { latePenalty:
 );
 
 test("a command reuses the saved choices that it doesn't override or clear", () => {
-  expect(reusedChoices(MEMORY, {}, [])).toEqual(MEMORY.choices);
-  expect(reusedChoices(MEMORY, { seeds: 9 }, ["due"])).toEqual({ labs: ["2a"], timeZone: "UTC", anonymous: true });
+  expect(reusedChoices(MEMORY, {})).toEqual(MEMORY.choices);
+  expect(reusedChoices(MEMORY, { seeds: 9, forget: ["due"] })).toEqual({
+    labs: ["2a"],
+    timeZone: "UTC",
+    anonymous: true,
+  });
 });
 
 test("changing the labs drops a deadline from the settings, but keeps one from the command line", () => {
-  const set: RememberedOptions = { ...MEMORY, fromSettings: ["due", "latePenalty"] };
-  expect(reusedChoices(set, { labs: ["2a"] }, []).due).toBe(MEMORY.choices.due);
-  expect(reusedChoices(set, { labs: ["2b"] }, []).due).toBeUndefined();
-  expect(reusedChoices(MEMORY, { labs: ["2b"] }, []).due).toBe(MEMORY.choices.due);
+  const set: RememberedOptions = { ...MEMORY, sources: { due: "first settings" } };
+  expect(reusedChoices(set, { labs: ["2a"] }).due).toBe(MEMORY.choices.due);
+  expect(reusedChoices(set, { labs: ["2b"] }).due).toBeUndefined();
+  expect(reusedChoices(MEMORY, { labs: ["2b"] }).due).toBe(MEMORY.choices.due);
 });
 
 describe("the record", () => {
@@ -66,6 +70,21 @@ describe("the record", () => {
     const choices = { labs: "2a", safetyCap: "80", credit: "fraction", showHiddenRuns: true };
     writeFileSync(join(top, MEMORY_FILE), JSON.stringify({ ...stored, choices, fromSettings: ["credit"] }));
     expect(readMemoryFile(top)).toMatchObject({ choices: { labs: ["2a"] } });
+  });
+
+  test.each([
+    [{ fromSettings: ["labs", "due"] }, { labs: "first settings", due: "first settings" }],
+    [
+      { fromSettings: ["labs", "due"], followsLateRule: true },
+      { labs: "first settings", due: "settings" },
+    ],
+    [{ zoneSource: "machine" }, { timeZone: "machine" }],
+    [{ assignment: { dueMs: Date.parse(MEMORY.choices.due!) } }, { due: "download" }],
+    [{ assignment: { dueMs: Date.parse(MEMORY.choices.due!), isDueTyped: true } }, {}],
+  ])("of 0.14 with %j gives its options the sources %j", (fields, sources) => {
+    const { sources: _, ...stored } = JSON.parse(formatMemoryFile(MEMORY, top));
+    writeFileSync(join(top, MEMORY_FILE), JSON.stringify({ ...stored, fromSettings: [], ...fields }));
+    expect(readMemoryFile(top)!.sources).toEqual(sources);
   });
 
   test("opens again after a script has asked for no formats", () => {

@@ -10,19 +10,16 @@ import { inQuotes } from "../roster/table/sheet";
 import { shellWord } from "../students/match/match";
 import type { Ledger } from "./ledger";
 
-/** Opens every submission if that is so. The folder then doesn't keep the lab parts, and asks the title again. */
-export function withTitleChecked(ledger: Ledger, grading: Grading): { ledger: Ledger; grading: Grading } {
-  const { labs, memory, hasLabsOfTitle } = grading;
+/** Withholds every grade if that is so. */
+export function withTitleChecked(ledger: Ledger, { labs, memory }: Grading): Ledger {
+  const title = memory.sources.labs === "download" ? memory.assignment?.title : undefined;
+  if (title === undefined) return ledger;
   const isHandedIn = (lab: string): boolean =>
     ledger.submissions.some(({ path }) => hasCodeFor(collectForLabs(path, [lab]), lab));
-  const lacking = hasLabsOfTitle ? labs.filter((lab) => !isHandedIn(lab)) : [];
-  if (lacking.length === 0) return { ledger, grading };
-  const title = memory.assignment!.title!;
+  const lacking = labs.filter((lab) => !isHandedIn(lab));
+  if (lacking.length === 0) return ledger;
   const open = `The title ${inQuotes(title)} chose ${describeParts(lacking)}, but no submission has its files. Name the lab parts with --labs. If you number your labs differently, also add --gradebook-column ${shellWord(title)}`;
   const submissions = ledger.submissions.map((each) => ({ ...each, open, openKind: "lab parts" as const }));
   const rows = reopenRows(ledger.rows, new Map(submissions.map(({ name }) => [name, open])));
-  return {
-    ledger: { ...ledger, submissions, rows },
-    grading: { ...grading, memory: { ...memory, fromSettings: [...memory.fromSettings, "labs"] } },
-  };
+  return { ...ledger, submissions, rows };
 }

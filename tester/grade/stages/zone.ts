@@ -3,10 +3,9 @@
  * the course is elsewhere. This finds the submissions whose penalty would then differ.
  */
 import { FixedOffsetZone, type Zone } from "luxon";
-import { notBeforeAssignment } from "../class/platform-deadline";
 import type { ResolvedOptions } from "../class/resolve-options";
 import type { Download } from "../intake/download";
-import { lateRuleFrom } from "../rules";
+import { lateRuleFrom, notBeforeAssignment } from "../rules";
 import { attributeGrades } from "../students/attribution";
 import type { LateRule } from "../time/deadline";
 import { parseZoned } from "../time/parse-date";
@@ -20,16 +19,15 @@ export function findZoneDependent(
   readClass: (resolved: ResolvedOptions) => Ledger,
 ): Set<string> {
   const { late, memory, options, reading } = resolved;
-  if (memory.zoneSource !== "machine" || late.percentADay === 0) return new Set();
-  const due = memory.writtenDue ?? options.due!;
+  if (memory.sources.timeZone !== "machine" || late.percentADay === 0) return new Set();
   const written = [
-    due,
+    options.due,
     ...[...manifest.submissions.values()].map(({ writtenTime }) => writtenTime),
     ...(ledger.table?.students ?? []).flatMap(({ writtenTime, extension }) => [writtenTime, extension]),
   ];
   const own = penaltiesIn(ledger, late);
   const names = otherZonesIn(written, late).flatMap((zone) => {
-    const stated = lateRuleFrom({ ...options, due }, zone);
+    const stated = lateRuleFrom(options, zone);
     const rule = notBeforeAssignment(stated, memory.assignment);
     const typedDueMs = resolved.typedDueMs && stated.dueMs;
     const other = penaltiesIn(

@@ -24,7 +24,7 @@ test("the salt, deadline and shard are inferred from provenance, but the roster 
       due: "2026-12-07T22:59:00.000Z",
       latePenalty: 10,
     },
-    fromSettings: [],
+    sources: {},
     salt: "5a17",
     unnamed: ["roster"],
   });

@@ -32,7 +32,7 @@ export function inferSavedOptions(file: GradesFile, folder: string, outputs: rea
   });
   return {
     choices,
-    fromSettings: [],
+    sources: {},
     salt:
       provenance === undefined && tests.some((test) => isSalted(test.failure?.token ?? "", test))
         ? UNKNOWN_SALT

@@ -3,6 +3,9 @@
  * is validated, and leaves whatever it can't understand for the schemas to refuse.
  */
 import * as z from "zod";
+import { latestMatches } from "../../students/match/confirmed";
+
+const names = z.array(z.string());
 
 /** A JSON object whose `fields` are converted. Anything that doesn't fit is returned as it is. */
 function converting<Shape extends z.ZodRawShape>(
@@ -35,6 +38,32 @@ const provenance = z
 const grade = converting({ labs: z.array(lab), preview: z.array(lab).optional() });
 const gradesFile = converting({ grades: z.array(grade), provenance: z.union([provenance, z.unknown()]).optional() });
 const journalLine = converting({ result: lab });
+
+/** Up to version 0.14, grading.json said in four ways where an option came from. */
+const memoryFile = z
+  .looseObject({
+    choices: z.looseObject({ due: z.string().optional(), gradebookMatch: names.optional(), match: names.optional() }),
+    fromSettings: names,
+    followsLateRule: z.boolean().optional(),
+    writtenDue: z.string().optional(),
+    zoneSource: z.string().optional(),
+    assignment: z.looseObject({}).optional(),
+  })
+  .transform((stored) => {
+    const { gradebookMatch, match, due, ...choices } = stored.choices;
+    const { isDueTyped, dueMs } = stored.assignment ?? {};
+    const sourceOf = (name: string): string => (stored.followsLateRule && name !== "labs" ? "" : "first ") + "settings";
+    const sources = Object.fromEntries(stored.fromSettings.map((name) => [name, sourceOf(name)]));
+    if (stored.zoneSource !== undefined) sources.timeZone = stored.zoneSource;
+    if (!isDueTyped && Date.parse(due ?? "") === dueMs) sources.due ??= "download";
+    // Versions up to 0.8 kept a second list of matches for the gradebook.
+    const matches = gradebookMatch ? latestMatches([...gradebookMatch, ...(match ?? [])]) : match;
+    return { ...stored, sources, choices: { ...choices, due: due && (stored.writtenDue ?? due), match: matches } };
+  });
+
+export function completeMemoryFile(stored: unknown): unknown {
+  return memoryFile.safeParse(stored).data ?? stored;
+}
 
 export function completeGradesFile(stored: unknown): unknown {
   return gradesFile.parse(stored);

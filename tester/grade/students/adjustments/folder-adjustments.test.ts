@@ -12,7 +12,7 @@ import type { Adjustment } from "../../../score/corrections";
 type Points = Record<string, number>;
 
 const LIST = new ClassList(["ada", "bob", "cy"].map((submission) => ({ submission, students: [] })));
-const MEMORY = { choices: {}, fromSettings: [], firstParts: ["2a"] };
+const MEMORY = { choices: {}, sources: {}, firstParts: ["2a"] };
 
 let said: string[];
 const hear = (sentence: string): void => void said.push(sentence);
