@@ -1,6 +1,6 @@
 /**
- * A protocol-independent index of a trace, on which every diagnosis builds. It has the servers' turns (each the
- * handling of one event), and the request and reply of each RPC.
+ * A protocol-independent index of a trace, on which the diagnosis, the stories and the code on a page build. It has the
+ * servers' turns (each the handling of one event), and the request and reply of each RPC.
  */
 import { countBefore } from "../engine/trace/count-before";
 import { nameIn, serverOf, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/event";
@@ -19,6 +19,7 @@ export class TraceIndex {
   readonly calls = new Map<number, { send: EventOf<"send">; answer?: EventOf<"answer"> }>();
   private readonly byNode: ReadonlyMap<NodeId, NodeEvent[]>;
   private readonly turnsByEvent: Turn[] = [];
+  private eventsByCall: ReadonlyMap<number | undefined, TraceEvent[]> | undefined;
 
   constructor(
     readonly events: readonly TraceEvent[],
@@ -64,6 +65,12 @@ export class TraceIndex {
 
   turnOf({ n }: Pick<TraceEvent, "n">): Turn | undefined {
     return this.turnsByEvent[n];
+  }
+
+  /** Returns an RPC's events of one kind. A duplicated request has several deliveries and answers. */
+  eventsOfCall<Kind extends TraceEvent["kind"]>(kind: Kind, { call }: { call: number }): EventOf<Kind>[] {
+    this.eventsByCall ??= Map.groupBy(this.events, (event) => ("call" in event ? event.call : undefined));
+    return (this.eventsByCall.get(call) ?? []).filter((event): event is EventOf<Kind> => event.kind === kind);
   }
 
   /** If an event is the arrival of a request or a reply, returns the event that sent it. */

@@ -129,18 +129,9 @@ describe("shards without provenance", () => {
   });
 
   test("can't be merged with a shard that has provenance", () => {
-    const conflict = expect.stringMatching(/^old-ada was graded with an older version of raftlab than new:/);
+    const conflict = expect.stringContaining("it was graded with a different version of raftlab. Run");
     expect(mergeGrades([ada, shareOf("new", "ben")])).toEqual({ conflict });
     expect(mergeGrades([shareOf("new", "ben"), ada])).toEqual({ conflict });
-  });
-
-  test("can't be merged if their grades show different options", () => {
-    const [lab] = gradeOf("ben").labs;
-    const mergedWith = (other: typeof lab) => mergeGrades([ada, { ...ben, grades: [gradeOf("ben", [other])] }]);
-    expect(mergedWith({ ...lab, lab: "2b" })).toEqual({ conflict: expect.stringMatching(/with different labs\. Run/) });
-    expect(mergedWith({ ...lab, tests: lab.tests.map((test) => ({ ...test, seedsPlanned: 99 })) })).toEqual({
-      conflict: expect.stringMatching(/numbers of seeds in 2a\. Run/),
-    });
   });
 });
 

@@ -2,9 +2,7 @@
  * Merges the grades of shards, the slices of a class that separate machines graded, after checking that they were
  * graded in the same way. It also splits a class into shards.
  */
-import { few } from "../base/text/few";
 import { versionsIn } from "./execute/grader-kit";
-import { findTestMismatch, findVersionMismatch } from "./folder/upgrade/older-shards";
 import { byEntry } from "./intake/ledger";
 import { withoutCounterexamples } from "./hidden";
 import { differenceBetween } from "./provenance";
@@ -28,8 +26,6 @@ interface ShardGrade {
   grade: Grade;
   folder: string;
 }
-
-const MISSING_SHOWN = 20;
 
 const REGRADE_ADVICE = "Run grade again for each shard, with the same submissions, options and versions";
 
@@ -57,13 +53,7 @@ export function mergeGrades(allShards: readonly ShardGrades[]): Merged | { confl
     ...(allShards.some(({ unscaled }) => unscaled) && { unscaled: true }),
     ...(allShards.some(({ hasLegacyNames }) => hasLegacyNames) && { hasLegacyNames: true }),
   };
-  if (first.provenance === undefined) {
-    const conflict = findTestMismatch([...known.values()]);
-    return conflict === undefined
-      ? { grades, absent, missing: [], ...flags }
-      : { conflict: `${conflict}. ${REGRADE_ADVICE}` };
-  }
-  const { shard, ...provenance } = first.provenance;
+  const provenance = first.provenance && { ...first.provenance, shard: undefined };
   const missing = submissionsOfOtherShards({ grades, provenance });
   return { provenance, grades, absent, ledger: mergeLedgers(allShards), missing, ...flags };
 }
@@ -102,14 +92,11 @@ function mergeAbsentLists(allShards: readonly ShardGrades[], grades: readonly Gr
 }
 
 function mismatchBetween(first: ShardGrades, shardGrades: ShardGrades): string | undefined {
-  if (!first.provenance || !shardGrades.provenance) return findVersionMismatch(first, shardGrades);
-  const difference = differenceBetween(first.provenance, shardGrades.provenance);
-  const names = new Set(shardGrades.provenance.submissions.map(({ name }) => name));
-  const isSameClass = first.provenance.submissions.every(({ name }) => names.has(name));
-  const advice =
-    isSameClass || shardGrades.provenance.shard
-      ? REGRADE_ADVICE
-      : `${REGRADE_ADVICE}, or give each section its own --roster`;
+  const difference = differenceBetween(first, shardGrades);
+  const { submissions = [], shard } = shardGrades.provenance ?? {};
+  const names = new Set(submissions.map(({ name }) => name));
+  const isSameClass = (first.provenance?.submissions ?? []).every(({ name }) => names.has(name));
+  const advice = isSameClass || shard ? REGRADE_ADVICE : `${REGRADE_ADVICE}, or give each section its own --roster`;
   return (
     difference &&
     `${shardGrades.folder} can't be merged with ${first.folder}: it was graded with ${difference}. ${advice}`
@@ -128,10 +115,6 @@ function conflictingGradeIn(
   });
   if (conflicting === undefined) return undefined;
   return `${known.get(conflicting.submission)!.folder} and ${folder} have different grades for ${conflicting.submission}: grade it again on one machine`;
-}
-
-export function formatMissingNames(missing: readonly string[]): string {
-  return few(missing, MISSING_SHOWN).join(", ");
 }
 
 /**

@@ -105,7 +105,9 @@ function describeRule({ labs: [lab] }: Provenance): string {
 /**
  * Returns a phrase for the first difference between two gradings, or undefined if their options and submissions match.
  */
-export function differenceBetween(one: Provenance, other: Provenance): string | undefined {
+export function differenceBetween(...gradings: { provenance?: Provenance | undefined }[]): string | undefined {
+  const [one, other] = gradings.map(({ provenance }) => provenance);
+  if (one === undefined || other === undefined) return one === other ? undefined : "a different version of raftlab";
   const { added, changed, moved, gone } = compareClasses(one.submissions, other.submissions);
   return [
     ...describeDifferences(one, other),

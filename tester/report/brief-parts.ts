@@ -20,12 +20,12 @@ import {
   type FailureOptions,
 } from "./failure-sections";
 import { describeHarm } from "./harm-note";
-import { isStepListRun } from "./narrative/listed-run";
 import { renderStepLines, renderNarrativeLines } from "./narrative/narrative-text";
 import type { NarrativeStep } from "./narrative/step";
 import { clipToRows, leadingPart, countRows, sentencesPart, wholePart, type ReportPart } from "./terminal/rows";
 import { WIDTH } from "./terminal/width";
 import { describeTest } from "./test-note";
+import { isStepListRun } from "./narrative/whole-run";
 
 export interface BriefOptions extends FailureOptions {
   /** A warning that names a `todo` stub that is still in the student's code. */

@@ -4,13 +4,12 @@
  */
 import { findCode, type FoundCode, type InspectedResult } from "../explain/locate/find-code";
 import { eventsToShow } from "../explain/parsed-trace";
-import { isStepListRun } from "./narrative/listed-run";
 import { buildRunNarrative, type RunNarrative } from "./narrative/run-narrative";
-import { buildNarrative, type Narrative } from "./narrative/narrative";
+import { isStepListRun } from "./narrative/whole-run";
 
 export interface CodeContext extends FoundCode {
-  /** The whole run in sentences. It is set only for a counterexample, even one that wasn't inspected. */
-  narrative?: Narrative;
+  /** The story of a counterexample that is short enough to be told whole. */
+  narrative?: RunNarrative;
   /**
    * Returns the numbered steps that led to the failure. It is lazy, because selecting them takes a while and a brief
    * report often doesn't show them.
@@ -23,8 +22,8 @@ export function buildCodeContext(result: InspectedResult & { beginning?: string 
   if (runReport?.failure === undefined) return {};
   const events = eventsToShow(runReport.run, result);
   if (events === undefined) return {};
-  const whole = isStepListRun(runReport.run) ? { narrative: buildNarrative(events, runReport.failure.origin?.n) } : {};
-  const context = { ...whole, ...findCode(result) };
+  const context = findCode(result);
   let narrative: RunNarrative | undefined;
-  return { ...context, tell: () => (narrative ??= buildRunNarrative(runReport, events, context)) };
+  const tell = (): RunNarrative => (narrative ??= buildRunNarrative(runReport, events, context));
+  return { ...context, tell, ...(isStepListRun(runReport.run) && tell().legend && { narrative: tell() }) };
 }

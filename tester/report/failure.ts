@@ -82,7 +82,7 @@ function afterBlankLine(lines: readonly Shown[]): Shown[] {
 
 /** Returns the first broken rule, the event that broke it, and the facts that no other section states. */
 function causeLines(failure: Failure, options: FailureOptions): Shown[] {
-  const narrated = options.codeContext?.narrative?.lines.map(({ text }) => text) ?? [];
+  const narrated = options.codeContext?.narrative?.steps.map(({ text }) => text) ?? [];
   const saidElsewhere = [failure.violation.what, ...narrated].join(" ");
   const facts = collectFacts(failure, options).filter((fact) => !saidElsewhere.includes(fact));
   return [...indentLines([ruleLine(failure, options)]), ...originLines(failure), ...indentLines(facts)];

@@ -123,7 +123,7 @@ interface LanguageRunning {
    */
   eventWeight: number;
   /**
-   * The number of seeds that a test gets in the quick tier, unless it runs until it has reached the situations that it
+   * The number of seeds that a test gets in the quick tier, unless it runs until it has reached the states that it
    * aims for.
    */
   quickSeeds: number;

@@ -7,10 +7,9 @@ import type { ScenarioDefinition } from "../../../tester/course/scenario";
 import { parseStepList } from "../../../tester/engine/trace/step-text";
 import type { Step } from "../../../tester/engine/trace/steps";
 import { Trace } from "../../../tester/engine/trace/trace";
-import { buildDrawing } from "../../../tester/report/narrative/drawing";
-import { buildNarrative, buildNarrativeTexts } from "../../../tester/report/narrative/narrative";
 import { traceOf } from "../../../tester/run/rerun.fixture";
 import { ToyFolders, toyRaft } from "../../../tester/run/toy.fixture";
+import { tellWhole } from "../../../tester/report/narrative/whole-run.fixture";
 
 const REFERENCE = "solutions-private/reference";
 
@@ -38,7 +37,7 @@ test("a story folds an election and commands, and names duplicated and late mess
     "t1.0.5000.send.requestVote._t1.0.5000.send.requestVote._q1.2.requestVote.1.0_r2.1.requestVote.11.0_x2_b2",
   );
   const events = await eventsOf(REFERENCE, "2c/random-faults", list);
-  expect(buildNarrativeTexts(events)).toMatchInlineSnapshot(`
+  expect(tellWhole(events)).toMatchInlineSnapshot(`
    [
      "S2 wins term 1 with the vote of S0. A request from S2 to S1 is delayed.",
      "S2 gets 3 commands (index 1 to 3).",
@@ -51,9 +50,6 @@ test("a story folds an election and commands, and names duplicated and late mess
      "S2 crashes. It restarts and is in term 2.",
    ]
   `);
-  const { run, lines } = buildNarrative(events);
-  const arrows = lines.flatMap(({ actions }) => buildDrawing(run, actions, new Set()).arrows);
-  expect(arrows.flatMap(({ look, sent }) => (sent === undefined ? [] : look))).toEqual(["request", "request", "reply"]);
 });
 
 test("a story uses the words of Paxos", async () => {
@@ -62,59 +58,12 @@ test("a story uses the words of Paxos", async () => {
     "px-1/basic-agreement",
     listText(election("prepare"), "c2.1.0"),
   );
-  expect(buildNarrativeTexts(events)).toMatchInlineSnapshot(`
+  expect(tellWhole(events)).toMatchInlineSnapshot(`
    [
      "S2 wins ballot 2 with the promise of S0.",
      "S2 gets a command (slot 1).",
    ]
   `);
-});
-
-test("a story says that a leader steps down after the faults end", async () => {
-  const list = listText(
-    election("requestVote"),
-    "t1.0.5000.send.requestVote._t1.0.5000.send.requestVote._ecalm.0-1-2.",
-  );
-  const events = await eventsOf(REFERENCE, "2a/re-election", list);
-  const { n, atUs } = events.pop()!;
-  events.push({ n, atUs, kind: "unmet", demand: "calm", servers: [0], expected: "", got: "" });
-  expect(buildNarrativeTexts(events).join(" ")).toContain("S2 steps down.");
-});
-
-test("a story names the server whose message deposes a healthy leader", async () => {
-  const list = listText(
-    election("requestVote"),
-    "t1.0.5000.send.requestVote._t1.0.5000.send.requestVote._ecalm.0-1-2.",
-  );
-  const events = await eventsOf(REFERENCE, "2a/re-election", list);
-  const { n, atUs } = events.find((event) => event.kind === "state" && event.server === 2 && event.term === 2)!;
-  events.splice(n + 1, Infinity, {
-    n: n + 1,
-    atUs,
-    kind: "unmet",
-    demand: "calm",
-    servers: [2],
-    expected: "",
-    got: "",
-  });
-  expect(buildNarrativeTexts(events).at(-1)).toBe(
-    "Then S2, which leads term 1, steps down, because S1 has reached term 2.",
-  );
-});
-
-test("a story doesn't blame a server whose term the leader hasn't heard of", async () => {
-  const events = await eventsOf(REFERENCE, "2a/re-election", listText(election("requestVote"), "ecalm.0-1-2."));
-  const { n, atUs } = events.pop()!;
-  const leader = events.filter((event) => event.kind === "state").findLast(({ isLeader }) => isLeader)!.server;
-  const rival = (leader + 1) % 3;
-  events.push(
-    { n, atUs, kind: "fire", server: rival, timer: 1 },
-    { n: n + 1, atUs, kind: "state", server: rival, term: 9, isLeader: false },
-    { n: n + 2, atUs, kind: "fire", server: leader, timer: 1 },
-    { n: n + 3, atUs, kind: "state", server: leader, term: 9, isLeader: false },
-    { n: n + 4, atUs, kind: "unmet", demand: "calm", servers: [leader], expected: "", got: "" },
-  );
-  expect(buildNarrativeTexts(events).at(-1)).toBe(`Then S${leader}, which leads term 1, steps down.`);
 });
 
 test("export replaces no file, and takes no list with too many servers", async () => {

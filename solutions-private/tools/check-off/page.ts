@@ -3,7 +3,6 @@ import { labPart } from "../../../tester/course/registry";
 import type { RunName } from "../../../tester/course/run-name";
 import { parseToken } from "../../../tester/course/token";
 import { Trace } from "../../../tester/engine/trace/trace";
-import { buildNarrativeTexts } from "../../../tester/report/narrative/narrative";
 import type { RunReply } from "../../../tester/run/child/child-messages";
 import { Pool } from "../../../tester/run/child/pool";
 import { shrinkBudget, shrinkRun, WORK_PER_SECOND } from "../../../tester/extra-runs/search/shrink/counterexample";
@@ -11,6 +10,8 @@ import { allMutants } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import type { Changed } from "../../programs/change";
 import { QUESTIONS, type Question } from "./questions";
+import { buildRunNarrative } from "../../../tester/report/narrative/run-narrative";
+import { explain } from "../../../tester/explain/explain";
 
 export const PAGE = "solutions-private/oral-check-off.md";
 
@@ -69,7 +70,10 @@ export async function counterexampleFor(question: Question): Promise<string> {
 async function sectionOf(question: Question, number: number, counterexample: string): Promise<string> {
   const { outcome, trace } = await play(mutantOf(question), counterexample);
   if (outcome.verdict !== "fail") throw new Error(`${question.mutant} passes its counterexample. Run make docs.`);
-  const steps = buildNarrativeTexts(Trace.parse(trace!).events).map((text, i) => `${i + 1}. ${text}`);
+  const story = buildRunNarrative(explain({ shown: outcome, trace: trace! }), Trace.parse(trace!).events);
+  const steps = story.steps
+    .map(({ text }, i) => `${i + 1}. ${text}`)
+    .filter((text) => !text.endsWith(outcome.violation!.what));
   return [
     `## Question ${number} (Lab ${outcome.lab.toUpperCase()})`,
     `**Show me where your code ${question.does}. What breaks without it?**`,

@@ -19,7 +19,6 @@ import { readManifest, allDependencies } from "./find-course";
 import { Remembered } from "./remembered";
 import { readOmittedFiles } from "./unpacked";
 import { generateCompleteSettings } from "./whole-settings";
-import { withoutOverriddenLab } from "./yielding-lab";
 
 const COURSE_FOLDERS = ["labs", "starter"];
 
@@ -61,7 +60,7 @@ export class Overlay {
     checkIsNoBrokenLink(course, SETTINGS_FILE);
     checkSubmodulesArePresent(course);
     const own = COURSE_FOLDERS.flatMap((folder) => listFiles(course, folder));
-    this.shipped = withoutOverriddenLab(listPackedFiles(kit), own);
+    this.shipped = listPackedFiles(kit);
     const settings = generateCompleteSettings(kit, course);
     // Git for Windows checks a course out with CRLF, and its kit must be the same as elsewhere.
     const files = [...readFiles(course, own)].map(([path, bytes]) => [path, withUnixLineEnds(bytes)] as const);

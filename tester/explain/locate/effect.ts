@@ -81,7 +81,7 @@ function findProducer(cursor: RunCursor, effect: TraceEvent): [AnnotatedStep | u
       return [findDecidingStep(run, findCallBehind(cursor, "save")), { kind: "saved" }];
     case "answer":
       return [
-        lastStepOf(cursor, methodName(run.requestOf(effect.call)?.method ?? "")),
+        lastStepOf(cursor, methodName(run.calls.get(effect.call)?.send.method ?? "")),
         { kind: "replied", to: effect.to },
       ];
     case "started":

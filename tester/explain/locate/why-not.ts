@@ -180,7 +180,7 @@ function findRenewal(cursor: RunCursor, activity: NodeActivity, blocking: Blocki
 /** Returns the message that began a turn, if one did. */
 export function findMessage({ run, names }: RunCursor, { trigger, effects }: LoggedTurn): HandledMessage | undefined {
   if (trigger?.kind !== "deliver" && trigger?.kind !== "return") return undefined;
-  const message = { from: trigger.from, method: run.requestOf(trigger.call)?.method ?? "" };
+  const message = { from: trigger.from, method: run.calls.get(trigger.call)?.send.method ?? "" };
   if (trigger.kind === "return") return { ...message, kind: "reply" };
   const refusals = [...names.namesOf("verdict")].map((name) => `"${name}":false`);
   const isRefused = effects.some(

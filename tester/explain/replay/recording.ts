@@ -4,13 +4,14 @@
  * one event.
  */
 import type { Code, Probe, Branch } from "../../engine/runtime/program";
-import { nameOf, serverOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
+import { serverOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import { RunLines, type SourceLine } from "./lines-that-ran";
 import type { LoggedTurn } from "./logged-turns";
 import { pathOf } from "./names";
 import type { RecordedStep } from "./probed";
 import type { ProgramStructure } from "./program-structure";
+import { TraceIndex } from "../trace-index";
 
 /** Code on a smaller share of the paths than this is hardly any more specific. */
 const RARE_SHARE = 0.05;
@@ -51,17 +52,17 @@ type Moment = Pick<RecordedStep, "turn" | "position">;
 /** A function is routine if more than this share of the paths through the program include it. */
 const ROUTINE_SHARE = 0.6;
 
-export class Recording {
+export class Recording extends TraceIndex {
   readonly lines: RunLines;
   readonly structure: ProgramStructure;
   readonly spectrum: Spectrum;
-  private requests: ReadonlyMap<number, EventOf<"send">> | undefined;
 
   constructor(
-    readonly events: readonly TraceEvent[],
+    events: readonly TraceEvent[],
     states: readonly Inspected[],
     readonly code: Code,
   ) {
+    super(events);
     this.lines = new RunLines(events, states, code);
     this.structure = this.lines.structure;
     this.spectrum = new Spectrum(this.lines, states);
@@ -97,23 +98,6 @@ export class Recording {
     const event: TraceEvent | undefined = this.events[n];
     if (event === undefined || !isLost(event)) return n;
     return this.events.findLast((each) => each.n < n && !isLost(each) && keyOf(each) === keyOf(event))?.n ?? n;
-  }
-
-  get servers(): number {
-    return (this.events[0] as EventOf<"run">).servers;
-  }
-
-  get ids(): NodeId[] {
-    return [...Array(this.servers).keys()];
-  }
-
-  nameOf(node: NodeId): string {
-    return nameOf(node, this.servers);
-  }
-
-  requestOf(call: number): EventOf<"send"> | undefined {
-    this.requests ??= new Map(this.events.flatMap((event) => (event.kind === "send" ? [[event.call, event]] : [])));
-    return this.requests.get(call);
   }
 
   /** Returns a node's last recorded turn up to event `n`. */

@@ -25,7 +25,6 @@ import { GRADED_TRACE_MAX, REPLAY_TRACE_MAX } from "../../run/limits";
 import { runSuite, WarmProcesses } from "../../run/suite-in-children";
 import type { PlannedScenario } from "../../run/order/tally";
 import type { ScenarioResult } from "../../run/result";
-import { buildCodeContext } from "../../report/code-context";
 import { renderRunPage } from "../../report/timeline/run-page";
 import { readPageParts } from "../../report/page-parts";
 import { type Listener, noteLines, warning } from "../listener";
@@ -37,7 +36,7 @@ import { parseToken } from "../../course/token";
 import type { Confinement } from "../../run/sandbox/sandbox";
 import { folderName } from "../candidate/folder-name";
 import { withRunReport } from "../../explain/explain";
-import { timelineFor } from "../pages/markup";
+import { INSTRUCTOR_TAG } from "../pages/markup";
 
 /**
  * Draws the missing timelines, and returns the exit code. Each run is repeated under the same conditions, and must fail
@@ -210,8 +209,9 @@ function renderResult(result: ScenarioResult, timeline: PlannedTimeline): string
     // Only the excerpt of the student's code is needed for this run, without a drawing.
     if (timeline.isCodeOnly) return code;
     // Timelines in a grades folder show the code that ran at each point, but not the whole files.
-    const page = renderRunPage({ ...explained, omitsFiles: true }, timeline.folder, parts, buildCodeContext(explained));
-    return page && timelineFor(timeline.reader, page) + code;
+    const audienceTag = timeline.reader === "instructor" ? INSTRUCTOR_TAG : undefined;
+    const page = renderRunPage({ ...explained, omitsFiles: true, audienceTag }, timeline.folder, parts);
+    return page && page + code;
   } catch {
     // The trace is malformed, which can happen because it comes from an untrusted child process.
     return undefined;

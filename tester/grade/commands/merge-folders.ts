@@ -12,30 +12,32 @@ import { argumentsOf, type Choices, pickChoices } from "../options";
 import type { RememberedOptions } from "../folder/memory-file";
 import { isReleased } from "../formats/formats";
 import { graderKit } from "../execute/grader-kit";
-import { mergeGrades, formatMissingNames, type Merged, type ShardGrades } from "../merge";
-import { possibleTimelines, TIMELINES, removeStaleTimelines, type PlannedTimeline } from "../pages/timelines";
+import { mergeGrades, type Merged, type ShardGrades } from "../merge";
+import { possibleTimelines, TIMELINES, removeStaleTimelines } from "../pages/timelines";
 import { updateStoredGrades } from "../stages/stored";
 import type { Shard } from "../students/adjustments/folder-adjustments";
 import { LockedFolder, createOutputFolder, readEarlierGrading, revisionOf } from "../folder/graded-folder";
 import { readGradesFile, hasGrades } from "../folder/grades-file";
 import { inheritUploads } from "../folder/uploads-file";
 import { JOURNAL_FILE } from "../folder/outputs";
-import { gatherOlderTimeline, warnOfOlderShards } from "../folder/upgrade/older-layout";
 import { Publication } from "../class/publication";
 import { noListener, type Listener, reportList, warning } from "../listener";
 import { NoticeLog } from "../notices";
 import { GradeJournal } from "../execute/journal";
-import type { Grade, GradesFile } from "../result";
+import type { GradesFile } from "../result";
 import { mergeMatches } from "../folder/saved-options";
 import { existsSync, lstatSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { folderName } from "../candidate/folder-name";
-import { olderFolderName } from "../folder/upgrade/older-names";
 import { PAGE_FOLDERS } from "../pages/markup";
 import { ConfirmedMatches, filterMatches } from "../students/match/confirmed";
 import { mergeTables } from "../students/shards/merge-tables";
 import { areSections, sectionsToShards } from "../students/shards/sections";
 import { studentKey } from "../student";
 import { withLossesSettled } from "../students/published";
+import { few } from "../../base/text/few";
+import { findSubmissionFolder } from "../candidate/find-folder";
+
+const MISSING_SHOWN = 20;
 
 export interface MergeOptions {
   env?: Readonly<NodeJS.ProcessEnv>;
@@ -69,12 +71,17 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
     const contents = { graded, adjustments, timelines, isMerge: true };
     const publication = new Publication(contents, outputs, lockedState, log);
     reportReplacedOptions(lockedState.memory?.choices ?? {}, memory.choices, warning(listener));
-    gatherSubmissions(folders, lockedFolder.copies.path, grades);
+    gatherSubmissions(folders, lockedFolder.copies.path, [
+      ...grades.map(({ submission }) => submission),
+      ...merged.missing,
+    ]);
     const journal = new GradeJournal(join(out, JOURNAL_FILE));
     for (const folder of folders) journal.importFrom(join(folder, JOURNAL_FILE));
     publication.write(lockedFolder.copies);
     for (const folder of folders) inheritUploads(folder, out);
-    gatherTimelines(folders, merged, timelines, out);
+    for (const folder of folders)
+      for (const pages of PAGE_FOLDERS) copyTimelines(join(folder, pages), join(out, pages));
+    removeStaleTimelines(timelines, out);
     return publication.finish();
   } finally {
     lockedFolder.release();
@@ -92,7 +99,7 @@ function readShards(
   // Sections each know only their own submissions. Rewrite them as shards of one class, so that the rest can treat both
   // alike.
   const sections = areSections(shardGrades) ? sectionsToShards(shardGrades) : undefined;
-  const merged = mergeShards(folders, sections ?? shardGrades, options, warning(listener));
+  const merged = mergeShards(sections ?? shardGrades, options, warning(listener));
   if (folders.some((folder) => realPath(folder) === realPath(out)))
     throw new UsageError(`--out ${out} is one of the folders to merge. Choose a different output folder.`);
   const shards = shardGrades.map(({ folder }, i) => {
@@ -180,34 +187,23 @@ function readShardGrades(folders: readonly string[], { allowMissing = false }: M
 
 /** @throws UsageError if the folders belong to different classes, or if a shard is missing */
 function mergeShards(
-  folders: readonly string[],
   shardGrades: readonly ShardGrades[],
   { allowMissing = false }: MergeOptions,
   listener: Listener,
 ): Merged {
   const merged = mergeGrades(shardGrades);
   if ("conflict" in merged) throw new UsageError(`${merged.conflict}.`);
-  const names = formatMissingNames(merged.missing);
+  const names = few(merged.missing, MISSING_SHOWN).join(", ");
   if (names !== "" && !allowMissing)
     throw new UsageError(
       `There are no grades for ${names}. Merge all shards of the class, or add --allow-missing to continue without them.`,
     );
   reportList(listener.note, "No grades for", names);
-  if (merged.provenance === undefined) warnOfOlderShards(folders, merged.grades, listener);
+  if (merged.provenance === undefined)
+    listener.note(
+      "These grades don't record how they were made. Check that no shard is missing, and that all ran the same tests and seeds.",
+    );
   return merged;
-}
-
-function gatherTimelines(
-  shards: readonly string[],
-  { provenance }: Merged,
-  timelines: readonly PlannedTimeline[],
-  out: string,
-): void {
-  for (const shard of shards) {
-    if (provenance === undefined) for (const timeline of timelines) gatherOlderTimeline(shard, timeline, out);
-    else for (const pages of PAGE_FOLDERS) copyTimelines(join(shard, pages), join(out, pages));
-  }
-  if (provenance !== undefined) removeStaleTimelines(timelines, out);
 }
 
 /** Copies a file or a folder. It avoids `cpSync`, which has garbled non-ASCII folder names on Windows. */
@@ -217,10 +213,12 @@ function copyAll(from: string, to: string): void {
   for (const name of readdirSync(from)) copyAll(join(from, name), join(to, name));
 }
 
-function gatherSubmissions(shards: readonly string[], to: string, grades: readonly Grade[]): void {
-  const renamed = new Map(grades.map(({ submission }) => [olderFolderName(submission), folderName(submission)]));
-  for (const from of shards.map((shard) => join(shard, "submissions")))
-    for (const name of listFolder(from)) copyAll(join(from, name), join(to, renamed.get(name) ?? name));
+function gatherSubmissions(shards: readonly string[], to: string, names: readonly string[]): void {
+  for (const shard of shards)
+    for (const submission of names) {
+      const copy = findSubmissionFolder(join(shard, "submissions"), submission);
+      if (copy !== undefined) copyAll(copy, join(to, folderName(submission)));
+    }
 }
 
 function copyTimelines(from: string, to: string): void {

@@ -25,11 +25,6 @@ export function pageLink(submission: string): string {
 /** The warning in the top bar of every instructor-only page. */
 export const INSTRUCTOR_TAG = `<span class="tag cause" role="note" style="white-space:normal">For the instructor only: may show hidden tests</span>`;
 
-/** Returns a timeline's page, with the instructor-only tag unless it is for students. */
-export function timelineFor(reader: PageAudience, page: string): string {
-  return reader === "students" ? page : page.replace("</header>", `${INSTRUCTOR_TAG}</header>`);
-}
-
 /** Longer names are shortened, so that they don't crowd out the rest of a row. */
 const NAME_MAX = 80;
 

@@ -111,7 +111,7 @@ const LATE_MS = 100;
  * the tested behavior.
  */
 function excuseIfBusy(breach: LawResult, data: EventData, lateUs: number): LawResult {
-  // An `unmet` event is a missed deadline, and the law `showsItsPoint` fails a run that never reached the situation
+  // An `unmet` event is a missed deadline, and the law `showsItsPoint` fails a run that never reached the state
   // under test.
   const isDemand = data.kind === "unmet" || breach.law === showsItsPoint.name;
   const lateMs = Math.round(lateUs / 1_000);

@@ -36,7 +36,8 @@ export class ClientKinds {
       const kind = this.of(node);
       // Leave JSON strings, ordinary clerks, and names that already follow their kind.
       if (kind === undefined || before.toLowerCase() === `${kind.toLowerCase()} `) return text;
-      const word = at === 0 && before === "" ? kind.charAt(0).toUpperCase() + kind.slice(1) : kind;
+      const startsSentence = before === "" && (at === 0 || sentence.endsWith(". ", at));
+      const word = startsSentence ? kind.charAt(0).toUpperCase() + kind.slice(1) : kind;
       return `${before}${word} ${nameOf(node, this.servers)}`;
     });
   }

@@ -45,7 +45,7 @@ export function renderCounterexample(
   options: FailureOptions,
 ): Shown[] {
   const { width = WIDTH } = options;
-  const { narrative } = buildCodeContext(result);
+  const narrative = buildCodeContext(result).tell?.();
   const explained = original ?? result;
   const codeContext = findCode(explained);
   return [

@@ -4,12 +4,9 @@
  */
 import type { TraceEvent } from "../../engine/trace/event";
 import { isUnprompted, type Action } from "./actions";
-import { findVoters, findElectionWin } from "./passages";
 import type { Arrow, Drawing, Sign } from "./step";
 import { isArrival, type NarratedRun } from "./narrated-run";
-
-/** A step with more actions, such as a long search, shows only its last ones. */
-const ACTIONS_MAX = 4;
+import { findVoters, findElectionWin } from "./elections";
 
 const SYMBOLS: Partial<Record<TraceEvent["kind"], string>> = {
   crash: "↯",
@@ -43,7 +40,7 @@ export function buildDrawing(
   }
   const drawing: Drawing = { arrows: [], signs: [] };
   const callsWithReplyShown = actions.flatMap(({ cause }) => (cause.kind === "return" ? cause.call : []));
-  for (const action of actions.slice(-ACTIONS_MAX)) {
+  for (const action of actions) {
     const { node, cause, effects } = action;
     drawing.arrows.push(...incomingArrows(run, action));
     drawing.signs.push({ ...chooseSign(run, action, keyEvents), after: drawing.arrows.length });

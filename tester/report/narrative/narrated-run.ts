@@ -27,24 +27,20 @@ export class NarratedRun extends TraceIndex {
   /** The protocol's words for a term and an index. */
   readonly numbers: Numbers = pictureOf(this.run.protocol).numbers ?? RAFT_NUMBERS;
   readonly states = this.eventsOf("state");
-  private readonly byCall = Map.groupBy(this.events, (event) => ("call" in event ? event.call : undefined));
   private readonly late = new Set<TraceEvent>();
 
   /** @param slowUs a message that was overtaken is late only if it took this long */
   constructor(
     readonly phrases: MessagePhrases,
     private readonly slowUs = 0,
+    items?: TraceIndex["items"],
   ) {
-    super(phrases.events);
+    super(phrases.events, items);
     this.findLate();
   }
 
   names(nodes: readonly NodeId[]): string {
     return listed([...new Set(nodes)].map(this.name));
-  }
-
-  eventsOfCall<Kind extends TraceEvent["kind"]>(kind: Kind, { call }: CallEvent): EventOf<Kind>[] {
-    return this.byCall.get(call)!.filter((event): event is EventOf<Kind> => event.kind === kind);
   }
 
   sendOf({ call }: CallEvent): EventOf<"send"> {
@@ -86,13 +82,6 @@ export class NarratedRun extends TraceIndex {
     return (
       this.states.findLast((state) => state.server === send.server && this.isStateAsOf(state, send))?.term ?? Infinity
     );
-  }
-
-  /** Returns the number of the event with which the tester begins to cut off and kill the servers, or Infinity. */
-  get startOfKills(): number {
-    const kill = this.events.find(({ kind }) => kind === "kill");
-    if (kill === undefined) return Infinity;
-    return (this.events.find((event) => event.kind === "fault" && event.verb === "cut") ?? kill).n;
   }
 
   /** Returns the servers that share a log with this one. */

@@ -4,14 +4,15 @@ import { fitToWidth, wrapHanging } from "../terminal/wrap";
 import { formatSeconds } from "../../engine/trace/event";
 import { STEP_HEADINGS } from "../cluster-view/captions";
 import type { NarrativeRow, NarrativeStep } from "./step";
-import type { Narrative } from "./narrative";
+import type { RunNarrative } from "./run-narrative";
 
-/** Returns the numbered lines and the legend. Each may have several rows. */
-export function renderNarrativeLines({ lines, legend }: Narrative, width: number): Shown[] {
-  const numbered = lines.map(({ text }, i) => line`${alignRight(i + 1, 4)}. ${shownLine(text)}`);
+/** Returns a story's lines. Each may have several rows. A whole counterexample needs no times, but has a legend. */
+export function renderNarrativeLines({ steps, legend }: RunNarrative, width: number): Shown[] {
+  if (legend === undefined) return steps.length === 0 ? [] : renderStepLines(steps, width);
+  const numbered = steps.map(({ text }, i) => line`${alignRight(i + 1, 4)}. ${shownLine(text)}`);
   return [
     ...numbered.map((text) => wrapHanging(text, width, HANGING)),
-    ...(legend === "" ? [] : [fitToWidth(line`  ${shownLine(legend)}`, width)]),
+    fitToWidth(line`  ${shownLine(legend)}`, width),
   ];
 }
 

@@ -1,6 +1,6 @@
 /**
  * Writes the sentences of a run's narrative, such as "S1 gets S0's request and grants it." Each call turns one passage
- * (a group of related actions, see passages.ts) into the text of one numbered step.
+ * (a group of related actions) into the text of one numbered step.
  *
  * An action is one input at a node (its `cause`) and what the node did then (its `effects`). Most methods return
  * clauses without a subject, such as "gets the reply"; an empty array means that there is nothing to say.
@@ -9,18 +9,17 @@
  * `election` is "ask" for a vote request and "probe" for a pre-vote. `run.numbers` has the protocol's words for a term
  * and an index.
  */
-import { counted } from "../../base/text/counted";
 import { listed } from "../../base/text/shown";
 import { brief, truncateToDifference } from "../../engine/trace/brief";
 import type { EventOf, TraceEvent } from "../../engine/trace/event";
-import { clauseOf, formatBriefCall, formatBriefValue, VALUE_MAX } from "../../engine/trace/sentences";
+import { clauseOf, formatBriefValue, VALUE_MAX } from "../../engine/trace/sentences";
 import { formatConfiguration } from "../../engine/trace/configurations";
 import { parseVoterChange } from "../../engine/trace/voters";
 import { leadersAtEnd } from "../../explain/trace-index";
 import { groupNote } from "../cluster-view/captions";
-import { delayedRequestsOf, eventsOfActions, isFinalSendOrSave, isUnprompted, type Action } from "./actions";
-import { findVoters, findElectionWin, type Passage } from "./passages";
+import { delayedRequestsOf, isUnprompted, type Action, type Passage } from "./actions";
 import type { Arrival, NarratedRun } from "./narrated-run";
+import { findVoters, findElectionWin } from "./elections";
 
 /** A reply that takes longer than this is described as coming "later". */
 const PROMPT_REPLY_US = 50_000;
@@ -50,16 +49,16 @@ export class Narrator {
   constructor(
     private readonly run: NarratedRun,
     passages: readonly Passage[],
-    private readonly keyEvents: ReadonlySet<TraceEvent> = new Set(),
-    private readonly skipped = 0,
+    private readonly keyEvents: ReadonlySet<TraceEvent>,
+    private readonly skipped: number,
   ) {
     for (const [i, { actions }] of passages.entries())
-      for (const event of eventsOfActions(actions)) this.stepNumbers.set(event, i + 1);
+      for (const event of actions.flatMap(({ cause, effects }) => [cause, ...effects]))
+        this.stepNumbers.set(event, i + 1);
   }
 
-  /** Returns a passage's sentences. Each kind of passage, except `omitted`, is handled by the method with its name. */
+  /** Returns a passage's sentences. Each kind of passage is handled by the method with its name. */
   narrate({ kind, actions }: Passage): string {
-    if (kind === "omitted") return `(The story leaves out ${counted(actions.length, "event")} here.)`;
     return [...this[kind](actions), ...this.describeDelays(actions)].map((sentence) => `${sentence}.`).join(" ");
   }
 
@@ -83,10 +82,9 @@ export class Narrator {
     const last = actions.at(-1)!;
     const win = findElectionWin(last)!;
     const voters = findVoters(run, win);
-    const hasPreVote = actions.some(({ cause }) => "call" in cause && run.request(cause).election === "probe");
     const votes = `the ${vote}${voters.length > 1 ? "s" : ""} of ${run.names(voters)}`;
     return [
-      `${run.name(win.server)}${groupNote(run.run.facts.groups ?? [], win.server)} ${wins} ${win.term} with ${votes}${hasPreVote ? " after a pre-vote" : ""}${this.rivalSuffix(win)}`,
+      `${run.name(win.server)}${groupNote(run.run.facts.groups ?? [], win.server)} ${wins} ${win.term} with ${votes}${this.rivalSuffix(win)}`,
       ...[...this.describeChoice(win), ...this.describeApplies(last)].map((clause) => `It ${clause}`),
     ];
   }
@@ -94,43 +92,6 @@ export class Narrator {
   /** Returns the clause that says which log a new leader takes, in a protocol where it has a choice. */
   private describeChoice(win: EventOf<"state">): string[] {
     return [this.run.phrases.choice?.(win, this.run) ?? []].flat();
-  }
-
-  /** Sums up a clerk's failed tries to find the leader, grouped by the reply that they got. */
-  private search(actions: readonly Action[]): string[] {
-    const { run } = this;
-    const ends = actions.map(({ cause }) => cause).filter((each) => each.kind === "return" || each.kind === "noreply");
-    const results = Map.groupBy(ends, (end) => run.eventsOfCall("answer", end).at(0)?.reply);
-    const tries = [...results].map(([reply, all]) => {
-      const receivers = run.names(all.map((end) => run.sendOf(end).to));
-      return reply === undefined ? `${receivers} (no reply)` : `${receivers} (${formatBriefValue(reply)})`;
-    });
-    const [{ cause }] = actions;
-    const call = cause.kind === "invoke" ? ` ${clauseOf(cause, run)}. It` : "";
-    const more = tries.length > CLAUSES_MAX ? ["more"] : [];
-    return [`${run.name(ends[0].server)}${call} tries ${listed([...tries.slice(0, CLAUSES_MAX), ...more])}`];
-  }
-
-  /**
-   * Sums up a clerk's operation that went through the log undisturbed. The last action is the clerk getting its reply.
-   */
-  private operation(actions: readonly Action[]): string[] {
-    const { run } = this;
-    const lastAction = actions.at(-1)!;
-    const [{ cause }] = actions;
-    const { from: server } = lastAction.cause as Arrival;
-    const serverActions = actions.filter(({ node }) => node === server);
-    const peers = run.names(serverActions.flatMap((each) => (each.cause.kind === "return" ? each.cause.from : [])));
-    const [applies] = this.describeApplies({
-      ...serverActions[0],
-      effects: serverActions.flatMap(({ effects }) => effects),
-    });
-    const clerk = run.name(lastAction.node);
-    const what = cause.kind === "invoke" ? `new ${formatBriefCall(cause)}` : run.request(cause as Arrival).text;
-    return [
-      `${run.name(server)} gets ${clerk}'s ${what}, hears from ${peers}, ${applies} and replies`,
-      `${clerk} ${listed(this.describeEffects(lastAction))}`,
-    ];
   }
 
   private describeDelays(actions: readonly Action[]): string[] {
@@ -170,7 +131,8 @@ export class Narrator {
     if (cause.kind === "unstall")
       return this.stepReference(run.eventsOf("stall").find(({ stall }) => stall === cause.stall));
     // The tester may cut the links before it kills the servers.
-    return cause.kind === "kill" && run.events[run.startOfKills].kind === "fault" ? ", and what it sends is lost" : "";
+    const isCut = cause.kind === "kill" && run.events.some((event) => event.kind === "fault" && event.verb === "cut");
+    return isCut ? ", and what it sends is lost" : "";
   }
 
   /** Returns a phrase such as " from step 4", or "" if no visible step mentions the event. */
@@ -198,10 +160,8 @@ export class Narrator {
     const [first] = run.eventsOfCall("deliver", arrival);
     if (first !== arrival) return `a duplicate of ${whose} ${text}${this.stepReference(first)}`;
     const term = this.termSuffix(arrival);
-    // A narrative of selected events may leave out the election that would reveal the sender's term, so name the term
-    // here.
-    if (!run.isLate(arrival)) return `${whose} ${text}${this.keyEvents.size > 0 && term ? ` (a request${term})` : ""}`;
-    return `${whose} late ${text}${this.stepReference(run.sendOf(arrival))}${term && ` (a request${term})`}`;
+    const what = run.isLate(arrival) ? `late ${text}${this.stepReference(run.sendOf(arrival))}` : text;
+    return `${whose} ${what}${term && ` (a request${term})`}`;
   }
 
   /** Names an arriving reply. It is just "the reply" if the same step shows it being sent. */
@@ -259,7 +219,7 @@ export class Narrator {
       if (effect.kind === "state") return this.state(effect, action);
       if (effect.kind === "answer" && effect.to !== effect.server) return this.answer(effect, action);
       if (effect.kind === "applySnapshot" || effect.kind === "ok") return clauseOf(effect, this.run);
-      return this.isKeyOutput(effect) || isFinalSendOrSave(this.run, effect) ? this.describeSendOrSave(effect) : [];
+      return this.isKeyOutput(effect) ? this.describeSendOrSave(effect) : [];
     });
     const stalls = action.effects.filter(({ kind }) => kind === "stall");
     return condenseClauses([...clauses, ...stalls.map((stall) => clauseOf(stall, this.run))]);
@@ -267,11 +227,12 @@ export class Narrator {
 
   /**
    * Whether an effect is a save or a send that was chosen as a key event. A request for votes is left out, because the
-   * start of its election already has a clause.
+   * start of its election already has a clause, unless the run ends with it.
    */
   private isKeyOutput(effect: TraceEvent): boolean {
     if (!this.keyEvents.has(effect)) return false;
-    return effect.kind === "save" || (effect.kind === "send" && this.run.request(effect).election !== "ask");
+    if (effect.kind !== "send") return effect.kind === "save";
+    return this.run.request(effect).election !== "ask" || effect === this.run.events.at(-1);
   }
 
   private describeSendOrSave(effect: TraceEvent): string {

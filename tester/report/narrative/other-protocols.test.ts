@@ -1,7 +1,7 @@
 import type { EventData } from "../../engine/trace/event";
 import { runEvent } from "../../engine/trace/run-event.fixture";
 import { Trace } from "../../engine/trace/trace";
-import { buildNarrativeTexts } from "./narrative";
+import { tellWhole } from "./whole-run.fixture";
 
 let calls = 0;
 
@@ -9,7 +9,7 @@ function told(protocol: string, ...events: (EventData | EventData[])[]): string 
   const trace = new Trace();
   const boots = [0, 1, 2].map((server): EventData => ({ kind: "boot", server, incarnation: 1 }));
   for (const each of [runEvent({ protocol, servers: 3 }), ...boots, ...events.flat()]) trace.record(0, each);
-  return buildNarrativeTexts(trace.events).join(" ");
+  return tellWhole(trace.events).join(" ");
 }
 
 /** Returns a request, its delivery, and the reply with its arrival if there is one. */

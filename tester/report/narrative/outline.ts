@@ -6,12 +6,12 @@ import { serverOf, type EventOf, type TraceEvent } from "../../engine/trace/even
 import { formatResult } from "../../engine/trace/operations";
 import { formatBriefCall, formatBriefValue, sentenceOf } from "../../engine/trace/sentences";
 import { isTrigger, partOf } from "../../engine/trace/turns";
-import { isUnprompted, type Action } from "./actions";
+import { isUnprompted, type Action, type Passage } from "./actions";
 import { buildDrawing } from "./drawing";
 import { Narrator } from "./narrator";
-import { findVoters, findElectionWin, type Passage } from "./passages";
 import type { NarrativeStep } from "./step";
 import { isArrival, type NarratedRun } from "./narrated-run";
+import { isPlainWin } from "./elections";
 
 /** The kinds of events that the tester causes. They are summarized between the steps, and get no step of their own. */
 const FAULT_KINDS: readonly TraceEvent["kind"][] = ["crash", "pause", "resume", "boot", "kill"];
@@ -32,11 +32,13 @@ export class Outline {
   /**
    * @param events the most important first
    * @param textOverrides the sentences that replace the narrator's, by event number
+   * @param isWhole whether the steps tell a whole counterexample, with every apply and without its pauses
    */
   constructor(
     private readonly run: NarratedRun,
     readonly events: readonly TraceEvent[],
     private readonly textOverrides: ReadonlyMap<number, string | undefined> = new Map(),
+    private readonly isWhole = false,
   ) {
     this.keyEvents = new Set(events);
     const turns = Map.groupBy([...this.keyEvents], (event) => this.startOfTurn(event));
@@ -83,7 +85,7 @@ export class Outline {
         n: event.n,
         atUs: event.atUs,
         kind: "event",
-        text: part.start.kind === "resume" ? `${sentenceOf(part.start, run)}. ${sentence}` : sentence,
+        text: part.start.kind === "resume" && !this.isWhole ? `${sentenceOf(part.start, run)}. ${sentence}` : sentence,
         nodes,
         ...buildDrawing(run, actions, keyEvents),
       };
@@ -110,7 +112,10 @@ export class Outline {
     starts: ReadonlyMap<TraceEvent, unknown>,
   ): Passage {
     const { run } = this;
-    if (!("server" in start)) return { kind: "plain", actions: [] };
+    if (!("server" in start)) {
+      const node = start.kind === "step" && this.isWhole ? (start.slows ?? start.hastens) : undefined;
+      return { kind: "plain", actions: node === undefined ? [] : [{ node, cause: start, effects: [] }] };
+    }
     const answers = run.turnOf(start)?.effects.filter(({ kind }) => kind === "answer") ?? [];
     // A turn may send many requests and answer many clients. Most of that has nothing to do with the failure.
     const isRoutine = (effect: TraceEvent): boolean =>
@@ -118,15 +123,13 @@ export class Outline {
     const action = this.actionAt(start, (effect) => !isRoutine(effect) || turnEvents.includes(effect));
     const errors = turnEvents.filter((event) => event !== start && partOf(event) === "error");
     const errorActions = errors.map((cause) => ({ node: action.node, cause, effects: [] }));
-    const win = findElectionWin(action);
-    if (win !== undefined && errors.length === 0 && !run.isLate(action.cause) && findVoters(run, win).length > 0)
-      return { kind: "election", actions: [action] };
+    if (errors.length === 0 && isPlainWin(run, action)) return { kind: "election", actions: [action] };
     // If the turn handles a punctual reply, the step begins with the peer's handling of the request, unless that has a
     // step of its own.
     const answer = start.kind === "return" && !run.isLate(start) ? run.answerOf(start) : undefined;
     const request = answer && run.eventsOfCall("deliver", answer).findLast(({ n }) => n < answer.n);
     if (request === undefined || starts.has(request)) return { kind: "plain", actions: [action, ...errorActions] };
-    const requestAction = this.actionAt(request, ({ kind }) => kind === "state");
+    const requestAction = this.actionAt(request, ({ kind }) => kind === "state" || (this.isWhole && kind !== "answer"));
     return {
       kind: "plain",
       actions: [{ ...requestAction, effects: [...requestAction.effects, answer!] }, action, ...errorActions],

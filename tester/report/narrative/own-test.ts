@@ -7,8 +7,8 @@ import { OWN_FOLDER, type MySettings } from "../../course/own-scenario";
 import { faultsOf, type Scenario } from "../../course/scenario";
 import type { StepList } from "../../engine/trace/steps";
 import type { RunOutcome } from "../../run/outcome";
-import type { Narrative } from "./narrative";
 import { renderNarrativeLines } from "./narrative-text";
+import type { RunNarrative } from "./run-narrative";
 
 const COMMENT_WIDTH = 110;
 
@@ -44,7 +44,7 @@ function formatObjectLiteral(fields: object): string {
   return `{ ${defined.map(([name, value]) => `${name}: ${JSON.stringify(value)}`).join(", ")} }`;
 }
 
-export function renderOwnTest(scenario: Scenario, list: StepList, run: RunOutcome, narrative: Narrative): string {
+export function renderOwnTest(scenario: Scenario, list: StepList, run: RunOutcome, narrative: RunNarrative): string {
   const protocol = /^([\w-]+):/.exec(run.token)?.[1];
   const comment = [
     `Keep this file in ${OWN_FOLDER}/${scenario.lab}/, and run it with make test-mine${protocol ? ` PROTOCOL=${protocol}` : ""}.`,
@@ -57,6 +57,7 @@ export function renderOwnTest(scenario: Scenario, list: StepList, run: RunOutcom
   ];
   return `${comment.map((row) => `// ${row}`.trimEnd()).join("\n")}
 import { myCounterexample } from "raftlab/kit";
+import type { RunNarrative, RunNarrative, RunNarrative, RunNarrative, RunNarrative, RunNarrative, RunNarrative, RunNarrative } from "./run-narrative";
 
 export default myCounterexample(
   ${JSON.stringify(`counterexample: ${run.violation?.title ?? scenario.title}`)},

@@ -3,7 +3,6 @@
  * the animation all show it.
  */
 import { shouldThrowHiddenErrors } from "../../base/fault";
-import { brief } from "../../engine/trace/brief";
 import { serverOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { isTrigger } from "../../engine/trace/turns";
 import type { Site } from "../../explain/locate/site";
@@ -13,9 +12,7 @@ import { isAboutReplicas } from "../../explain/service/layers";
 import { findStartOfWait } from "../../run/order/beginning";
 import { missesRate } from "../../run/outcome";
 import { ClientKinds } from "../cluster-view/client-kinds";
-import { eventsOfActions } from "./actions";
 import { findOwed } from "./debt";
-import { buildDrawing } from "./drawing";
 import { Faults } from "./faults";
 import { buildOperationBars } from "./operations";
 import { Outline } from "./outline";
@@ -23,15 +20,15 @@ import { findRelatedEvents } from "./related-events";
 import { RequestNarrative } from "./request-narrative";
 import { selectEssentialEvents, selectFillerEvents, type Blame } from "./selection";
 import type { NarrativeStep } from "./step";
-import type { Narrative } from "./narrative";
 import { NarratedRun } from "./narrated-run";
+import { isStepListRun, joinFollowUps, selectWholeRun, findFinalCheck, describeFinalCheck } from "./whole-run";
 
 export interface RunNarrative {
   steps: NarrativeStep[];
   /** The nodes that take part. Each gets a lane in the diagram. */
   lanes: NodeId[];
   operations?: ReturnType<typeof buildOperationBars>;
-  /** For a counterexample, whose steps are the whole run: what they leave out. */
+  /** Set if the steps are the whole run, that of a short counterexample. It says what they leave out. */
   legend?: string | undefined;
   /** Set if little is known about what led to the failure, so that the steps say little. */
   isSparse?: boolean;
@@ -39,12 +36,10 @@ export interface RunNarrative {
   textsWithout?: ((skipped: number) => string[]) | undefined;
 }
 
-/** What an inspected replay and a counterexample add to a run. */
+/** What an inspected replay adds to a run. */
 interface Context {
   /** The line of the student's code that the report's code frame shows. */
   site?: Site | undefined;
-  /** A counterexample's narrative of its whole run. */
-  narrative?: Narrative | undefined;
   /**
    * The sentences that say who is stuck where. `isLocked` is set if the cause is a lock that is never released, or a
    * reader of applyCh that has stopped.
@@ -75,8 +70,11 @@ export function buildRunNarrative(
 ): RunNarrative {
   const { violation } = runReport.run;
   try {
-    const run = context.narrative?.run ?? new NarratedRun(messagePhrasesIn(events), SLOW_US);
-    const narrative = violation === undefined ? narratePassingRun(run) : narrateFailingRun(run, runReport, context);
+    const phrases = messagePhrasesIn(events);
+    const listed = isStepListRun(runReport.run) && new NarratedRun(phrases, 0, joinFollowUps(phrases.events));
+    const whole = listed ? selectWholeRun(listed) : undefined;
+    const run = (whole && listed) || new NarratedRun(phrases, SLOW_US);
+    const narrative = violation ? narrateFailingRun(run, runReport, context, whole) : narratePassingRun(run, whole);
     const kinds = new ClientKinds(run.servers, events);
     for (const step of narrative.steps) step.text = kinds.addKinds(step.text);
     const { textsWithout } = narrative;
@@ -93,21 +91,33 @@ export function buildRunNarrative(
   }
 }
 
-function narratePassingRun(run: NarratedRun): RunNarrative {
+function narratePassingRun(run: NarratedRun, whole: readonly TraceEvent[] | undefined): RunNarrative {
+  if (whole !== undefined) return narrateWholeRun(run, whole, new Map());
   const wins = run.states.filter(({ isLeader }) => isLeader).slice(-ELECTIONS_MAX);
   return withFaults(run, new Outline(run, [...wins, run.events.at(-1)!]), new Faults(run));
 }
 
-/** Tells a counterexample in full, and any other run by a choice of its events. */
-function narrateFailingRun(run: NarratedRun, runReport: RunReport, context: Context): RunNarrative {
+/** @param whole the events of a short counterexample */
+function narrateFailingRun(
+  run: NarratedRun,
+  runReport: RunReport,
+  context: Context,
+  whole: readonly TraceEvent[] | undefined,
+): RunNarrative {
   const blame = findBlame(run, runReport, context.site);
-  const { violation, diagnosis, followsRequest, related, owed } = blame;
-  const { indexOf, ...narrative } = context.narrative
-    ? narrateCounterexample(context.narrative, blame)
+  const { violation, diagnosis, followsRequest, related, owed, end, cause = end, code = end } = blame;
+  const waitFrom = whole && findFinalCheck(run)?.n;
+  const wait = waitFrom ? selectEssentialEvents(run, blame).filter(({ n }) => n > waitFrom) : [];
+  const { indexOf, ...narrative } = whole
+    ? narrateWholeRun(
+        run,
+        [end, cause, code, ...whole, ...wait.slice(0, STEPS_MAX)],
+        new Map("server" in end ? [] : [[end.n, quoteLaw(violation.what)]]),
+      )
     : narrateSelectedEvents(run, blame, context);
   for (const [event, mark] of listMarks(runReport, blame)) Object.assign(narrative.steps[indexOf(event)] ?? {}, mark);
-  const owing = owed && !context.narrative ? narrative.steps[indexOf(owed.event)] : undefined;
-  if (owing) owing.text += ` ${owed!.remark}`;
+  const owing = owed && narrative.steps[indexOf(owed.event)];
+  if (owing) owing.text += ` ${owed.remark}`;
   const hasLeads = followsRequest || related.length > 1 || narrative.steps.some(({ faults }) => faults);
   const isSparse = diagnosis === undefined || !hasLeads;
   return { ...narrative, isSparse, operations: buildOperationBars(run, violation) };
@@ -265,22 +275,18 @@ function chooseLanes(run: NarratedRun, steps: readonly NarrativeStep[]): NodeId[
   return [...new Set([...all, ...acting, ...blamed])].sort((a, b) => a - b);
 }
 
-/** A counterexample is short enough to be narrated in full, and its lines refer to each other by number. */
-function narrateCounterexample({ run, lines, legend }: Narrative, { violation, end }: Blame): IndexedNarrative {
-  const hasEnd = lines.some(({ actions }) => eventsOfActions(actions).includes(end));
-  const all = hasEnd ? lines : [...lines, { text: brief(violation.what, 300), actions: [] }];
-  let n = 0;
-  const steps = all.map(({ text, actions }): NarrativeStep => {
-    n = Math.max(n, ...eventsOfActions(actions).map((event) => event.n));
-    const nodes = actions.slice(-1).map(({ node }) => node);
-    return { n, atUs: run.events[n].atUs, text, kind: "event", nodes, ...buildDrawing(run, actions, new Set([end])) };
-  });
-  const indexOf = (event: TraceEvent): number => {
-    const turn = run.turnOf(event);
-    const candidates = turn === undefined || isTrigger(event) ? [event] : [event, turn.trigger];
-    return event === end && !hasEnd
-      ? lines.length
-      : lines.findIndex(({ actions }) => eventsOfActions(actions).some((each) => candidates.includes(each)));
-  };
-  return { steps, lanes: chooseLanes(run, steps), legend, indexOf };
+/** Crashes and restarts are steps like any other, and so is the final check, if there is one. */
+function narrateWholeRun(
+  run: NarratedRun,
+  events: readonly TraceEvent[],
+  texts: Map<number, string | undefined>,
+): IndexedNarrative {
+  const check = findFinalCheck(run);
+  if (check) texts.set(check.n, describeFinalCheck(run));
+  const outline = new Outline(run, check ? [...events, check] : events, texts, true);
+  const steps = outline.steps();
+  const opening = check ? `Until step ${outline.indexOf(check) + 1}, no` : "No";
+  const hasPauses = run.events.slice(0, check?.n).some(({ kind }) => kind === "pause");
+  const legend = `${opening} other message arrives${hasPauses ? ", and idle servers are paused" : ""}.`;
+  return { steps, lanes: chooseLanes(run, steps), legend, indexOf: (event) => outline.indexOf(event) };
 }

@@ -10,7 +10,6 @@ import { renderAfterVerdict, renderBriefFailure, renderVerdict, type BriefOption
 import { buildCodeContext } from "../code-context";
 import { renderFailure } from "../failure";
 import { pageLine } from "../failure-sections";
-import { isStepListRun } from "../narrative/listed-run";
 import { hintCommand, shrinkCommand } from "../run-commands";
 import { describeTest } from "../test-note";
 import { failureName } from "./failure-name";
@@ -21,6 +20,7 @@ import { finalCheckHeading, stepDetails, stepHeading } from "./step-lines";
 import { briefSummaryRows } from "./summary";
 import { labName } from "./test-lines";
 import { fitToWidth } from "./wrap";
+import { isStepListRun } from "../narrative/whole-run";
 
 /** The minimum number of rows for a failure, however many lab parts and notices share its screen. */
 const FAILURE_ROWS_MIN = 8;

@@ -2,9 +2,9 @@
 import { line, shownLine, type Shown } from "../../base/text/shown";
 import type { ScenarioResult, SuiteResult } from "../../run/result";
 import { hasRunAllTests, type LabScore } from "../lab-scores";
-import { isStepListRun } from "../narrative/listed-run";
 import { replayCommand, testCommand } from "../run-commands";
 import { labTitle, type LabNumbers } from "./test-lines";
+import { isStepListRun } from "../narrative/whole-run";
 
 export interface NextStepOptions {
   /** The submission's folder, as the user typed it. */

@@ -15,7 +15,6 @@ import { traceOf } from "../../explain/parsed-trace";
 import type { ExplainedResult } from "../../explain/explain";
 import { logSection, smallerLine } from "../failure-sections";
 import { shortToken } from "../run-commands";
-import { describeSkippedSteps } from "../narrative/listed-run";
 import { FailurePrinter, type ScreenEnding } from "./failure-printer";
 import { gapReminder, notStartedText } from "./not-started";
 import type { TerminalOptions } from "./options";
@@ -31,6 +30,7 @@ import { renderBriefSummary, renderSummary } from "./summary";
 import { groupedLines } from "./failed-tests";
 import { passedCount, passedLine, passedTable, tableHead } from "./test-lines";
 import { WIDTH } from "./width";
+import { describeSkippedSteps } from "../narrative/whole-run";
 
 export type { TerminalOptions } from "./options";
 

@@ -13,8 +13,8 @@ import { counted } from "../../base/text/counted";
 import type { ScenarioResult } from "../../run/result";
 import { filterEdits, parseEdits } from "../../engine/trace/edit";
 import type { Paint } from "./paint";
-import { describeSkippedSteps } from "../narrative/listed-run";
 import { walkName } from "./failure-name";
+import { describeSkippedSteps } from "../narrative/whole-run";
 
 /** Test titles in the table are truncated to this width, so that a line fits in 80 columns. */
 const TITLE_WIDTH = 41;

@@ -2,6 +2,8 @@ import type { TraceEvent } from "../../engine/trace/event";
 import { markFocus } from "./step-code";
 import type { MessageEnd } from "./step-ends";
 import type { CodeSection } from "./timeline-data";
+import { TraceIndex } from "../../explain/trace-index";
+import { runEvent } from "../../engine/trace/run-event.fixture";
 
 const vote = { kind: "send", call: 1, method: "Raft.requestVote" } as TraceEvent;
 const reply = { kind: "return", call: 1 } as TraceEvent;
@@ -14,7 +16,7 @@ function focusFor(event: TraceEvent): string[] {
     `const reply = await this.send(peer, 'Raft.appendEntries', args);`,
   ].map((text) => ({ place: "", lines: [{ label: "1", text }] }));
   const end = { event, turn: { trigger: reply, effects: [heartbeat] } } as unknown as MessageEnd;
-  markFocus(sections, end, [vote, reply, heartbeat]);
+  markFocus(sections, end, new TraceIndex([runEvent({ servers: 3 }) as TraceEvent, vote, heartbeat]));
   return sections.flatMap(({ lines, focus }) => (focus === undefined ? [] : lines[focus].text));
 }
 

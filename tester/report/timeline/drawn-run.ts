@@ -18,6 +18,8 @@ export interface DrawnRun {
    * command either, since the student and the staff both read it, and need different ones.
    */
   omitsFiles?: boolean | undefined;
+  /** HTML for the top bar, which says who may see the page. */
+  audienceTag?: string | undefined;
   codeContext?: CodeContext | undefined;
   /** The type check's warnings. */
   warnings?: readonly Problem[] | undefined;

@@ -18,10 +18,10 @@ import type { TimelineReport } from "./timeline-data";
 const LONG_HEADLINE = 105;
 
 /** A grader's page has no command, so it shows the run's token. */
-function renderTopBar({ crumbs, isFailure, replay, token }: TimelineReport): string {
+function renderTopBar({ crumbs, isFailure, replay, token, audienceTag = "" }: TimelineReport): string {
   const tag = isFailure ? '<span class="tag fail">✕ Failed</span>' : "";
   const [label, text] = replay === undefined ? ["Token", token] : ["Replay", withoutFetching(replay)];
-  return topBar(crumbs, `${tag}<span class="end">${label} <code>${escape(text)}</code></span>`);
+  return topBar(crumbs, `${tag}<span class="end">${label} <code>${escape(text)}</code></span>${audienceTag}`);
 }
 
 /** Renders the headline, the broken rule, and a note on anything that the page lacks. */

@@ -76,6 +76,7 @@ export function buildTimelineReport(drawnRun: DrawnRun, eventsMax = EVENTS_MAX):
     crumbs: [`Lab ${lab.toUpperCase()}`, findScenario(lab, scenario)?.title ?? scenario],
     ...buildHeading(drawnRun, testNote),
     isFailure: verdict === "fail",
+    audienceTag: drawnRun.audienceTag,
     report: renderReportTab(drawnRun, narrative, testNote),
     replay: omitsFiles ? undefined : npxReplayCommand(token, impl),
     operations: narrative.operations,
@@ -108,8 +109,7 @@ function buildData(drawnRun: DrawnRun, narrative: RunNarrative, omitted: number)
     replicaClass: isServiceRun(events) ? replica.className : undefined,
     steps,
     lanes: narrative.lanes,
-    // Only a counterexample has a narrative of its whole run.
-    isWhole: codeContext.narrative && true,
+    isWhole: narrative.legend === undefined ? undefined : true,
     stepCode: collectStepCode(recording, steps, site),
     listings: omitsFiles
       ? undefined

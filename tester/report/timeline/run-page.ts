@@ -9,7 +9,7 @@ import { buildTimelineReport } from "./page-content";
 /** Returns the timeline page for a test's result as HTML, or undefined if the result has no trace. */
 export function renderRunPage(
   result: Pick<ExplainedResult, "runReport" | "trace" | "beginning" | "states" | "code"> &
-    Pick<DrawnRun, "warnings" | "omitsFiles">,
+    Pick<DrawnRun, "warnings" | "omitsFiles" | "audienceTag">,
   impl: string,
   parts: PageParts,
   codeContext = buildCodeContext(result),

@@ -7,14 +7,7 @@
  * code, in a section for each function.
  */
 import { shouldThrowHiddenErrors } from "../../base/fault";
-import {
-  formatSeconds,
-  serverOf,
-  type NodeId,
-  methodName,
-  type EventOf,
-  type TraceEvent,
-} from "../../engine/trace/event";
+import { formatSeconds, serverOf, methodName } from "../../engine/trace/event";
 import { RAFT_NUMBERS } from "../../engine/trace/numbers";
 import { clauseOf, type Vocabulary } from "../../engine/trace/sentences";
 import type { Site } from "../../explain/locate/site";
@@ -28,6 +21,8 @@ import { collectRequestLines, type EndLine } from "./service-lines";
 import { findEnds, type MessageEnd } from "./step-ends";
 import { findOpeningStep } from "./steps";
 import type { CodeEnd, CodeSection } from "./timeline-data";
+import { TraceIndex } from "../../explain/trace-index";
+import { isKind } from "../../explain/search-lists";
 
 type Position = [section: CodeSection, line: number];
 
@@ -42,8 +37,8 @@ const WRAPPER_LINES = 5;
  * Sets the `focus` (the line to scroll to) of one of the sections, each of which has the lines that ran in one
  * function. The default is the first line of the first section.
  */
-export function markFocus(sections: readonly CodeSection[], end: MessageEnd, events: readonly TraceEvent[]): void {
-  const [section, line] = findFocus(sections, end, events) ?? [sections.at(0), 0];
+export function markFocus(sections: readonly CodeSection[], end: MessageEnd, run: TraceIndex): void {
+  const [section, line] = findFocus(sections, end, run) ?? [sections.at(0), 0];
   if (section !== undefined) section.focus = line;
 }
 
@@ -51,10 +46,10 @@ export function markFocus(sections: readonly CodeSection[], end: MessageEnd, eve
 function findFocus(
   sections: readonly CodeSection[],
   { event, turn: { trigger, effects } }: MessageEnd,
-  events: readonly TraceEvent[],
+  { calls }: TraceIndex,
 ): Position | undefined {
-  const message = event.kind === "send" ? event : trigger?.kind === "fire" ? effects.find(isSend) : trigger;
-  const request = message && "call" in message && events.filter(isSend).find(({ call }) => call === message.call);
+  const message = event.kind === "send" ? event : trigger?.kind === "fire" ? effects.find(isKind("send")) : trigger;
+  const request = message && "call" in message && calls.get(message.call)?.send;
   if (!request) return undefined;
   const method = methodName(request.method).toLowerCase();
   if (message.kind === "deliver") {
@@ -63,10 +58,6 @@ function findFocus(
   }
   const call = findCall(sections, method);
   return call && (message.kind === "send" ? call : [call[0], 0]);
-}
-
-function isSend(event: TraceEvent): event is EventOf<"send"> {
-  return event.kind === "send";
 }
 
 /** Finds the line that names a method in a string. If a short wrapper function has it, prefers the wrapper's call. */
@@ -152,9 +143,9 @@ function codeOnNode(recording: Recording, ends: readonly MessageEnd[], site: Sit
   const linesOfSiteTurn =
     site && lists.find((_, i) => lists.length === ends.length && ends[i].turn === recording.lines.turnAt(site.n));
   const frame = site && frameSection(site, linesOfSiteTurn ?? []);
-  if (frame === undefined) markFocus(sections.at(-1)!, last, recording.events);
+  if (frame === undefined) markFocus(sections.at(-1)!, last, recording);
   const { numbers = RAFT_NUMBERS } = protocolIn(recording.events);
-  const name = (node: NodeId): string => recording.nameOf(node);
+  const { name } = recording;
   return {
     n: last.event.n,
     title: `${name(last.turn.server)} ${ends.map((end) => describeEnd(end, { name, numbers })).join(", and then ")}`,

@@ -28,7 +28,7 @@ export function findEnds(run: Recording, step: NarrativeStep): MessageEnd[] {
   const message = isEntry ? undefined : findMessage(events, stepEvent, lines.turnAt(stepEvent.n)!, step);
   // If several events share a turn, the last in this list wins: a message's events describe the turn better than the
   // step's own event.
-  const all = [stepEvent, ...(message ? eventsOfMessage(events, message) : [])];
+  const all = [stepEvent, ...(message ? eventsOfMessage(run, message) : [])];
   const ends = new Map(
     all.flatMap((event) => [lines.turnAt(event.n) ?? []].flat().map((turn) => [turn, event] as const)),
   );
@@ -58,12 +58,16 @@ function findMessage(
  * Returns the events of a call that belong to one of its messages. A reply that had to wait, as a service's does, also
  * has the request's arrival, where its handler began.
  */
-function eventsOfMessage(events: readonly TraceEvent[], message: CallEvent): TraceEvent[] {
-  const all = events.filter((each) => "call" in each && each.call === message.call);
+function eventsOfMessage(run: Recording, message: CallEvent): TraceEvent[] {
+  const all = (kind: TraceEvent["kind"]): TraceEvent[] => run.eventsOfCall(kind, message);
   const before = (kind: TraceEvent["kind"], { n }: TraceEvent): TraceEvent[] =>
-    all.filter((each) => each.kind === kind && each.n < n).slice(-1);
+    all(kind)
+      .filter((each) => each.n < n)
+      .slice(-1);
   const after = (kind: TraceEvent["kind"]): TraceEvent[] =>
-    all.filter((each) => each.kind === kind && each.n > message.n).slice(0, 1);
+    all(kind)
+      .filter(({ n }) => n > message.n)
+      .slice(0, 1);
   switch (message.kind) {
     case "send":
       return [message, ...after("deliver")];

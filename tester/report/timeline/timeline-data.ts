@@ -130,6 +130,7 @@ export interface TimelineData {
 }
 
 export interface TimelineReport extends Pick<RunNarrative, "operations" | "legend"> {
+  audienceTag?: string | undefined;
   token: string;
   /** The lab part and the test. */
   crumbs: string[];

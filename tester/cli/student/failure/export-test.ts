@@ -11,7 +11,6 @@ import { findStepList } from "../../../engine/trace/edit";
 import { Trace } from "../../../engine/trace/trace";
 import { explain } from "../../../explain/explain";
 import { renderOwnTest } from "../../../report/narrative/own-test";
-import { buildNarrative } from "../../../report/narrative/narrative";
 import type { RunReply } from "../../../run/child/child-messages";
 import { withPool } from "../../../run/child/with-pool";
 import { EXIT } from "../../../run/outcome";
@@ -23,6 +22,7 @@ import { writeRequestedFile } from "../../output";
 import { printData, say } from "../../say";
 import { submissionFolder, type SubmissionOptions } from "../../submission";
 import { findCounterexample, FINISH_MS, whyNoCounterexample } from "./find-counterexample";
+import { buildRunNarrative } from "../../../report/narrative/run-narrative";
 
 /** The default budget of `raftlab shrink`, so that both commands find the same counterexample. */
 const BUDGET_SECONDS = 20;
@@ -37,7 +37,7 @@ export async function exportTest(token: string, options: SubmissionOptions & { o
   const uninterrupted = { jobs: 1, signal: new AbortController().signal };
   const { outcome, trace } = await withPool(program, uninterrupted, (run) => obtainStepListRun(name, run));
   if (trace === undefined) throw new UsageError("This run takes too much time or memory to be exported.");
-  const narrative = buildNarrative(Trace.parse(trace).events, explain({ shown: outcome, trace }).failure?.origin?.n);
+  const narrative = buildRunNarrative(explain({ shown: outcome, trace }), Trace.parse(trace).events);
   const text = renderOwnTest(scenario, findStepList(outcome.edits)!, outcome, narrative);
   const { out } = options;
   if (out === undefined) printData(shownLines(text));

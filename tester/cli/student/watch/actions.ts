@@ -5,7 +5,6 @@ import type { ExplainedResult } from "../../../explain/explain";
 import { buildCodeContext } from "../../../report/code-context";
 import { renderFailureWithoutCommands } from "../../../report/failure";
 import { indentLines } from "../../../report/failure-sections";
-import { isStepListRun } from "../../../report/narrative/listed-run";
 import { describeTest } from "../../../report/test-note";
 import { SHRINK_BUDGET_S } from "../../../run/limits";
 import { timelinePath } from "../../failure-files";
@@ -22,6 +21,7 @@ import { compileOrReport } from "../../compiled-program";
 import { renderCounterexample } from "../../../report/narrative/counterexample";
 import { fitToWidth } from "../../../report/terminal/wrap";
 import { serveTimeline } from "./timeline-server";
+import { isStepListRun } from "../../../report/narrative/whole-run";
 
 /** A key that has more to say than fits on the screen returns its text, which is then shown page by page. */
 export interface Action {

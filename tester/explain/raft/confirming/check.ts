@@ -6,8 +6,8 @@
 
 /** One comparison of a value that we read with what the run shows by other means. */
 export interface Check {
-  /** A program may encode a field differently in each situation, such as an empty log or the first of two saves. */
-  situation: string;
+  /** A program may encode a field differently in each context, such as an empty log or the first of two saves. */
+  context: string;
   /**
    * A value that differs is "acted-on" if the program itself then uses it as we read it. It is "recovered" if the
    * program still has the right value, because a restart continues from that value or another field holds it.
@@ -15,19 +15,19 @@ export interface Check {
   result: "fits" | "differs" | "acted-on" | "recovered";
 }
 
-export function check(situation: string, isFit: boolean): Check {
-  return { situation, result: isFit ? "fits" : "differs" };
+export function check(context: string, isFit: boolean): Check {
+  return { context, result: isFit ? "fits" : "differs" };
 }
 
 /**
  * Whether the checks confirm our reading. A difference is a student's mistake only if it is an exception to what the
  * program normally does, or if it misleads the program itself. Any other difference may be a convention. So in every
- * situation, most checks must fit, or the program must act on a wrong value. A single recovery shows that we misread
+ * context, most checks must fit, or the program must act on a wrong value. A single recovery shows that we misread
  * the field.
  */
 export function isConfirmed(checks: readonly Check[]): boolean {
-  return [...Map.groupBy(checks, ({ situation }) => situation).values()].every((inSituation) => {
-    const count = (expected: Check["result"]) => inSituation.filter(({ result }) => result === expected).length;
+  return [...Map.groupBy(checks, ({ context }) => context).values()].every((inContext) => {
+    const count = (expected: Check["result"]) => inContext.filter(({ result }) => result === expected).length;
     return count("recovered") === 0 && (count("acted-on") > 0 || count("fits") > count("differs"));
   });
 }

@@ -2,7 +2,7 @@
  * Tests whether we inferred the index fields of a student's Raft requests correctly, by comparing the values that we
  * read with what their senders and receivers do. The diagnosis ignores a field that fails these checks (check.ts).
  *
- * `check(situation, isFit)` records one comparison. `evidence` holds what the tester saw for itself, whatever the
+ * `check(context, isFit)` records one comparison. `evidence` holds what the tester saw for itself, whatever the
  * student's formats: the terms, the applied commands and the snapshots. The maps of checks are keyed so that a repeated
  * message counts only once.
  */

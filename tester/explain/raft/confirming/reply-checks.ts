@@ -60,7 +60,7 @@ export function savedVoteChecks(parsed: ParsedRun): Check[] {
     const key = `${event.server} ${vote.term}`;
     if (votes.get(key) === vote.candidate) continue;
     const disk = parsed.savedStates.read(states.get(event.server) ?? "");
-    if (votes.has(key)) checks.push({ situation: "vote", result: "acted-on" });
+    if (votes.has(key)) checks.push({ context: "vote", result: "acted-on" });
     else if (disk?.term === vote.term && disk.votedFor !== undefined)
       checks.push(check("vote", disk.votedFor === vote.candidate));
     votes.set(key, vote.candidate);

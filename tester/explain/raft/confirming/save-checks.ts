@@ -93,8 +93,8 @@ class DiskHistory {
     if (!isChanged) return;
     // Programs may encode the log differently with a new snapshot, with a snapshot that they haven't applied yet, or
     // with other numbers in use. Each combination is judged separately.
-    const situation = [isNewSnapshot, this.snapshotEnds.some((end) => end <= this.applied), extraNumbersInUse].join();
-    this.checks.push({ situation, result: this.judgeSave(current, previous, numbers) });
+    const context = [isNewSnapshot, this.snapshotEnds.some((end) => end <= this.applied), extraNumbersInUse].join();
+    this.checks.push({ context, result: this.judgeSave(current, previous, numbers) });
   }
 
   /**
