@@ -1,6 +1,6 @@
 /** Chooses the lines of the student's code that a frame shows, for the terminal and the pages alike. */
 import type { Site } from "../explain/locate/site";
-import { type ListedLine, type StepLine, isSameFunction } from "../explain/replay/ran-line";
+import { type ListedLine, type HitLine, isSameFunction } from "../explain/replay/ran-line";
 
 const JUMP = /\b(return|continue|break|case)\b/;
 
@@ -9,8 +9,8 @@ const JUMP = /\b(return|continue|break|case)\b/;
  * Among equally rare lines, a condition comes first, then a jump, and then the later line. A condition that was never
  * true comes last. The rarest lines are the most specific to the request.
  */
-function rarestLines(lines: readonly StepLine[], count: number): StepLine[] {
-  const decisiveness = ({ outcome, text }: StepLine) => 2 * Number(outcome !== undefined) + Number(JUMP.test(text));
+function rarestLines(lines: readonly HitLine[], count: number): HitLine[] {
+  const decisiveness = ({ outcome, text }: HitLine) => 2 * Number(outcome !== undefined) + Number(JUMP.test(text));
   const body = lines.filter(({ part }) => part !== "head").reverse();
   const rarest = body
     .sort((a, b) => Number(a.isIdle) - Number(b.isIdle) || a.turns - b.turns || decisiveness(b) - decisiveness(a))
@@ -21,7 +21,7 @@ function rarestLines(lines: readonly StepLine[], count: number): StepLine[] {
 }
 
 /** Only the lines of a listing have values and outcomes. */
-export type ExcerptLine = ListedLine & Partial<StepLine>;
+export type ExcerptLine = ListedLine & Partial<HitLine>;
 
 /**
  * Returns at most `count` consecutive lines of the site's function. `shareAbove` of the others come before the marked

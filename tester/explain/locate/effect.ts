@@ -1,16 +1,16 @@
 /**
  * Finds the statement in a submission that produced an effect in the trace, such as a send, a save or a reply. It
- * searches the steps (reads, writes, calls and conditions) that a replay recorded in that turn (a server's handling of
- * one event). A step's `probe` is its place in the source, and its `result` is the value as text. The search relies
+ * searches the hits (reads, writes, calls and conditions) that a replay recorded in that turn (a server's handling of
+ * one event). A hit's `probe` is its place in the source, and its `result` is the value as text. The search relies
  * only on the lab's interface, so it fits every protocol.
  */
 import { methodName, type TraceEvent } from "../../engine/trace/event";
 import { isTrigger } from "../../engine/trace/turns";
-import type { AnnotatedStep, StepNote } from "../annotated-step";
-import { callerOf, findDecidingStep, fieldsBehind } from "../replay/flow";
+import type { AnnotatedHit, HitNote } from "../annotated-hit";
+import { callerOf, findDecidingHit, fieldsBehind } from "../replay/flow";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { builtField, changedField } from "../replay/names";
-import type { RecordedStep } from "../replay/probed";
+import type { RecordedHit } from "../replay/probed";
 import type { Recording } from "../replay/recording";
 import { isKind } from "../search-lists";
 import { ANYTHING, APPLIES, calls, type Action } from "./actions";
@@ -29,69 +29,69 @@ function isTurnCutShort({ events }: Recording, { effects }: LoggedTurn): boolean
  * with the same name isn't counted. Returns undefined if the counts differ, because the order then proves nothing: an
  * unrelated method may share the name, and a long loop doesn't report all its passes.
  */
-function findCallBehind(cursor: RunCursor, method: "save" | "send"): RecordedStep | undefined {
+function findCallBehind(cursor: RunCursor, method: "save" | "send"): RecordedHit | undefined {
   const { run, turn, n } = cursor;
   if (turn === undefined || cursor.event?.kind !== method) return undefined;
   const probes = cursor.probesOf(calls(method));
-  const steps = run.lines.stepsOf(turn).filter(({ probe }) => probes.includes(probe));
-  const isWrapper = (step: RecordedStep) => steps.some((inner) => callerOf(run, inner) === step);
-  const innermost = steps.filter((step) => !isWrapper(step));
+  const hits = run.lines.hitsOf(turn).filter(({ probe }) => probes.includes(probe));
+  const isWrapper = (hit: RecordedHit) => hits.some((inner) => callerOf(run, inner) === hit);
+  const innermost = hits.filter((hit) => !isWrapper(hit));
   const effects = turn.effects.filter(({ kind }) => kind === method);
   const isPaired =
     innermost.length === effects.length || (innermost.length > effects.length && isTurnCutShort(run, turn));
   return isPaired ? innermost.at(effects.findIndex((each) => each.n === n)) : undefined;
 }
 
-/** Returns the steps that one of the interface's methods took in the cursor's turn. */
-function stepsIn(cursor: RunCursor, method: string): RecordedStep[] {
+/** Returns the hits that one of the interface's methods took in the cursor's turn. */
+function hitsIn(cursor: RunCursor, method: string): RecordedHit[] {
   const { run, turn } = cursor;
-  const isOwn = ({ probe }: RecordedStep) =>
+  const isOwn = ({ probe }: RecordedHit) =>
     run.structure.functionAround(probe)?.name?.toLowerCase() === method.toLowerCase();
-  return turn === undefined ? [] : run.lines.stepsOf(turn).filter(isOwn);
+  return turn === undefined ? [] : run.lines.hitsOf(turn).filter(isOwn);
 }
 
-/** Returns a method's last step, unless the method ended several times in the turn. */
-function lastStepOf(cursor: RunCursor, method: string): RecordedStep | undefined {
+/** Returns a method's last hit, unless the method ended several times in the turn. */
+function lastHitOf(cursor: RunCursor, method: string): RecordedHit | undefined {
   const { turn, event } = cursor;
   if (turn?.effects.filter(({ kind }) => kind === event!.kind).length !== 1) return undefined;
   const probes = cursor.probesOf(ANYTHING);
-  return stepsIn(cursor, method).findLast(({ probe }) => probes.includes(probe));
+  return hitsIn(cursor, method).findLast(({ probe }) => probes.includes(probe));
 }
 
 /** Returns the turn's last write that changed a field that `getState` reports. Returns undefined at a boot. */
-function findStateChange(cursor: RunCursor): RecordedStep | undefined {
+function findStateChange(cursor: RunCursor): RecordedHit | undefined {
   const { run, turn } = cursor;
   // The search needs an earlier turn to compare with, and a boot has none.
   if (turn?.previous === undefined) return undefined;
-  const fields = fieldsBehind(run, stepsIn(cursor, "getState"));
-  const isNew = (write: RecordedStep) =>
+  const fields = fieldsBehind(run, hitsIn(cursor, "getState"));
+  const isNew = (write: RecordedHit) =>
     // An empty result means that the written value wasn't recorded, so the write may have changed the field.
     write.result === "" ||
     write.result !== run.lastBefore(write, run.structure.writersOf(changedField(write.probe)))?.result;
-  return cursor.steps([(probe) => fields.includes(changedField(probe)!)]).findLast(isNew);
+  return cursor.hits([(probe) => fields.includes(changedField(probe)!)]).findLast(isNew);
 }
 
-/** Returns the step that produced an effect, if it was found, and the note to print beside that step's line. */
-function findProducer(cursor: RunCursor, effect: TraceEvent): [AnnotatedStep | undefined, StepNote] | undefined {
+/** Returns the hit that produced an effect, if it was found, and the note to print beside that hit's line. */
+function findProducer(cursor: RunCursor, effect: TraceEvent): [AnnotatedHit | undefined, HitNote] | undefined {
   const { run } = cursor;
   switch (effect.kind) {
     case "send":
-      return [findDecidingStep(run, findCallBehind(cursor, "send")), { kind: "sent", send: effect }];
+      return [findDecidingHit(run, findCallBehind(cursor, "send")), { kind: "sent", send: effect }];
     case "save":
-      return [findDecidingStep(run, findCallBehind(cursor, "save")), { kind: "saved" }];
+      return [findDecidingHit(run, findCallBehind(cursor, "save")), { kind: "saved" }];
     case "answer":
       return [
-        lastStepOf(cursor, methodName(run.calls.get(effect.call)?.send.method ?? "")),
+        lastHitOf(cursor, methodName(run.calls.get(effect.call)?.send.method ?? "")),
         { kind: "replied", to: effect.to },
       ];
     case "started":
-      return [lastStepOf(cursor, "start"), { kind: "returned", index: effect.index }];
+      return [lastHitOf(cursor, "start"), { kind: "returned", index: effect.index }];
     case "apply":
       return [cursor.lastInTurn(APPLIES), { kind: "built-entry", index: effect.index }];
     case "applySnapshot":
       return [cursor.lastInTurn(INSTALLS), { kind: "built-snapshot" }];
     case "state":
-      return [findDecidingStep(run, findStateChange(cursor)), { kind: "changed-state" }];
+      return [findDecidingHit(run, findStateChange(cursor)), { kind: "changed-state" }];
     default:
       return undefined;
   }
@@ -110,8 +110,8 @@ function effectAt(run: Recording, event: TraceEvent | undefined): TraceEvent | u
 }
 
 /** Returns the statement that made the effect at the cursor. */
-export function findStatementBehind(cursor: RunCursor): AnnotatedStep | undefined {
+export function findStatementBehind(cursor: RunCursor): AnnotatedHit | undefined {
   const effect = effectAt(cursor.run, cursor.event);
-  const [step, note] = (effect && findProducer(cursor.at(effect.n), effect)) ?? [];
-  return step && { ...step, note };
+  const [hit, note] = (effect && findProducer(cursor.at(effect.n), effect)) ?? [];
+  return hit && { ...hit, note };
 }

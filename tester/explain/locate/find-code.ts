@@ -33,12 +33,12 @@ export type InspectedResult = Pick<ExplainedResult, "runReport" | "trace" | "sta
 const cache = new WeakMap<readonly Inspected[], { inputs: unknown[]; found: FoundCode }>();
 
 function search(runReport: RunReport, run: Recording): FoundCode {
-  const { step, stuck } = locate(runReport, run);
+  const { hit, stuck } = locate(runReport, run);
   const violation = runReport.run.violation!;
   // Code that ran after the violation can't be its cause.
-  const isInTime = step !== undefined && step.turn.n <= violation.n;
-  const site = isInTime ? buildSite(run, step) : undefined;
-  const observation = stuck === undefined && site?.listing ? step!.remark : undefined;
+  const isInTime = hit !== undefined && hit.turn.n <= violation.n;
+  const site = isInTime ? buildSite(run, hit) : undefined;
+  const observation = stuck === undefined && site?.listing ? hit!.remark : undefined;
   return {
     site,
     stuck: stuck && describeStuck(stuck, run.events, violation).map(shownLine),

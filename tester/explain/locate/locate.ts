@@ -1,5 +1,5 @@
 /**
- * Decides which line of a submission a failure report shows: its suspect. A replay has recorded the program's steps
+ * Decides which line of a submission a failure report shows: its suspect. A replay has recorded the program's hits
  * (reads, writes, calls and conditions). A locator picks the suspect among them, for one kind of broken rule, fact or
  * law. This file chooses which locator to follow.
  *
@@ -25,7 +25,7 @@ import { Search } from "./search";
 import { StuckSearch, type Located } from "./stuck-search";
 import { parseFrame } from "../../engine/trace/stack-frame";
 import type { Violation } from "../../laws/violation";
-import type { AnnotatedStep } from "../annotated-step";
+import type { AnnotatedHit } from "../annotated-hit";
 
 /** The most frames of a stack to look at for one that isn't an accessor. */
 const FRAMES_MAX = 3;
@@ -36,30 +36,30 @@ const FRAMES_MAX = 3;
  */
 function locateFromStack(run: Recording, violation: Violation): Suspect {
   const turn = run.lines.turnAt(violation.n);
-  const steps = violation.frames.slice(0, FRAMES_MAX).flatMap((frame, depth): AnnotatedStep[] => {
+  const hits = violation.frames.slice(0, FRAMES_MAX).flatMap((frame, depth): AnnotatedHit[] => {
     const place = parseFrame(frame);
     if (turn === undefined || place === undefined) return [];
     const note = { kind: depth === 0 ? "stopped-here" : "stopped-in-call" } as const;
-    return [{ ...run.stepAtLine(turn, place), note, column: place.column }];
+    return [{ ...run.hitAtLine(turn, place), note, column: place.column }];
   });
   const event = run.events.at(violation.n);
   const isException = event?.kind === "throw" && ["throw", "rejection"].includes(event.error.how);
-  if (!isException) return steps.at(0);
+  if (!isException) return hits.at(0);
   // An exception in an accessor or in an assertion comes from its caller.
-  const step = steps.find(({ probe }) => !run.structure.isInAccessor(probe)) ?? steps.at(1) ?? steps.at(0);
-  return step && { ...step, isUnmarked: true };
+  const hit = hits.find(({ probe }) => !run.structure.isInAccessor(probe)) ?? hits.at(1) ?? hits.at(0);
+  return hit && { ...hit, isUnmarked: true };
 }
 
 const BY_RULE = new Map(Object.entries({ ...RULE_LOCATORS, ...SERVICE_RULE_LOCATORS }));
 
 export function locate(report: RunReport, run: Recording): Located {
-  const { stuck, step } = new StuckSearch(report, run).locate();
+  const { stuck, hit } = new StuckSearch(report, run).locate();
   // A lock that is never released explains more than any rule or stack.
-  return { stuck, step: stuck?.kind === "locked" ? step : new SuspectSearch(report, run).locate(step) };
+  return { stuck, hit: stuck?.kind === "locked" ? hit : new SuspectSearch(report, run).locate(hit) };
 }
 
 class SuspectSearch extends Search {
-  /** @param stuckAt the step at which a node is stuck, if the run made no progress */
+  /** @param stuckAt the hit at which a node is stuck, if the run made no progress */
   locate(stuckAt: Suspect): Suspect {
     if (isDeadlock(this.violation)) return locateDeadlock(this.run, this.violation);
     return (

@@ -1,15 +1,15 @@
 /**
  * The locators for a Raft run that makes no progress in elections or replication. Each takes one kind of fact from the
- * diagnosis, such as "no-heartbeat", and picks the recorded step (a read, write, call or condition) of the submission's
+ * diagnosis, such as "no-heartbeat", and picks the recorded hit (a read, write, call or condition) of the submission's
  * code that the report shows as the suspect.
  *
  * The cursor starts at the fact's node and event, and `cursor.is` tests the fact's subcase. `changes("next")` matches
- * writes to nextIndex, whatever the program calls it. `whyNot` and its relatives find the step that kept an action from
+ * writes to nextIndex, whatever the program calls it. `whyNot` and its relatives find the hit that kept an action from
  * happening. A suspect's `remark` is a sentence for the report.
  */
 import type { Probe } from "../../engine/runtime/program";
-import { findChoosingStep, inputsOf, readsOf } from "../replay/flow";
-import type { RecordedStep } from "../replay/probed";
+import { findChoosingHit, inputsOf, readsOf } from "../replay/flow";
+import type { RecordedHit } from "../replay/probed";
 import { isKind } from "../search-lists";
 import { findTimerSource } from "../stuck/timers";
 import {
@@ -37,12 +37,12 @@ function locateSilentServer(cursor: RunCursor): Suspect {
 }
 
 /** Whether a condition is a helper's check for a higher term, which rightly does nothing for a heartbeat. */
-function isHelpersTermCheck(cursor: RunCursor, condition: RecordedStep): boolean {
-  const functionOf = ({ probe }: RecordedStep) => cursor.run.structure.functionAround(probe);
+function isHelpersTermCheck(cursor: RunCursor, condition: RecordedHit): boolean {
+  const functionOf = ({ probe }: RecordedHit) => cursor.run.structure.functionAround(probe);
   const terms = cursor.probesOf(reads("term"));
   return (
     readsOf(cursor.run, condition).some(({ probe }) => terms.includes(probe)) &&
-    !cursor.steps(READS_MESSAGE).some((step) => functionOf(step) === functionOf(condition))
+    !cursor.hits(READS_MESSAGE).some((hit) => functionOf(hit) === functionOf(condition))
   );
 }
 
@@ -75,11 +75,11 @@ export function locateTimer(cursor: RunCursor): Suspect {
 function locateRefusedVote(cursor: RunCursor): Suspect {
   const votes = cursor.probesOf(reads("vote"));
   const logs = cursor.probesOf(reads("lastLog"));
-  const uses = (test: RecordedStep, probes: Probe[]) =>
+  const uses = (test: RecordedHit, probes: Probe[]) =>
     inputsOf(cursor.run, test).some(({ probe }) => probes.includes(probe));
-  const last = cursor.steps(TESTS).findLast((test) => uses(test, [...votes, ...logs]));
+  const last = cursor.hits(TESTS).findLast((test) => uses(test, [...votes, ...logs]));
   const comparison = cursor.check("lastLog");
-  if (last === undefined || uses(last, logs)) return comparison ?? cursor.mostSpecificStep;
+  if (last === undefined || uses(last, logs)) return comparison ?? cursor.mostSpecificHit;
   // A condition's inputs may lack those of a helper function, so a comparison after the vote's check stays suspect.
   const vote = inputsOf(cursor.run, last).find(({ probe }) => votes.includes(probe))!;
   return comparison !== undefined && comparison.position > vote.position ? comparison : last;
@@ -93,7 +93,7 @@ function locateRefusal(cursor: RunCursor): Suspect {
   if (cursor.is("impossible-entry")) return leader.lastBuilt("previous");
   if (cursor.is("had-entry-at-boot")) return locateRestore(cursor);
   // The follower's own handler is at fault.
-  if (cursor.is("has-entry", "other-term", "same-hint")) return cursor.mostSpecificStep;
+  if (cursor.is("has-entry", "other-term", "same-hint")) return cursor.mostSpecificHit;
   if (cursor.is("lost-snapshot")) return undefined;
   // The follower may have lost entries in a crash. The suspect has a note only if a turn changed the log and saved
   // nothing.
@@ -111,7 +111,7 @@ function locateRefusal(cursor: RunCursor): Suspect {
 function locateNotCommitted(cursor: RunCursor): Suspect {
   if (cursor.is("commit-announced")) return locateNotApplied(cursor);
   // A write without a recorded value gives NaN, so it never counts as behind.
-  const isBehind = (write: RecordedStep | undefined) => Number(write?.result || NaN) < cursor.subject.index!;
+  const isBehind = (write: RecordedHit | undefined) => Number(write?.result || NaN) < cursor.subject.index!;
   const match = cursor.lastInTurn(changes("match"));
   const commit = cursor.lastInTurn(changes("commit"));
   // The commit index moved in this turn, and no stale matchIndex held it back, so the trouble lies in applying.
@@ -128,11 +128,11 @@ function locateNotApplied(cursor: RunCursor): Suspect {
   const commit =
     findUnappliedCommit(cursor) ?? (cursor.is("commit-announced") ? cursor.last(changes("commit")) : undefined);
   if (commit !== undefined || cursor.is("commit-announced")) return locateStoppedApplier(cursor, commit);
-  return findChoosingStep(cursor.run, cursor.first(changes("commit"))) ?? whyUnchanged(cursor, "commit");
+  return findChoosingHit(cursor.run, cursor.first(changes("commit"))) ?? whyUnchanged(cursor, "commit");
 }
 
 /** Returns the server's last write of its commit index, if it hasn't applied that far. */
-function findUnappliedCommit({ atEnd }: RunCursor): RecordedStep | undefined {
+function findUnappliedCommit({ atEnd }: RunCursor): RecordedHit | undefined {
   const commit = atEnd.last(changes("commit"));
   const applied = [atEnd.back("apply"), atEnd.back("applySnapshot")].map(({ event }) =>
     event !== undefined && "index" in event ? event.index : 0,
@@ -142,9 +142,9 @@ function findUnappliedCommit({ atEnd }: RunCursor): RecordedStep | undefined {
 
 /**
  * Locates why a server doesn't apply what it has committed. `commit` is the write of the commit index, if it was found,
- * and `blocking` is the step that keeps the applier from running.
+ * and `blocking` is the hit that keeps the applier from running.
  */
-function locateStoppedApplier(cursor: RunCursor, commit: RecordedStep | undefined): Suspect {
+function locateStoppedApplier(cursor: RunCursor, commit: RecordedHit | undefined): Suspect {
   const blocking = whyNot(cursor, APPLIES, activityFrom(cursor, commit?.turn.n ?? cursor.n));
   if (commit === undefined) return blocking;
   // The applier waits for a signal, which the code that committed should have sent.

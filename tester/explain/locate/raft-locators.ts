@@ -1,6 +1,6 @@
 /**
  * The locators for Raft's rules and laws. Each takes one kind of finding from the diagnosis, such as "one-vote-a-term",
- * and picks the step of the student's code (a read, write, call or condition that a replay recorded) that the report
+ * and picks the hit of the student's code (a read, write, call or condition that a replay recorded) that the report
  * shows as the suspect.
  *
  * The cursor starts at the finding's server and event, and `cursor.is` tests the finding's subcase. `changes("vote")`
@@ -9,7 +9,7 @@
  */
 import type { RuleName } from "../raft/rule";
 import { conditionsOf, inputsOf, readsOf } from "../replay/flow";
-import type { RecordedStep } from "../replay/probed";
+import type { RecordedHit } from "../replay/probed";
 import { isKind } from "../search-lists";
 import { APPENDS, builds, calls, changes, CHANGES, PRINTS, reads, TESTS } from "./actions";
 import { findStatementBehind } from "./effect";
@@ -18,14 +18,14 @@ import type { StatePart } from "./vocabulary";
 import { timerResets, findWaitAfterMajority, whyNotHere, whyUnchanged } from "./why-not";
 
 /**
- * Returns a step in the middle of the code that restores decoded state. That code is taken to be the writes that follow
+ * Returns a hit in the middle of the code that restores decoded state. That code is taken to be the writes that follow
  * the decoder's call, in the function of the first one.
  */
-export function findRestoringWrite(cursor: RunCursor, decoder: RecordedStep | undefined): RecordedStep | undefined {
+export function findRestoringWrite(cursor: RunCursor, decoder: RecordedHit | undefined): RecordedHit | undefined {
   const { structure } = cursor.run;
   const later = cursor
     .to(decoder)
-    .steps(CHANGES)
+    .hits(CHANGES)
     .filter(({ position }) => position > decoder!.position);
   const restoringWrites = later.filter(
     ({ probe }) => structure.functionAround(probe) === structure.functionAround(later[0].probe),
@@ -49,16 +49,16 @@ export function locateVoteCount(cursor: RunCursor): Suspect {
   // A new leader sends heartbeats at once, so they show where it won if no field holds its role.
   const victory = cursor.lastInTurn(changes("role")) ?? cursor.first(APPENDS);
   const roles = cursor.probesOf(reads("role"));
-  const isRoleCheck = (all: RecordedStep[]) => all.length <= 2 && all.some(({ probe }) => roles.includes(probe));
+  const isRoleCheck = (all: RecordedHit[]) => all.length <= 2 && all.some(({ probe }) => roles.includes(probe));
   // A condition of an earlier turn ran before the deciding vote arrived.
-  const guardsOf = (step: RecordedStep | undefined): RecordedStep[] =>
-    conditionsOf(run, step).filter((test) => test.turn === turn);
+  const guardsOf = (hit: RecordedHit | undefined): RecordedHit[] =>
+    conditionsOf(run, hit).filter((test) => test.turn === turn);
   // Skip a condition such as `role === CANDIDATE`, to reach the one that counts the votes.
   return guardsOf(victory).find((test) => !isRoleCheck(readsOf(run, test))) ?? guardsOf(victory).at(0);
 }
 
 /**
- * Suspects the step that decided the last change of the vote. A change in the finding's own turn is taken to be the new
+ * Suspects the hit that decided the last change of the vote. A change in the finding's own turn is taken to be the new
  * vote and is skipped, unless the finding is about a save.
  */
 function locateClearedVote(cursor: RunCursor): Suspect {
@@ -115,11 +115,11 @@ function locateEarlyCommit(cursor: RunCursor): Suspect {
 }
 
 /** Returns the last comparison with the previous entry before the handler went on to the new ones. */
-function locatePreviousCheck(cursor: RunCursor): RecordedStep | undefined {
+function locatePreviousCheck(cursor: RunCursor): RecordedHit | undefined {
   const previous = cursor.probesOf(reads("previous"));
   const end = cursor.first(reads("entries"))?.position ?? Infinity;
-  const compares = (test: RecordedStep) => inputsOf(cursor.run, test).some(({ probe }) => previous.includes(probe));
-  return cursor.steps(TESTS).findLast((test) => test.position < end && compares(test));
+  const compares = (test: RecordedHit) => inputsOf(cursor.run, test).some(({ probe }) => previous.includes(probe));
+  return cursor.hits(TESTS).findLast((test) => test.position < end && compares(test));
 }
 
 /** Suspects the code that applies, unless a snapshot may have moved the server's place in the log. */
@@ -136,7 +136,7 @@ export const RULE_LOCATORS: Partial<Record<RuleName, Locator>> = {
   "one-vote-a-term": locateSecondVote,
   "vote-kept-in-its-term": locateClearedVote,
   "vote-survives-a-crash": locateRestore,
-  "vote-for-up-to-date-logs": (cursor) => cursor.check("lastLog") ?? cursor.mostSpecificStep,
+  "vote-for-up-to-date-logs": (cursor) => cursor.check("lastLog") ?? cursor.mostSpecificHit,
   "no-vote-unasked": (cursor) => cursor.last(changes("term")),
   "request-vote-tells-the-own-log": (cursor) => cursor.lastBuilt("lastLog"),
   "majority-elects": locateVoteCount,
@@ -157,7 +157,7 @@ export const RULE_LOCATORS: Partial<Record<RuleName, Locator>> = {
   "conflicts-removed": locateLogWrite,
   "matching-entries-kept": locateLogWrite,
   "entries-stored-as-sent": locateLogWrite,
-  "start-keeps-its-word": (cursor) => cursor.mostSpecificStep,
+  "start-keeps-its-word": (cursor) => cursor.mostSpecificHit,
   "commit-to-the-last-new-entry": locateCommit,
   "majority-commits": locateEarlyCommit,
   "own-term-commits": locateCommit,

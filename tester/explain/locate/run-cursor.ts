@@ -1,18 +1,18 @@
 /**
  * A cursor for searching the replay of a failed run for suspect code. It stands at one node and one event, given by a
- * finding, a fact or a violation. From there it finds steps (the reads, writes, calls and conditions that the replay
+ * finding, a fact or a violation. From there it finds hits (the reads, writes, calls and conditions that the replay
  * recorded) in that event's turn, which is the node's handling of one event, or in earlier turns. For example,
  * `cursor.back("boot")` moves to the node's last boot.
  */
 import type { Probe } from "../../engine/runtime/program";
 import { PROBE_REPORTS_MAX } from "../../engine/runtime/wire";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
-import type { AnnotatedStep } from "../annotated-step";
+import type { AnnotatedHit } from "../annotated-hit";
 import type { Subcase } from "../finding";
-import { findChoosingStep, conditionsOf, findDecidingStep, inputsOf, useOf } from "../replay/flow";
+import { findChoosingHit, conditionsOf, findDecidingHit, inputsOf, useOf } from "../replay/flow";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { isDecisive } from "../replay/names";
-import type { RecordedStep } from "../replay/probed";
+import type { RecordedHit } from "../replay/probed";
 import { endOf, type Recording } from "../replay/recording";
 import { builds, changes, reads, type Action } from "./actions";
 import { Vocabulary, type Part, type StatePart } from "./vocabulary";
@@ -32,8 +32,8 @@ interface Subject {
   repeats?: boolean | undefined;
 }
 
-/** The step that holds the mistake or its direct effect, if the run has evidence for one. */
-export type Suspect = AnnotatedStep | undefined;
+/** The hit that holds the mistake or its direct effect, if the run has evidence for one. */
+export type Suspect = AnnotatedHit | undefined;
 
 /** Picks the suspect for one kind of broken rule, fact or law. */
 export type Locator = (cursor: RunCursor) => Suspect;
@@ -77,10 +77,10 @@ export class RunCursor {
   }
 
   /** The condition or change that is most specific to the turn. Any program has one, whatever its names. */
-  get mostSpecificStep(): RecordedStep | undefined {
+  get mostSpecificHit(): RecordedHit | undefined {
     const { run } = this;
-    const steps = this.steps([isDecisive]).reverse();
-    return this.matchingPass(steps.sort((a, b) => run.rarityOf(b) - run.rarityOf(a)).at(0));
+    const hits = this.hits([isDecisive]).reverse();
+    return this.matchingPass(hits.sort((a, b) => run.rarityOf(b) - run.rarityOf(a)).at(0));
   }
 
   /** Whether the finding or fact has one of these subcases. */
@@ -98,9 +98,9 @@ export class RunCursor {
     return new RunCursor(this.run, { ...this.subject, nodes: node === undefined ? [] : [node] }, this.names);
   }
 
-  /** Moves to a step's node and turn. */
-  to(step: RecordedStep | undefined): RunCursor {
-    return this.on(step?.turn.server).at(step?.turn.n);
+  /** Moves to a hit's node and turn. */
+  to(hit: RecordedHit | undefined): RunCursor {
+    return this.on(hit?.turn.server).at(hit?.turn.n);
   }
 
   /** Moves back to the node's last event of a kind that passes a test, and to that event's node. */
@@ -121,86 +121,86 @@ export class RunCursor {
   }
 
   /**
-   * Returns the steps of the event's turn that take an action. An action is a filter over probes, the instrumented
+   * Returns the hits of the event's turn that take an action. An action is a filter over probes, the instrumented
    * places of the source. Routine code, such as `getState`, runs whatever happens, so it counts only if nothing else
    * does.
    */
-  steps(action: Action): RecordedStep[] {
+  hits(action: Action): RecordedHit[] {
     const probes = new Set(this.probesOf(action));
-    const all = (this.turn && this.run.lines.stepsOf(this.turn))?.filter(({ probe }) => probes.has(probe)) ?? [];
+    const all = (this.turn && this.run.lines.hitsOf(this.turn))?.filter(({ probe }) => probes.has(probe)) ?? [];
     const specific = all.filter(({ probe }) => !this.run.isRoutine(probe));
     return specific.length > 0 ? specific : all;
   }
 
-  /** Returns the first step of the event's turn that takes an action. */
-  first(action: Action): RecordedStep | undefined {
-    return this.matchingPass(this.steps(action).at(0));
+  /** Returns the first hit of the event's turn that takes an action. */
+  first(action: Action): RecordedHit | undefined {
+    return this.matchingPass(this.hits(action).at(0));
   }
 
-  lastInTurn(action: Action): RecordedStep | undefined {
-    return this.matchingPass(this.steps(action).at(-1));
+  lastInTurn(action: Action): RecordedHit | undefined {
+    return this.matchingPass(this.hits(action).at(-1));
   }
 
-  /** Returns the node's last step since its boot that takes an action, up to the end of the event's turn. */
-  last(action: Action, fits?: (step: RecordedStep) => boolean): RecordedStep | undefined {
+  /** Returns the node's last hit since its boot that takes an action, up to the end of the event's turn. */
+  last(action: Action, fits?: (hit: RecordedHit) => boolean): RecordedHit | undefined {
     const { run, subject } = this;
     const probes = this.probesOf(action);
     const nodes = subject.nodes.length > 0 ? [subject.nodes[0]] : run.ids;
     const turns = nodes.flatMap((node) => run.lastTurn(node, this.n) ?? []);
-    const steps = turns.flatMap((turn) => run.lastBefore(endOf(turn), probes, fits) ?? []);
-    const step = steps.sort((a, b) => b.turn.n - a.turn.n).at(0);
-    return fits === undefined ? this.matchingPass(step) : step;
+    const hits = turns.flatMap((turn) => run.lastBefore(endOf(turn), probes, fits) ?? []);
+    const hit = hits.sort((a, b) => b.turn.n - a.turn.n).at(0);
+    return fits === undefined ? this.matchingPass(hit) : hit;
   }
 
   /**
    * A statement may run many times in one turn, for example once for each entry applied or each peer. Each execution is
-   * a pass. Returns the pass through a step's statement whose values are those of the cursor's event. If that pass
-   * wasn't recorded, the step has no values.
+   * a pass. Returns the pass through a hit's statement whose values are those of the cursor's event. If that pass
+   * wasn't recorded, the hit has no values.
    */
-  matchingPass<Found extends RecordedStep>(step: Found | undefined): Found | undefined {
+  matchingPass<Found extends RecordedHit>(hit: Found | undefined): Found | undefined {
     const { event, run } = this;
-    if (step === undefined || step.turn !== this.turn || event === undefined) return step;
-    const isPass = ({ probe, result }: RecordedStep) =>
-      probe === step.probe && (probe.kind !== "test" || result === step.result);
-    const passes = run.lines.stepsOf(step.turn).filter(isPass);
-    if (passes.length < 2) return step;
+    if (hit === undefined || hit.turn !== this.turn || event === undefined) return hit;
+    const isPass = ({ probe, result }: RecordedHit) =>
+      probe === hit.probe && (probe.kind !== "test" || result === hit.result);
+    const passes = run.lines.hitsOf(hit.turn).filter(isPass);
+    if (passes.length < 2) return hit;
     const values = valuesIn(event);
     // Score each pass by how many of its values occur in the event. The pass's own result counts twice, and each input
     // once.
     const fits = passes.map((pass) => [pass, pass, ...inputsOf(run, pass)].filter((each) => values.has(each.result)));
     const best = Math.max(...fits.map(({ length }) => length));
-    // A probe reports only a limited number of passes, so the right one may be missing. Position -1 makes a step
+    // A probe reports only a limited number of passes, so the right one may be missing. Position -1 makes a hit
     // without values.
-    if (best === 0) return passes.length > PROBE_REPORTS_MAX && values.size > 0 ? { ...step, position: -1 } : step;
-    return { ...step, ...passes[fits.findLastIndex(({ length }) => length === best)] };
+    if (best === 0) return passes.length > PROBE_REPORTS_MAX && values.size > 0 ? { ...hit, position: -1 } : hit;
+    return { ...hit, ...passes[fits.findLastIndex(({ length }) => length === best)] };
   }
 
-  /** Returns the first step of the turn that examines a part of a message or of the state. */
-  check(part: Part): RecordedStep | undefined {
+  /** Returns the first hit of the turn that examines a part of a message or of the state. */
+  check(part: Part): RecordedHit | undefined {
     const read = this.first(reads(part));
     return read && useOf(this.run, read);
   }
 
-  /** Returns the step that chose the last value of a part of the state. */
-  lastChange(part: StatePart): RecordedStep | undefined {
-    return findChoosingStep(this.run, this.last(changes(part)));
+  /** Returns the hit that chose the last value of a part of the state. */
+  lastChange(part: StatePart): RecordedHit | undefined {
+    return findChoosingHit(this.run, this.last(changes(part)));
   }
 
-  /** Returns the step that chose the last value of a part of a message. */
-  lastBuilt(part: Part): RecordedStep | undefined {
+  /** Returns the hit that chose the last value of a part of a message. */
+  lastBuilt(part: Part): RecordedHit | undefined {
     const built = this.last(builds(part));
-    const chooser = findChoosingStep(this.run, built);
+    const chooser = findChoosingHit(this.run, built);
     return chooser === built ? built : this.matchingPass(chooser);
   }
 
-  /** Returns the nearest condition that let a step run. */
-  guardOf(step: RecordedStep | undefined): RecordedStep | undefined {
-    return conditionsOf(this.run, step).at(0);
+  /** Returns the nearest condition that let a hit run. */
+  guardOf(hit: RecordedHit | undefined): RecordedHit | undefined {
+    return conditionsOf(this.run, hit).at(0);
   }
 
-  /** Returns the step that decided that a step would run, such as the call of the helper function that holds it. */
-  deciderOf(step: RecordedStep | undefined): RecordedStep | undefined {
-    return findDecidingStep(this.run, step);
+  /** Returns the hit that decided that a hit would run, such as the call of the helper function that holds it. */
+  deciderOf(hit: RecordedHit | undefined): RecordedHit | undefined {
+    return findDecidingHit(this.run, hit);
   }
 }
 

@@ -35,13 +35,13 @@ export abstract class Search {
 
   /**
    * Runs a locator. A locator finds the right function far more often than the right line. So the report marks its line
-   * with a caret only if the node is blocked there, or if the locator asserts that the step itself is the violation.
+   * with a caret only if the node is blocked there, or if the locator asserts that the hit itself is the violation.
    */
   protected runLocator(locator: Locator | undefined, { nodes = [], at, ...more }: Cited, repeats = false): Suspect {
     const { n } = this.violation;
     const cursor = new RunCursor(this.run, { ...more, nodes, at: at ?? [n], until: n, repeats });
-    const step = locator?.(cursor);
-    return step && { isUnmarked: !("kind" in step && step.kind === "wait"), ...step };
+    const hit = locator?.(cursor);
+    return hit && { isUnmarked: !("kind" in hit && hit.kind === "wait"), ...hit };
   }
 
   /** Returns the facts that have a locator, in the order of the locators. */

@@ -14,26 +14,26 @@ import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import { parseFields } from "../../engine/trace/json-text";
 import { formatResult, isWrite } from "../../engine/trace/operations";
 import type { Violation } from "../../laws/violation";
-import type { ListingSubject } from "../annotated-step";
-import type { StepLine } from "../replay/ran-line";
+import type { ListingSubject } from "../annotated-hit";
+import type { HitLine } from "../replay/ran-line";
 import type { Recording } from "../replay/recording";
 import type { Delivery, Stretch } from "../replay/service-tasks";
-import { listBranchLines, listStepLines } from "../replay/step-lines";
+import { listBranchLines, listHitLines } from "../replay/hit-lines";
 import { isKind } from "../search-lists";
 import { findFailingRequest } from "../service/failing-request";
 import { findStore, findUnusualReply, findDivergence } from "../service/reply-facts";
-import { RequestSteps } from "../service/request-steps";
+import { RequestHits } from "../service/request-hits";
 import type { ServiceOperation, Try } from "../service/service-run";
 import type { Suspect } from "./run-cursor";
 
 /**
  * Builds a suspect that lists `lines` for event `n`. Its place is where they begin. It has no caret, and has position
- * -1 because it is no recorded step.
+ * -1 because it is no recorded hit.
  */
-function buildListing(run: Recording, n: number, lines: StepLine[], about: ListingSubject): Suspect {
+function buildListing(run: Recording, n: number, lines: HitLine[], about: ListingSubject): Suspect {
   const turn = run.lines.turnAt(n);
   if (turn === undefined || lines.length === 0) return undefined;
-  return { ...run.stepAtLine(turn, lines[0]), position: -1, isUnmarked: true, listing: { lines, about, n } };
+  return { ...run.hitAtLine(turn, lines[0]), position: -1, isUnmarked: true, listing: { lines, about, n } };
 }
 
 /**
@@ -41,10 +41,10 @@ function buildListing(run: Recording, n: number, lines: StepLine[], about: Listi
  * replay's limit on recorded values, because then only whole turns are known.
  */
 function showTurn(run: Recording, events: readonly TraceEvent[]): Suspect {
-  const { tasks } = RequestSteps.of(run);
+  const { tasks } = RequestHits.of(run);
   const lists = events.flatMap(({ n }) => {
     const turn = run.lines.turnAt(n);
-    // A leading "?" marks a turn whose values weren't recorded. Any other turn has steps, and needs no fallback.
+    // A leading "?" marks a turn whose values weren't recorded. Any other turn has hits, and needs no fallback.
     const branches = turn?.probed.startsWith("?") ? run.lines.branchesOf(turn) : [];
     const lines = listBranchLines(
       run,
@@ -59,31 +59,31 @@ function showTurn(run: Recording, events: readonly TraceEvent[]): Suspect {
 /** Shows what ran for a request, from its arrival to its reply. */
 export function showTry(run: Recording, attempt: Try | undefined): Suspect {
   if (attempt === undefined) return undefined;
-  const steps = RequestSteps.of(run);
-  const ran = steps.ofTry(attempt);
+  const hits = RequestHits.of(run);
+  const ran = hits.ofTry(attempt);
   const last = attempt.answer ?? ran.delivery ?? attempt.arrival;
   // `isOwn` means that the reply came from the request's own log entry. If another entry caused it, name that one too.
   const about = { kind: "request", attempt, otherIndex: ran.isOwn ? undefined : ran.delivery?.index } as const;
-  const step = showTurn(run, [last]) ?? buildListing(run, last.n, steps.listTry(ran), about);
-  return step && { ...step, remark: findUnusualReply(steps, attempt, ran) };
+  const hit = showTurn(run, [last]) ?? buildListing(run, last.n, hits.listTry(ran), about);
+  return hit && { ...hit, remark: findUnusualReply(hits, attempt, ran) };
 }
 
 function showDelivery(run: Recording, delivery: Delivery | undefined, write?: ServiceOperation): Suspect {
-  const steps = RequestSteps.of(run);
-  const pass = delivery && steps.tasks.passOver(delivery);
+  const hits = RequestHits.of(run);
+  const pass = delivery && hits.tasks.passOver(delivery);
   return pass && showPass(run, pass, write);
 }
 
 export function showPass(run: Recording, pass: Stretch, write?: ServiceOperation): Suspect {
   const { delivery } = pass.pass!;
-  const lines = listStepLines(run, RequestSteps.of(run).ofPass(pass));
+  const lines = listHitLines(run, RequestHits.of(run).ofPass(pass));
   const n = delivery !== undefined && pass.turn.effects.includes(delivery) ? delivery.n : pass.turn.n;
   return buildListing(run, n, lines, { kind: "pass", delivery, write });
 }
 
 /** Shows the last pass of a server's apply loop. */
 export function showLastPass(run: Recording, server: NodeId): Suspect {
-  const { service } = RequestSteps.of(run);
+  const { service } = RequestHits.of(run);
   const last = service.eventsOf("apply", server).slice(-1);
   return showDelivery(run, last.at(0)) ?? showTurn(run, last);
 }
@@ -93,30 +93,30 @@ export function showLastPass(run: Recording, server: NodeId): Suspect {
  * handler has many rarely run lines, so the shortest pass that had the same effect stands in.
  */
 function showWrite(run: Recording, write: ServiceOperation, index: number, { arrival, answer }: Try): Suspect {
-  const steps = RequestSteps.of(run);
-  const applies = steps.service.eventsOf("apply").filter((each) => each.index === index && each.n < answer!.n);
+  const hits = RequestHits.of(run);
+  const applies = hits.service.eventsOf("apply").filter((each) => each.index === index && each.n < answer!.n);
   const passes = applies
-    .map((entry) => ({ entry, own: steps.ofDelivery(entry) }))
-    .filter(({ own: passSteps }) => passSteps.length > 0);
+    .map((entry) => ({ entry, own: hits.ofDelivery(entry) }))
+    .filter(({ own: passHits }) => passHits.length > 0);
   const replier = passes.findLast(({ entry }) => entry.server === arrival.server) ?? passes.at(0);
   if (replier === undefined) return showTurn(run, applies);
-  const storesWrite = ({ own: passSteps }: typeof replier) => findStore(steps, passSteps, write) !== undefined;
+  const storesWrite = ({ own: passHits }: typeof replier) => findStore(hits, passHits, write) !== undefined;
   const withSameEffect = [replier, ...passes].filter((each) => storesWrite(each) === storesWrite(replier));
   const [{ entry }] = withSameEffect.sort((a, b) => a.own.length - b.own.length);
-  const step = showDelivery(run, entry, write);
-  const divergence = findDivergence(steps, entry, write);
-  return step && { ...step, remark: divergence && { kind: "divergence", ...divergence } };
+  const hit = showDelivery(run, entry, write);
+  const divergence = findDivergence(hits, entry, write);
+  return hit && { ...hit, remark: divergence && { kind: "divergence", ...divergence } };
 }
 
 /** Whether a reply came from anything but the first entry of its request, so that the reply itself may be at fault. */
-function isUnusualReply(steps: RequestSteps, attempt: Try): boolean {
-  const ran = steps.ofTry(attempt);
-  return !ran.isOwn || findUnusualReply(steps, attempt, ran) !== undefined;
+function isUnusualReply(hits: RequestHits, attempt: Try): boolean {
+  const ran = hits.ofTry(attempt);
+  return !ran.isOwn || findUnusualReply(hits, attempt, ran) !== undefined;
 }
 
 /** Shows a write that a get missed or saw twice, if the run shows that the write itself went wrong. */
 function showFaultyWrite(run: Recording, write: ServiceOperation, get: Try): Suspect {
-  const steps = RequestSteps.of(run);
+  const hits = RequestHits.of(run);
   const entries = write.entries.filter(({ n }) => n < get.answer!.n);
   const isRepeated = get.operation.ok!.value!.split(write.invoke.value!).length > 2;
   // The get saw the value twice, and the write is in the log twice: the later entry should have been skipped as a
@@ -124,20 +124,20 @@ function showFaultyWrite(run: Recording, write: ServiceOperation, get: Try): Sus
   if (isRepeated && entries.length > 1) return showWrite(run, write, entries.at(-1)!.index, get);
   // The write was acknowledged before any log entry held it.
   const isUnlogged = write.isTraceable && write.ok !== undefined && (entries.at(0)?.n ?? Infinity) > write.ok.n;
-  if (isRepeated || isUnlogged) return showTry(run, steps.service.decidingTry(write));
-  const applies = steps.service.eventsOf("apply", get.arrival.server, 0, get.answer!.n);
+  if (isRepeated || isUnlogged) return showTry(run, hits.service.decidingTry(write));
+  const applies = hits.service.eventsOf("apply", get.arrival.server, 0, get.answer!.n);
   const passes = applies
     .filter(({ index }) => entries.some((each) => each.index === index))
-    .map((each) => steps.ofWholePass(each));
+    .map((each) => hits.ofWholePass(each));
   // The get's server applied the write's entries, but none of those passes stored the value.
-  const isSkipped = passes.length > 0 && passes.every((pass) => pass.length > 0 && !findStore(steps, pass, write));
+  const isSkipped = passes.length > 0 && passes.every((pass) => pass.length > 0 && !findStore(hits, pass, write));
   return isSkipped ? showWrite(run, write, entries[0].index, get) : undefined;
 }
 
 /** Shows the last write to a get's key, because an ordinary get only reveals what that write has left there. */
 function showLastWrite(run: Recording, get: Try): Suspect {
   const { invoke, ok } = get.operation;
-  const { operations } = RequestSteps.of(run).service;
+  const { operations } = RequestHits.of(run).service;
   const writes = operations.filter((each) => each.invoke.key === invoke.key && each.entries[0]?.n < get.answer!.n);
   const last = writes.sort((a, b) => a.entries[0].index - b.entries[0].index).at(-1);
   return last && ok!.value!.includes(last.invoke.value!) ? showWrite(run, last, last.entries[0].index, get) : undefined;
@@ -150,7 +150,7 @@ function showLastWrite(run: Recording, get: Try): Suspect {
 function showWrongGet(run: Recording, write: ServiceOperation | undefined, get: Try): Suspect {
   const ofWrite = write?.invoke.value ? showFaultyWrite(run, write, get) : undefined;
   return (
-    ofWrite ?? (isUnusualReply(RequestSteps.of(run), get) ? undefined : showLastWrite(run, get)) ?? showTry(run, get)
+    ofWrite ?? (isUnusualReply(RequestHits.of(run), get) ? undefined : showLastWrite(run, get)) ?? showTry(run, get)
   );
 }
 
@@ -171,7 +171,7 @@ function isDecidedByClerk({ invoke, ok, tries }: ServiceOperation, { send, answe
 
 function showClerk(run: Recording, operation: ServiceOperation): Suspect {
   const turn = run.lines.turnAt(operation.ok!.n);
-  const lines = turn === undefined ? [] : listStepLines(run, run.lines.stepsOf(turn));
+  const lines = turn === undefined ? [] : listHitLines(run, run.lines.hitsOf(turn));
   return buildListing(run, operation.ok!.n, lines, { kind: "result", operation });
 }
 
@@ -185,7 +185,7 @@ export function showFailingRequest(run: Recording, violation: Violation, observe
   const cited = [...(violation.evidenceAt ?? []), observedAt ?? []].flat().map((n) => run.events[n]);
   const restore = cited.findLast(isKind("boot", "applySnapshot"));
   if (restore !== undefined) return restore.kind === "applySnapshot" ? showDelivery(run, restore) : undefined;
-  const request = findFailingRequest(RequestSteps.of(run).service, violation);
+  const request = findFailingRequest(RequestHits.of(run).service, violation);
   if (request === undefined) return undefined;
   const { operation, last, isOfResult } = request;
   // `last` is the deciding try. `isOfResult` means that the violation is about the operation's result rather than one

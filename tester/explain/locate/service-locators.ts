@@ -1,13 +1,13 @@
 /**
  * The locators for a service, such as a key/value store, and its clerks (clients). Each takes one kind of broken rule
- * or fact from the diagnosis, and picks the recorded step of the submission's code that the report shows as the
+ * or fact from the diagnosis, and picks the recorded hit of the submission's code that the report shows as the
  * suspect.
  */
 import type { RuleName } from "../raft/rule";
-import type { RecordedStep } from "../replay/probed";
-import { RequestSteps } from "../service/request-steps";
+import type { RecordedHit } from "../replay/probed";
+import { RequestHits } from "../service/request-hits";
 import { findTimerSource } from "../stuck/timers";
-import { blockingStepAt } from "../stuck/waits";
+import { blockingHitAt } from "../stuck/waits";
 import { calls, changes, CHANGES, TESTS, type Action } from "./actions";
 import { findRestoringWrite } from "./raft-locators";
 import type { Suspect, RunCursor, Locator } from "./run-cursor";
@@ -16,7 +16,7 @@ import { activityOf, findWaitOfRequest, whyNot } from "./why-not";
 
 /** Restricts an action (a filter over places in the code) to the service's code, as opposed to Raft's. */
 function inService({ run }: RunCursor, action: Action): Action {
-  const { tasks } = RequestSteps.of(run);
+  const { tasks } = RequestHits.of(run);
   return action.map((filter) => (probe, names) => tasks.isInService(probe) && filter(probe, names));
 }
 
@@ -41,7 +41,7 @@ function locateRetryDecision(cursor: RunCursor): Suspect {
 }
 
 /** Finds where a clerk numbers its operations: when one begins, or when one has ended. */
-function locateNumbering(clerk: RunCursor): RecordedStep | undefined {
+function locateNumbering(clerk: RunCursor): RecordedHit | undefined {
   return clerk.back("invoke").first(CHANGES) ?? clerk.back("ok").lastInTurn(TESTS);
 }
 
@@ -77,7 +77,7 @@ export const SERVICE_FACT_LOCATORS: Record<string, Locator> = {
  */
 function showMissingReply(cursor: RunCursor): Suspect {
   const { run, subject } = cursor;
-  const attempt = RequestSteps.of(run).service.tryAt(subject.at[1]);
+  const attempt = RequestHits.of(run).service.tryAt(subject.at[1]);
   const isPending = subject.at.length < 3 && subject.at[0] !== attempt?.answer?.n;
   if (!isPending) return showTry(run, attempt);
   return findWaitOfRequest(cursor) ?? showTry(run, attempt && { ...attempt, answer: undefined });
@@ -95,7 +95,7 @@ function locateSilentClerk(cursor: RunCursor): Suspect {
   const waits = activity.openWaits();
   // A caller's wait begins after that of the function it calls, or in an earlier turn.
   const wait = waits.find(({ turn }) => turn === waits.at(-1)!.turn);
-  return wait === undefined ? whyNot(cursor, calls("send")) : blockingStepAt(activity, wait);
+  return wait === undefined ? whyNot(cursor, calls("send")) : blockingHitAt(activity, wait);
 }
 
 /**

@@ -26,14 +26,14 @@ async function record() {
 
 test("a note gives the outcome of the line's own condition, not of one in its body", async () => {
   const { run, ticks } = await record();
-  const [step] = new RunCursor(run, { nodes: [0], at: [ticks[1]] }).steps([({ text }) => text === "this.isOwn"]);
-  expect(buildSite(run, step)!.note).toBe("this was true");
+  const [hit] = new RunCursor(run, { nodes: [0], at: [ticks[1]] }).hits([({ text }) => text === "this.isOwn"]);
+  expect(buildSite(run, hit)!.note).toBe("this was true");
 });
 
 test("the last test of a loop that ran doesn't read as if the loop was skipped", async () => {
   const { run, ticks } = await record();
-  const tests = new RunCursor(run, { nodes: [0], at: [ticks[1]] }).steps([({ text }) => text === "this.left > 0"]);
-  const notes = tests.map((step) => buildSite(run, step)!.note);
+  const tests = new RunCursor(run, { nodes: [0], at: [ticks[1]] }).hits([({ text }) => text === "this.left > 0"]);
+  const notes = tests.map((hit) => buildSite(run, hit)!.note);
   expect(notes).toEqual(["this was true", "the loop ran, and ended here", "this was false"]);
 });
 

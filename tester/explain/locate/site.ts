@@ -1,14 +1,14 @@
 /**
- * Turns a suspect step of a replay into a site: the file, function, line and values that a failure report prints as a
+ * Turns a suspect hit of a replay into a site: the file, function, line and values that a failure report prints as a
  * code frame (an excerpt of the submission with one marked line).
  */
 import type { Branch } from "../../engine/runtime/program";
-import type { AnnotatedStep, StepNote } from "../annotated-step";
+import type { AnnotatedHit, HitNote } from "../annotated-hit";
 import { withConstantName } from "../replay/constant-names";
 import type { ProbedValue } from "../replay/probed";
-import { conditionNote, type StepLine } from "../replay/ran-line";
+import { conditionNote, type HitLine } from "../replay/ran-line";
 import type { Recording } from "../replay/recording";
-import { STEP_NOTES, describeWhen } from "../wording/steps";
+import { HIT_NOTES, describeWhen } from "../wording/hits";
 import { namesIn, word } from "../wording/wording";
 
 export interface Site {
@@ -41,7 +41,7 @@ export interface Site {
   /** The values that the marked line read. */
   values?: readonly ProbedValue[] | undefined;
   /** For a service: the lines that ran for one request. A frame shows them in place of those around `line`. */
-  listing?: readonly StepLine[] | undefined;
+  listing?: readonly HitLine[] | undefined;
 }
 
 /** The lines on each side that a frame may show outside of a function. */
@@ -86,31 +86,29 @@ function findEnclosingPlace(
   return { file, source, line, within: { name: innermost.name, first: innermost.line, last } };
 }
 
-/** Returns undefined if the step's file may not be shown. */
-export function buildSite(run: Recording, step: AnnotatedStep): Site | undefined {
-  const { turn, probe, column, isUnmarked, endsWindow } = step;
+/** Returns undefined if the hit's file may not be shown. */
+export function buildSite(run: Recording, hit: AnnotatedHit): Site | undefined {
+  const { turn, probe, column, isUnmarked, endsWindow } = hit;
   const place = findEnclosingPlace(run, probe.file, probe.line);
-  const when = describeWhen(step, namesIn(run.events));
-  if (place !== undefined && step.listing !== undefined) {
-    const { lines, n } = step.listing;
+  const when = describeWhen(hit, namesIn(run.events));
+  if (place !== undefined && hit.listing !== undefined) {
+    const { lines, n } = hit.listing;
     const within = { ...place.within, name: undefined };
     const { values } = lines.find(({ file, line }) => file === place.file && line === place.line)!;
     return { ...place, within, n, when, isUnmarked, values, listing: lines };
   }
-  const read = run.lines.valuesOf(turn, probe, run.lines.executionOf(step));
-  const values = read.map((each) => withConstantName(run, step, each));
+  const read = run.lines.valuesOf(turn, probe, run.lines.executionOf(hit));
+  const values = read.map((each) => withConstantName(run, hit, each));
   const isWait = probe.kind === "wait" && !isUnmarked;
-  return (
-    place && { ...place, n: turn.n, when, column, values, isUnmarked, isWait, endsWindow, ...buildNote(run, step) }
-  );
+  return place && { ...place, n: turn.n, when, column, values, isUnmarked, isWait, endsWindow, ...buildNote(run, hit) };
 }
 
 /**
  * Returns the note beside the marked line: the locator's own, or else the outcome of the line's condition, such as
  * "this was true".
  */
-function buildNote(run: Recording, annotated: AnnotatedStep): Pick<Site, "note" | "isOfCondition" | "isTrue"> {
-  const wordNote = (note: StepNote) => word(STEP_NOTES, note, namesIn(run.events));
+function buildNote(run: Recording, annotated: AnnotatedHit): Pick<Site, "note" | "isOfCondition" | "isTrue"> {
+  const wordNote = (note: HitNote) => word(HIT_NOTES, note, namesIn(run.events));
   if (annotated.note !== undefined) return { note: wordNote(annotated.note) };
   const tests = run.lines
     .executionOf(annotated)
@@ -121,8 +119,8 @@ function buildNote(run: Recording, annotated: AnnotatedStep): Pick<Site, "note" 
   const lineTest = tests.findLast(({ probe }) => (probe.within ?? -1) === outermost);
   const outcome = lineTest?.result as "true" | "false";
   const earlier = run.lines
-    .stepsOf(annotated.turn)
-    .findLast((step) => step.probe === lineTest?.probe && step.position < lineTest.position);
+    .hitsOf(annotated.turn)
+    .findLast((hit) => hit.probe === lineTest?.probe && hit.position < lineTest.position);
   const isLoop = run.structure.hasControl(annotated.probe, "loop");
   const note = isDecided ? conditionNote({ text: run.structure.textAt(annotated.probe), outcome }) : undefined;
   if (note === undefined) return {};

@@ -1,6 +1,6 @@
-/** Finds what explains a lack of progress in a run's replay, and the step at which a node is stuck. */
+/** Finds what explains a lack of progress in a run's replay, and the hit at which a node is stuck. */
 import type { NodeId } from "../../engine/trace/event";
-import type { Remark } from "../annotated-step";
+import type { Remark } from "../annotated-hit";
 import type { Fact, ServerWait } from "../diagnosis";
 import { isAboutProgress } from "../ranking";
 import { isAboutReplicas } from "../service/layers";
@@ -23,7 +23,7 @@ export type Stuck =
   | { kind: "waiting"; wait: ServerWait };
 
 export interface Located {
-  step?: Suspect;
+  hit?: Suspect;
   stuck?: Stuck | undefined;
 }
 
@@ -41,15 +41,15 @@ export class StuckSearch extends Search {
     const nodes = fact?.nodes ?? [];
     const mayBeLocked = fact !== undefined || isDeadlock(violation) || isAboutProgress(violation);
     const lockHolder = mayBeLocked ? this.locateHeldLock(nodes) : undefined;
-    if (lockHolder !== undefined) return { step: lockHolder, stuck: { kind: "locked", remark: lockHolder.remark! } };
+    if (lockHolder !== undefined) return { hit: lockHolder, stuck: { kind: "locked", remark: lockHolder.remark! } };
     const reader = this.locateStoppedReader(nodes);
     if (reader !== undefined) return reader;
     if (report.run.stalls !== undefined) return {};
     if (fact === undefined) return { stuck: this.findFirstWaiting() };
-    const step = this.runLocator(locators[fact.kind], fact, true);
+    const hit = this.runLocator(locators[fact.kind], fact, true);
     // If the fact names no node, one that does comes first.
     const opening = nodes.length > 0 ? [] : facts.filter((each) => each.nodes).slice(0, 1);
-    return { step, stuck: { kind: "facts", facts: [...opening, fact], node: nodes.at(0), remark: step?.remark } };
+    return { hit, stuck: { kind: "facts", facts: [...opening, fact], node: nodes.at(0), remark: hit?.remark } };
   }
 
   /**
@@ -63,8 +63,8 @@ export class StuckSearch extends Search {
     const servers = [...nodes, ...violation.servers, ...others];
     const reader = findStoppedReader(run, servers, violation.n);
     if (reader === undefined) return undefined;
-    const step = reader.wait ?? (reader.lastPass && showPass(run, reader.lastPass));
-    return { step, stuck: { kind: "locked", remark: reader.remark } };
+    const hit = reader.wait ?? (reader.lastPass && showPass(run, reader.lastPass));
+    return { hit, stuck: { kind: "locked", remark: reader.remark } };
   }
 
   /**

@@ -11,7 +11,7 @@ import { parseFields } from "../../engine/trace/json-text";
 import type { EventOf, TraceEvent } from "../../engine/trace/event";
 import { fieldsIn, inputsOf, readsOf } from "../replay/flow";
 import { builtField, changedField } from "../replay/names";
-import type { RecordedStep } from "../replay/probed";
+import type { RecordedHit } from "../replay/probed";
 import type { Recording } from "../replay/recording";
 
 /** The usual names of the fields of a server's state. */
@@ -75,7 +75,7 @@ export class Vocabulary {
       this.without(
         fieldsIn(
           this.run,
-          this.firstAppendSteps().flatMap((step) => readsOf(this.run, step)),
+          this.firstAppendHits().flatMap((hit) => readsOf(this.run, hit)),
         ),
         "term",
         "log",
@@ -131,33 +131,33 @@ export class Vocabulary {
   };
 
   /** Returns the fields that `getState` reads in the turns that change its result, among the reads that fit. */
-  private fieldsReadByGetState(fits: (read: RecordedStep, event: EventOf<"state">) => boolean): string[] {
+  private fieldsReadByGetState(fits: (read: RecordedHit, event: EventOf<"state">) => boolean): string[] {
     const { run } = this;
-    const isReport = ({ probe }: RecordedStep) =>
+    const isReport = ({ probe }: RecordedHit) =>
       run.structure.functionAround(probe)?.name?.toLowerCase() === "getstate";
-    const reads = this.sample("state").map(([event, steps]) =>
-      steps
+    const reads = this.sample("state").map(([event, hits]) =>
+      hits
         .filter(isReport)
-        .flatMap((step) => inputsOf(run, step))
+        .flatMap((hit) => inputsOf(run, hit))
         .filter((read) => fits(read, event)),
     );
     return byFrequency(reads.flatMap((each) => fieldsIn(run, each)));
   }
 
-  /** Returns the steps that built the first AppendEntries. */
-  private firstAppendSteps(): RecordedStep[] {
-    const builds = this.sample("send").map(([, steps]) =>
-      steps.filter(({ probe }) => this.has("previous", builtField(probe))),
+  /** Returns the hits that built the first AppendEntries. */
+  private firstAppendHits(): RecordedHit[] {
+    const builds = this.sample("send").map(([, hits]) =>
+      hits.filter(({ probe }) => this.has("previous", builtField(probe))),
     );
     return builds.find(({ length }) => length > 0) ?? [];
   }
 
-  /** Samples events of a kind, each with the steps of its turn. It takes one event for each path through the code. */
-  private sample<Kind extends TraceEvent["kind"]>(kind: Kind): [EventOf<Kind>, RecordedStep[]][] {
+  /** Samples events of a kind, each with the hits of its turn. It takes one event for each path through the code. */
+  private sample<Kind extends TraceEvent["kind"]>(kind: Kind): [EventOf<Kind>, RecordedHit[]][] {
     const { lines, events } = this.run;
     const own = events.filter((event) => event.kind === kind && lines.turnAt(event.n)) as EventOf<Kind>[];
     const byPath = new Map(own.map((event) => [lines.turnAt(event.n)!.ran, event]));
-    return [...byPath.values()].slice(0, SAMPLE_SIZE).map((event) => [event, lines.stepsOf(lines.turnAt(event.n)!)]);
+    return [...byPath.values()].slice(0, SAMPLE_SIZE).map((event) => [event, lines.hitsOf(lines.turnAt(event.n)!)]);
   }
 
   /** Returns one request or reply between servers of each shape. */

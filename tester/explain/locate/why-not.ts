@@ -3,29 +3,22 @@
  * the condition or wait that blocked the action, and follows it back to the field behind it. The locators, which choose
  * the line that a failure report shows, share these helpers.
  *
- * A probe is an instrumented place in the source, and a step is one recorded evaluation of it. An `Action` is a filter
+ * A probe is an instrumented place in the source, and a hit is one recorded evaluation of it. An `Action` is a filter
  * over probes, and the targets are the probes that would take the action. A `NodeActivity` is what one node did between
  * two events.
  */
 import type { Probe } from "../../engine/runtime/program";
 import type { NodeId } from "../../engine/trace/event";
-import type { AnnotatedStep, HandledMessage } from "../annotated-step";
+import type { AnnotatedHit, HandledMessage } from "../annotated-hit";
 import { callerOf, callersOf, fieldsBehind, readsOf, writerOf } from "../replay/flow";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { changedField } from "../replay/names";
-import type { RecordedStep } from "../replay/probed";
+import type { RecordedHit } from "../replay/probed";
 import { isKind } from "../search-lists";
-import { findBlockingStep, callChain, distinctTurns } from "../stuck/blocking-step";
+import { findBlockingHit, callChain, distinctTurns } from "../stuck/blocking-hit";
 import { findBlockingCondition } from "../stuck/conditions";
 import { NodeActivity, type Wait } from "../stuck/node-activity";
-import {
-  blockingStepAt,
-  precedes,
-  endsCall,
-  findBlockingWait,
-  withPeersValues,
-  type BlockingStep,
-} from "../stuck/waits";
+import { blockingHitAt, precedes, endsCall, findBlockingWait, withPeersValues, type BlockingHit } from "../stuck/waits";
 import { APPENDS, changes, READS_MESSAGE, TESTS, TIMERS, type Action } from "./actions";
 import type { RunCursor } from "./run-cursor";
 import { STATE_NAMES, type StatePart } from "./vocabulary";
@@ -44,23 +37,23 @@ export function activityFrom({ run, subject }: RunCursor, n: number): NodeActivi
  * Returns the condition that kept the cursor's turn (one server's handling of one event) from taking an action, at most
  * `depth` calls above it.
  */
-export function whyNotHere(cursor: RunCursor, action: Action, depth = 2): BlockingStep | undefined {
+export function whyNotHere(cursor: RunCursor, action: Action, depth = 2): BlockingHit | undefined {
   const { run, turn } = cursor;
   if (turn === undefined) return undefined;
   const levels = callChain(new NodeActivity(run, turn.server, turn.n, turn.n), cursor.probesOf(action)).slice(
     0,
     depth + 1,
   );
-  const blockingSteps = levels.flat().flatMap((target) => findBlockingCondition(run, [target], [turn]) ?? []);
+  const blockingHits = levels.flat().flatMap((target) => findBlockingCondition(run, [target], [turn]) ?? []);
   // The last of these conditions shows how close the turn came to the action.
-  return cursor.matchingPass(blockingSteps.sort((a, b) => b.position - a.position).at(0));
+  return cursor.matchingPass(blockingHits.sort((a, b) => b.position - a.position).at(0));
 }
 
 /**
  * Returns why the cursor's turn, which handled a message, left a part of the state as it was. If no condition in the
  * handler blocked the change, the handler has no code for it, so this returns its last check of the message.
  */
-export function whyUnchanged(cursor: RunCursor, part: StatePart): AnnotatedStep | undefined {
+export function whyUnchanged(cursor: RunCursor, part: StatePart): AnnotatedHit | undefined {
   const { run, turn, names } = cursor;
   const blocking = whyNotHere(cursor, changes(part));
   const [field] = names.namesOf(part);
@@ -69,40 +62,40 @@ export function whyUnchanged(cursor: RunCursor, part: StatePart): AnnotatedStep 
   if (lastCheck === undefined || field === undefined || message === undefined) return blocking;
   // Accept the condition only if it ran inside a function that reads the message. A loop that spins has a condition in
   // every turn, whatever the turn handles.
-  const functionOf = ({ probe }: RecordedStep) => run.structure.functionAround(probe);
-  const handlers = cursor.steps(READS_MESSAGE).map(functionOf);
-  if (blocking && [blocking, ...callersOf(run, blocking)].some((step) => handlers.includes(functionOf(step))))
+  const functionOf = ({ probe }: RecordedHit) => run.structure.functionAround(probe);
+  const handlers = cursor.hits(READS_MESSAGE).map(functionOf);
+  if (blocking && [blocking, ...callersOf(run, blocking)].some((hit) => handlers.includes(functionOf(hit))))
     return blocking;
   return { ...lastCheck, remark: { kind: "unchanged", server: lastCheck.turn.server, message, field } };
 }
 
 /** Returns the turn's last condition on a message, unless its function went on to hand the message to a channel. */
-function lastCheckOfMessage(cursor: RunCursor): RecordedStep | undefined {
+function lastCheckOfMessage(cursor: RunCursor): RecordedHit | undefined {
   const { run, turn } = cursor;
   const { structure, lines } = run;
   const reads = cursor.probesOf(READS_MESSAGE);
   const lastCheck = cursor
-    .steps(TESTS)
+    .hits(TESTS)
     .findLast((test) => readsOf(run, test).some(({ probe }) => reads.includes(probe)));
-  // A leading "?" marks a turn whose steps weren't all recorded.
+  // A leading "?" marks a turn whose hits weren't all recorded.
   if (lastCheck === undefined || turn!.probed.startsWith("?")) return undefined;
-  const usesChannel = ({ probe }: RecordedStep) =>
+  const usesChannel = ({ probe }: RecordedHit) =>
     structure.functionAround(probe) === structure.functionAround(lastCheck.probe) &&
     structure.textAt(probe).includes("<-");
-  return lines.stepsOf(lastCheck.turn).slice(lastCheck.position).some(usesChannel) ? undefined : lastCheck;
+  return lines.hitsOf(lastCheck.turn).slice(lastCheck.position).some(usesChannel) ? undefined : lastCheck;
 }
 
 /**
  * Returns what kept a node from taking an action during a period. If that is a condition on a field, returns what gave
  * the field its value.
  */
-export function whyNot(cursor: RunCursor, action: Action, activity = activityOf(cursor)): BlockingStep | undefined {
+export function whyNot(cursor: RunCursor, action: Action, activity = activityOf(cursor)): BlockingHit | undefined {
   const peer = cursor.subject.nodes.at(1);
   // Winning an election sends heartbeats too, but a leader doesn't wait for another win. So the search for callers
   // stops at the code that makes a leader.
   const stop = action === APPENDS ? findLastElectionWin(cursor)?.probe : undefined;
   const chain = callChain(activity, cursor.probesOf(action), stop);
-  const blocking = findBlockingStep(activity, chain, peer);
+  const blocking = findBlockingHit(activity, chain, peer);
   if (blocking === undefined) return undefined;
   // A loop waits to be woken. It may have been woken already, and gone back to waiting without acting.
   if (blocking.kind === "signal" && peer === undefined)
@@ -114,20 +107,19 @@ export function whyNot(cursor: RunCursor, action: Action, activity = activityOf(
 }
 
 /** If a loop's last pass went back to its wait without reaching a target, returns the condition that sent it back. */
-function findSkippedPass({ run }: RunCursor, wait: BlockingStep, targets: readonly Probe[]): BlockingStep | undefined {
+function findSkippedPass({ run }: RunCursor, wait: BlockingHit, targets: readonly Probe[]): BlockingHit | undefined {
   const outerFunction = run.structure.ownFunctionOf(wait.probe);
-  const steps = run.lines
-    .stepsOf(wait.turn)
+  const hits = run.lines
+    .hitsOf(wait.turn)
     .filter(({ probe, position }) => position < wait.position && run.structure.ownFunctionOf(probe) === outerFunction);
-  const wakeUpPosition = steps.findLastIndex(({ probe }) => probe === wait.probe);
-  const pass =
-    wakeUpPosition < 0 ? [] : steps.slice(wakeUpPosition).filter(({ probe }) => probe.line > wait.probe.line);
+  const wakeUpPosition = hits.findLastIndex(({ probe }) => probe === wait.probe);
+  const pass = wakeUpPosition < 0 ? [] : hits.slice(wakeUpPosition).filter(({ probe }) => probe.line > wait.probe.line);
   const test = pass.findLast(({ probe }) => probe.kind === "test");
   if (test === undefined || pass.some(({ probe }) => targets.includes(probe))) return undefined;
   return { ...test, kind: "condition", remark: { kind: "skipped-pass", wait: wait.remark, test } };
 }
 
-function findLastElectionWin(cursor: RunCursor): RecordedStep | undefined {
+function findLastElectionWin(cursor: RunCursor): RecordedHit | undefined {
   const won = cursor.on().atEnd.back("state", ({ isLeader }) => isLeader);
   return won.lastInTurn(changes("role"));
 }
@@ -138,9 +130,9 @@ function findLastElectionWin(cursor: RunCursor): RecordedStep | undefined {
  */
 function findStuckFlag(
   activity: NodeActivity,
-  blocking: BlockingStep,
+  blocking: BlockingHit,
   peer: NodeId | undefined,
-): BlockingStep | undefined {
+): BlockingHit | undefined {
   const { run, structure } = activity;
   const flag = readsOf(run, blocking).at(-1);
   const flagWrite = flag?.result === "true" || flag?.result === "false" ? writerOf(run, flag) : undefined;
@@ -155,18 +147,18 @@ function findStuckFlag(
   return cause && { ...cause, remark: { kind: "stuck-flag", flag: flag!, test: blocking.probe, cause: cause.remark } };
 }
 
-/** Returns the fields behind some steps that aren't part of Figure 2's state, such as a deadline. */
-function ownFieldsBehind({ run, names }: RunCursor, steps: readonly RecordedStep[]): string[] {
-  return names.without(fieldsBehind(run, steps), ...(Object.keys(STATE_NAMES) as StatePart[]));
+/** Returns the fields behind some hits that aren't part of Figure 2's state, such as a deadline. */
+function ownFieldsBehind({ run, names }: RunCursor, hits: readonly RecordedHit[]): string[] {
+  return names.without(fieldsBehind(run, hits), ...(Object.keys(STATE_NAMES) as StatePart[]));
 }
 
 /**
  * If incoming messages keep changing a field that a condition depends on, such as an election deadline, returns the
  * call that last did so.
  */
-function findRenewal(cursor: RunCursor, activity: NodeActivity, blocking: BlockingStep): BlockingStep | undefined {
+function findRenewal(cursor: RunCursor, activity: NodeActivity, blocking: BlockingHit): BlockingHit | undefined {
   const { run } = activity;
-  const isRenewal = ({ turn, probe }: RecordedStep) => !run.isRoutine(probe) && findMessage(cursor, turn) !== undefined;
+  const isRenewal = ({ turn, probe }: RecordedHit) => !run.isRoutine(probe) && findMessage(cursor, turn) !== undefined;
   const writes = ownFieldsBehind(cursor, [blocking]).map((field) =>
     run.lastBefore(blocking, run.structure.writersOf(field), isRenewal),
   );
@@ -198,7 +190,7 @@ export function timerResets(cursor: RunCursor): Action {
   const campaign = cursor
     .at(run.events.find((event) => event.kind === "state" && event.term > 0)?.n)
     .first(changes("term"));
-  const guards = [campaign, callerOf(run, campaign)].flatMap((step) => cursor.guardOf(step) ?? []);
+  const guards = [campaign, callerOf(run, campaign)].flatMap((hit) => cursor.guardOf(hit) ?? []);
   const fields = ownFieldsBehind(cursor, guards);
   return [
     (probe, names) => (fields.includes(changedField(probe)!) && !run.isRoutine(probe)) || TIMERS[0](probe, names),
@@ -206,10 +198,10 @@ export function timerResets(cursor: RunCursor): Action {
 }
 
 /** Returns the first wait that began in the turn of the cursor's second event, and is still open at its first. */
-export function findWaitOfRequest(cursor: RunCursor): AnnotatedStep | undefined {
+export function findWaitOfRequest(cursor: RunCursor): AnnotatedHit | undefined {
   const activity = activityOf(cursor);
   const wait = activity.openWaits().find(({ turn }) => turn === cursor.earlier.turn);
-  return wait && blockingStepAt(activity, wait);
+  return wait && blockingHitAt(activity, wait);
 }
 
 /**
@@ -217,7 +209,7 @@ export function findWaitOfRequest(cursor: RunCursor): AnnotatedStep | undefined 
  * it from the code that makes a leader, or undefined if no reply is missing. The cursor's events are the arrival of the
  * deciding vote, and the request for that vote.
  */
-export function findWaitAfterMajority(cursor: RunCursor): BlockingStep | undefined {
+export function findWaitAfterMajority(cursor: RunCursor): BlockingHit | undefined {
   const { run } = cursor;
   const activity = activityOf(cursor);
   const requests = activity.turns.flatMap(({ effects }) => effects.filter(isKind("send")));
@@ -228,7 +220,7 @@ export function findWaitAfterMajority(cursor: RunCursor): BlockingStep | undefin
     .flat();
   // These are the waits that ended in this turn, which report a result that starts with "-". If each peer has a task of
   // its own, the other tasks wait at the same place, and that is harmless.
-  const ended = cursor.steps([({ kind }) => kind === "wait"]).filter(({ result }) => result.startsWith("-"));
+  const ended = cursor.hits([({ kind }) => kind === "wait"]).filter(({ result }) => result.startsWith("-"));
   // A single task that asks one peer after another begins its next wait in this turn. That wait is at fault only if no
   // condition, such as a check of the vote count, blocked the win.
   const hasNoBlockingCondition = findBlockingCondition(run, targets, activity.turns.slice(0, 1)) === undefined;
@@ -237,13 +229,13 @@ export function findWaitAfterMajority(cursor: RunCursor): BlockingStep | undefin
   const isInTheWay = ({ turn, probe, object }: Wait) =>
     activity.turns.includes(turn) &&
     !object.startsWith("timer") &&
-    (turn === cursor.turn ? hasNoBlockingCondition : !hasCounted && !ended.some((step) => step.probe === probe)) &&
+    (turn === cursor.turn ? hasNoBlockingCondition : !hasCounted && !ended.some((hit) => hit.probe === probe)) &&
     targets.some((target) => precedes(activity, probe, target, false));
   const wait = missing.length > 0 ? activity.openWaits().find(isInTheWay) : undefined;
   if (wait === undefined) return undefined;
   const silent = [...new Set(missing.map(({ to }) => to))];
   return {
-    ...blockingStepAt(activity, wait),
+    ...blockingHitAt(activity, wait),
     kind: "wait",
     remark: { kind: "waits-after-majority", wait: wait.probe, silent },
   };

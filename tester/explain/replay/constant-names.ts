@@ -3,15 +3,15 @@
  * report prints next to the student's code.
  */
 import { readsOf } from "./flow";
-import type { ProbedValue, RecordedStep } from "./probed";
+import type { ProbedValue, RecordedHit } from "./probed";
 import type { Recording } from "./recording";
 
 const FIELD = /^[\w.#]+\.(\w+)$/;
 
-/** Adds the name of the constant that was last assigned to a field, if the field still has that value at `step`. */
-export function withConstantName(run: Recording, step: RecordedStep, read: ProbedValue): ProbedValue {
+/** Adds the name of the constant that was last assigned to a field, if the field still has that value at `hit`. */
+export function withConstantName(run: Recording, hit: RecordedHit, read: ProbedValue): ProbedValue {
   const field = /^-?\d+$/.test(read.value) ? FIELD.exec(read.text)?.[1] : undefined;
-  const write = field === undefined ? undefined : run.lastBefore(step, run.structure.writersOf(field));
+  const write = field === undefined ? undefined : run.lastBefore(hit, run.structure.writersOf(field));
   if (write?.result !== read.value) return read;
   const assignment = new RegExp(`\\b${field}(?:: \\w+)? *[=:] *([A-Za-z_][\\w.]*) *(?:[;,}]|//|$)`);
   const name = assignment.exec(run.structure.textAt(write.probe))?.[1];

@@ -4,8 +4,8 @@
  * one event.
  *
  * A branch is a function or a block of the source. A turn's `ran` lists the numbers of the branches that it entered,
- * such as `,3,7`, and that list is its path. A step is one recorded evaluation of a probe, and an execution is the
- * steps of one run of a statement.
+ * such as `,3,7`, and that list is its path. A hit is one recorded evaluation of a probe, and an execution is the
+ * hits of one run of a statement.
  */
 import { getOrInsert } from "../../base/get-or-insert";
 import type { Branch, Code, Probe } from "../../engine/runtime/program";
@@ -20,7 +20,7 @@ import {
   valuesIn,
   type Gaps,
   type ProbedValue,
-  type RecordedStep,
+  type RecordedHit,
 } from "./probed";
 import { isSameFunction, type ListedLine } from "./ran-line";
 import { hasFrameAt, parseFrame } from "../../engine/trace/stack-frame";
@@ -67,7 +67,7 @@ export class RunLines {
   private readonly statements: ReadonlySet<string>;
   private readonly paths = new Map<string, Branch[]>();
   private readonly linesByPath = new Map<string, RanLine[]>();
-  private readonly steps = new Map<LoggedTurn, RecordedStep[]>();
+  private readonly hits = new Map<LoggedTurn, RecordedHit[]>();
   private readonly gaps = new Map<LoggedTurn, Gaps>();
 
   constructor(events: readonly TraceEvent[], states: readonly Inspected[], code: Code) {
@@ -116,8 +116,8 @@ export class RunLines {
   }
 
   /** Returns what the probes reported in a turn. */
-  stepsOf(turn: LoggedTurn): RecordedStep[] {
-    return getOrInsert(this.steps, turn, () =>
+  hitsOf(turn: LoggedTurn): RecordedHit[] {
+    return getOrInsert(this.hits, turn, () =>
       parseReports(turn.probed, this.structure.probes).map(({ probe, result }, position) => ({
         probe,
         result,
@@ -138,21 +138,21 @@ export class RunLines {
   }
 
   /**
-   * Returns each execution, in a turn, of the statement that starts or continues at a line. Steps beside a gap may be
+   * Returns each execution, in a turn, of the statement that starts or continues at a line. Hits beside a gap may be
    * of different passes, so they are left out.
    */
-  executionsOf(turn: LoggedTurn, place: SourceLine): RecordedStep[][] {
+  executionsOf(turn: LoggedTurn, place: SourceLine): RecordedHit[][] {
     const isOwn = this.statementAt(place);
     const { lost, skipped } = this.gapsOf(turn);
-    const steps = this.stepsOf(turn).filter((step) => isOwn(step.probe) && !endsWait(step));
-    if (lost.some(isOwn)) return splitIntoExecutions(steps.filter(({ probe }) => probe.kind === "wait"));
-    const busiest = steps.find(({ probe }) => skipped.includes(probe))?.probe;
-    const [from, until] = steps.flatMap(({ probe }, i) => (probe === busiest ? i : [])).slice(-2);
-    return splitIntoExecutions(until === undefined ? steps : steps.toSpliced(from, until - from));
+    const hits = this.hitsOf(turn).filter((hit) => isOwn(hit.probe) && !endsWait(hit));
+    if (lost.some(isOwn)) return splitIntoExecutions(hits.filter(({ probe }) => probe.kind === "wait"));
+    const busiest = hits.find(({ probe }) => skipped.includes(probe))?.probe;
+    const [from, until] = hits.flatMap(({ probe }, i) => (probe === busiest ? i : [])).slice(-2);
+    return splitIntoExecutions(until === undefined ? hits : hits.toSpliced(from, until - from));
   }
 
-  /** Returns the steps of the same execution of a step's statement. A field of a new object counts as a statement. */
-  executionOf({ turn, probe, position }: RecordedStep): RecordedStep[] {
+  /** Returns the hits of the same execution of a hit's statement. A field of a new object counts as a statement. */
+  executionOf({ turn, probe, position }: RecordedHit): RecordedHit[] {
     const isStart = (line: number) => line <= 1 || this.statements.has(`${probe.file}:${line}`);
     let { line } = probe;
     while (probe.kind !== "field" && !isStart(line)) line--;
@@ -160,7 +160,7 @@ export class RunLines {
       turn,
       this.lastLineOf({ ...probe, line }) < probe.line ? probe : { ...probe, line },
     );
-    return executions.find((steps) => steps.some((step) => step.position === position)) ?? [];
+    return executions.find((hits) => hits.some((hit) => hit.position === position)) ?? [];
   }
 
   /**
@@ -178,7 +178,7 @@ export class RunLines {
    * A turn goes on after an async function throws, so the line may run again. If anything ran after its last execution,
    * the one that threw is the one that read the least. If they all read the same, it doesn't matter which.
    */
-  lastExecution(turn: LoggedTurn, place: SourceLine): RecordedStep[] | undefined {
+  lastExecution(turn: LoggedTurn, place: SourceLine): RecordedHit[] | undefined {
     // A long loop may also report the end of an earlier pass, which starts with another probe.
     const executions = this.executionsOf(turn, place)
       .filter(([{ probe }], _, all) => probe === all.at(-1)![0].probe)
@@ -186,19 +186,19 @@ export class RunLines {
     const hasThrown = hasFrameAt(turn.frames, place);
     if (!hasThrown || executions.length <= 1 || this.isFinal(executions.at(-1)!)) return executions.at(-1);
     const [least, ...others] = executions.sort((a, b) => a.length - b.length);
-    const isAlike = (steps: RecordedStep[]) => steps.every(({ result }, i) => result === least[i].result);
+    const isAlike = (hits: RecordedHit[]) => hits.every(({ result }, i) => result === least[i].result);
     return others.some(({ length }) => length > least.length) || others.every(isAlike) ? least : undefined;
   }
 
-  private isFinal(execution: readonly RecordedStep[]): boolean {
-    return execution.includes(this.stepsOf(execution[0].turn).findLast((step) => !endsWait(step))!);
+  private isFinal(execution: readonly RecordedHit[]): boolean {
+    return execution.includes(this.hitsOf(execution[0].turn).findLast((hit) => !endsWait(hit))!);
   }
 
   /**
    * Whether a line threw, and this execution of it may have ended well. The one that threw may have reported nothing,
    * as when it begins with a field of a nil pointer.
    */
-  private isBeforeThrow(execution: readonly RecordedStep[], place: SourceLine): boolean {
+  private isBeforeThrow(execution: readonly RecordedHit[], place: SourceLine): boolean {
     const { structure } = this;
     const { probe, turn } = execution.at(-1)!;
     const top = turn.frames.map(parseFrame).find((frame) => frame && structure.texts.has(frame.file));
@@ -208,7 +208,7 @@ export class RunLines {
     if (probe.kind === "write") return true;
     const unreported = structure.probes
       .filter(this.statementAt(place))
-      .filter((each) => !execution.some((step) => step.probe === each));
+      .filter((each) => !execution.some((hit) => hit.probe === each));
     const mayBeWhole = /&&|\|\||\?/.test(structure.textAt(place))
       ? unreported.every(({ kind }) => kind !== "test" && kind !== "write")
       : unreported.length === 0;
@@ -216,16 +216,16 @@ export class RunLines {
   }
 
   /**
-   * Whether an execution is in another pass of its loop, or another call of its function, than the step at a position.
+   * Whether an execution is in another pass of its loop, or another call of its function, than the hit at a position.
    */
-  isInOtherPass([{ turn, probe, position }]: readonly RecordedStep[], other = Infinity): boolean {
+  isInOtherPass([{ turn, probe, position }]: readonly RecordedHit[], other = Infinity): boolean {
     const { structure } = this;
     const part = structure.repeatedPartOf(probe);
-    const steps = this.stepsOf(turn);
-    const first = part && steps.find((step) => structure.repeatedPartOf(step.probe) === part && !endsWait(step));
-    const between = steps.slice(Math.min(position, other) + 1, Math.max(position, other) + 1);
-    // A pass may have begun in an earlier turn, so its first step here needn't be the part's first.
-    const starts = between.filter((step) => step.probe === first?.probe && step !== first && !endsWait(step));
+    const hits = this.hitsOf(turn);
+    const first = part && hits.find((hit) => structure.repeatedPartOf(hit.probe) === part && !endsWait(hit));
+    const between = hits.slice(Math.min(position, other) + 1, Math.max(position, other) + 1);
+    // A pass may have begun in an earlier turn, so its first hit here needn't be the part's first.
+    const starts = between.filter((hit) => hit.probe === first?.probe && hit !== first && !endsWait(hit));
     return starts.length > 0 && first!.probe.line <= probe.line;
   }
 
@@ -300,8 +300,8 @@ export class RunLines {
   }
 }
 
-/** Whether a step is the end of a wait, which is reported as "-" and the wait's id. */
-function endsWait({ probe, result }: RecordedStep): boolean {
+/** Whether a hit is the end of a wait, which is reported as "-" and the wait's id. */
+function endsWait({ probe, result }: RecordedHit): boolean {
   return probe.kind === "wait" && result.startsWith("-");
 }
 

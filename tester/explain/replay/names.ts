@@ -51,7 +51,7 @@ export function changedField(probe: Probe): string | undefined {
   return target.length > 1 && !isMessage(target[0]) ? target.at(-1) : undefined;
 }
 
-/** Whether a probe decides something, or changes the state. Any other step only passes values on. */
+/** Whether a probe decides something, or changes the state. Any other hit only passes values on. */
 export function isDecisive(probe: Probe): boolean {
   return probe.kind === "test" || changedField(probe) !== undefined;
 }

@@ -1,6 +1,6 @@
 /**
  * Parses what the probes reported in an inspected replay. A probe is an instrumented read, write, call, condition or
- * wait of the submission. Each evaluation of one is a recorded step.
+ * wait of the submission. Each evaluation of one is a recorded hit.
  */
 import { EPOCH_MS } from "../../engine/runtime/wire";
 import type { Probe } from "../../engine/runtime/program";
@@ -13,9 +13,9 @@ export interface Report {
 }
 
 /** A report, and its place in the run. */
-export interface RecordedStep extends Report {
+export interface RecordedHit extends Report {
   turn: LoggedTurn;
-  /** The step's index among the reports of its turn. It is -1 for a made-up step, which has no values. */
+  /** The hit's index among the reports of its turn. It is -1 for a made-up hit, which has no values. */
   position: number;
 }
 
@@ -51,8 +51,8 @@ export function parseGaps(probed: string, probes: readonly Probe[]): Gaps {
  * Splits the reports of one statement into its executions. A probe reports once in each, and the first probe always
  * starts one.
  */
-export function splitIntoExecutions(reports: readonly RecordedStep[]): RecordedStep[][] {
-  const executions: RecordedStep[][] = [];
+export function splitIntoExecutions(reports: readonly RecordedHit[]): RecordedHit[][] {
+  const executions: RecordedHit[][] = [];
   for (const report of reports) {
     const last = executions.at(-1);
     const isRepeat = [reports[0], ...(last ?? [])].some(({ probe }) => probe === report.probe);

@@ -15,7 +15,7 @@ export interface ListedLine {
 }
 
 /** A line that ran for one task of a service, such as a request's handler, with the values that it read. */
-export interface StepLine extends ListedLine {
+export interface HitLine extends ListedLine {
   /** Set if the line is the first line of its function, or continues a statement from an earlier line. */
   part?: "head" | "continuation" | undefined;
   values: { text: string; value: string }[];

@@ -1,6 +1,6 @@
 /**
- * The recording of a failed run's replay, which the report searches for suspect code. It is a sequence of steps: each
- * read, write, call, condition and wait of the submission. The steps are grouped into turns, each a node's handling of
+ * The recording of a failed run's replay, which the report searches for suspect code. It is a sequence of hits: each
+ * read, write, call, condition and wait of the submission. The hits are grouped into turns, each a node's handling of
  * one event.
  */
 import type { Code, Probe, Branch } from "../../engine/runtime/program";
@@ -9,7 +9,7 @@ import type { Inspected } from "../../engine/trace/inspected";
 import { RunLines, type SourceLine } from "./lines-that-ran";
 import type { LoggedTurn } from "./logged-turns";
 import { pathOf } from "./names";
-import type { RecordedStep } from "./probed";
+import type { RecordedHit } from "./probed";
 import type { ProgramStructure } from "./program-structure";
 import { TraceIndex } from "../trace-index";
 
@@ -46,8 +46,8 @@ class Spectrum {
   }
 }
 
-/** A moment in a turn: just before the step at `position`. */
-type Moment = Pick<RecordedStep, "turn" | "position">;
+/** A moment in a turn: just before the hit at `position`. */
+type Moment = Pick<RecordedHit, "turn" | "position">;
 
 /** A function is routine if more than this share of the paths through the program include it. */
 const ROUTINE_SHARE = 0.6;
@@ -79,8 +79,8 @@ export class Recording extends TraceIndex {
     return isConstant || this.spectrum.shareOf(structure.ownFunctionOf(probe)) > ROUTINE_SHARE;
   }
 
-  /** Returns how specific a step is to its turn. For a condition, that depends on its outcome. */
-  rarityOf({ probe, result }: RecordedStep): number {
+  /** Returns how specific a hit is to its turn. For a condition, that depends on its outcome. */
+  rarityOf({ probe, result }: RecordedHit): number {
     const taken =
       probe.kind === "test"
         ? this.structure.selectedBy(probe).find(({ test }) => `${test!.isTrue}` === result)
@@ -110,14 +110,14 @@ export class Recording extends TraceIndex {
   }
 
   /**
-   * Returns a node's last step before a moment, among those at some probes that pass `fits`. The search ends at the
-   * node's boot, or at a turn that may have lost such a step.
+   * Returns a node's last hit before a moment, among those at some probes that pass `fits`. The search ends at the
+   * node's boot, or at a turn that may have lost such a hit.
    */
   lastBefore(
     { turn, position }: Moment,
     probes: readonly Probe[],
-    fits?: (step: RecordedStep) => boolean,
-  ): RecordedStep | undefined {
+    fits?: (hit: RecordedHit) => boolean,
+  ): RecordedHit | undefined {
     if (probes.length === 0) return undefined;
     // A turn's `probed` text has a line for each report, starting with the probe's number. Most turns have none of
     // these probes, so search that text before parsing it. A first line such as `?12,14` lists the probes whose reports
@@ -126,19 +126,19 @@ export class Recording extends TraceIndex {
     const mention = new RegExp(`^(?:${numbers}) `, "m");
     const gap = new RegExp(`^\\?.*\\b(?:${numbers})\\b`);
     for (let each: LoggedTurn | undefined = turn; each !== undefined; each = each.previous) {
-      const steps = mention.test(each.probed) ? this.lines.stepsOf(each) : [];
-      const earlier = each === turn ? steps.slice(0, Math.max(0, position)) : steps;
-      const found = earlier.findLast((step) => probes.includes(step.probe) && (fits?.(step) ?? true));
+      const hits = mention.test(each.probed) ? this.lines.hitsOf(each) : [];
+      const earlier = each === turn ? hits.slice(0, Math.max(0, position)) : hits;
+      const found = earlier.findLast((hit) => probes.includes(hit.probe) && (fits?.(hit) ?? true));
       if (found !== undefined || gap.test(each.probed)) return found;
     }
     return undefined;
   }
 
-  /** Makes up a step at a line that may have none, such as a `return`. */
-  stepAtLine(turn: LoggedTurn, { file, line }: SourceLine): RecordedStep {
-    const step = this.lines.lastExecution(turn, { file, line })?.findLast(({ probe }) => probe.line === line);
+  /** Makes up a hit at a line that may have none, such as a `return`. */
+  hitAtLine(turn: LoggedTurn, { file, line }: SourceLine): RecordedHit {
+    const hit = this.lines.lastExecution(turn, { file, line })?.findLast(({ probe }) => probe.line === line);
     const { within } = this.structure.probes.find((probe) => probe.file === file && probe.line === line) ?? {};
-    return { probe: { kind: "call", file, line, within, text: "" }, result: "", turn, position: -1, ...step };
+    return { probe: { kind: "call", file, line, within, text: "" }, result: "", turn, position: -1, ...hit };
   }
 }
 

@@ -1,5 +1,5 @@
 /**
- * Attributes the recorded steps (reads, writes, calls, conditions and waits) of a service's replay to its tasks, so
+ * Attributes the recorded hits (reads, writes, calls, conditions and waits) of a service's replay to its tasks, so
  * that a report can list only the code that ran for one request.
  *
  * One turn, a server's handling of one event, may apply many entries and answer many requests. So it is split into
@@ -19,7 +19,7 @@ import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { languageOfFile } from "../../submission/languages";
 import type { LoggedTurn } from "./logged-turns";
 import { pathOf, endOfPath } from "./names";
-import type { RecordedStep } from "./probed";
+import type { RecordedHit } from "./probed";
 import type { Recording } from "./recording";
 import { findReplicaFiles } from "./replica-files";
 
@@ -28,8 +28,8 @@ export type Delivery = EventOf<"apply" | "applySnapshot">;
 
 export interface Stretch {
   turn: LoggedTurn;
-  /** They include the replica's steps, because a task may wait inside the replica. */
-  steps: RecordedStep[];
+  /** They include the replica's hits, because a task may wait inside the replica. */
+  hits: RecordedHit[];
   /** Set if the stretch begins a pass. `delivery` is its message, if that is known. */
   pass?: { delivery: Delivery | undefined };
 }
@@ -41,8 +41,8 @@ export function isDelivery(event: TraceEvent): event is Delivery {
   return event.kind === "apply" || event.kind === "applySnapshot";
 }
 
-/** Returns the id of the wait that a step begins or ends. */
-function waitId({ probe, result }: RecordedStep, sign: "+" | "-"): number | undefined {
+/** Returns the id of the wait that a hit begins or ends. */
+function waitId({ probe, result }: RecordedHit, sign: "+" | "-"): number | undefined {
   return probe.kind === "wait" && result.startsWith(sign) ? Math.abs(parseInt(result)) : undefined;
 }
 
@@ -104,7 +104,7 @@ export class ServiceTasks {
     return this.receiveWaits.has(probe);
   }
 
-  /** Whether a pass has run to its end, so that a step that it lacks was really left out. */
+  /** Whether a pass has run to its end, so that a hit that it lacks was really left out. */
   hasEnded(pass: Stretch): boolean {
     const { stretches, waits } = this.follow(pass);
     return waits.every(({ probe }) => this.isReceive(probe)) && !stretches.some(({ turn }) => this.isCut(turn));
@@ -131,56 +131,56 @@ export class ServiceTasks {
    * Returns the stretches of a task up to event `n`, and the waits that it then has open. They include those of the
    * tasks that it starts. A pass ends where the next one begins.
    */
-  follow(first: Stretch, n = Infinity): { stretches: Stretch[]; waits: RecordedStep[] } {
+  follow(first: Stretch, n = Infinity): { stretches: Stretch[]; waits: RecordedHit[] } {
     const stretches: Stretch[] = [];
-    const open = new Map<number | undefined, RecordedStep>();
+    const open = new Map<number | undefined, RecordedHit>();
     const mayMatter = (turn: LoggedTurn) =>
       [...open.keys()].some((id) => turn.probed.includes(` -${id}\n`)) || (!!first.pass && this.hasPass(turn));
     for (const turn of this.turnsFrom(first.turn).filter((each) => each.n <= n)) {
       for (const stretch of turn === first.turn || mayMatter(turn) ? this.stretchesIn(turn) : []) {
         if (first.pass && stretch.pass && stretches.length > 0) return { stretches, waits: [] };
-        if (stretch !== first && !open.delete(waitId(stretch.steps[0], "-"))) continue;
+        if (stretch !== first && !open.delete(waitId(stretch.hits[0], "-"))) continue;
         stretches.push(stretch);
-        for (const step of stretch.steps.filter((each) => waitId(each, "+"))) open.set(waitId(step, "+"), step);
+        for (const hit of stretch.hits.filter((each) => waitId(each, "+"))) open.set(waitId(hit, "+"), hit);
       }
       if (open.size === 0) break;
     }
     return { stretches, waits: [...open.values()] };
   }
 
-  /** Returns the service's own steps in some stretches. */
-  stepsIn(stretches: readonly Stretch[]): RecordedStep[] {
+  /** Returns the service's own hits in some stretches. */
+  hitsIn(stretches: readonly Stretch[]): RecordedHit[] {
     return stretches.flatMap((each) => this.withoutCallbacks(each)).filter(({ probe }) => this.isInService(probe));
   }
 
   /**
    * Finds the probe at which the apply loop's pass starts. Most servers must agree, because a leader's handlers may
-   * also take new steps at that time.
+   * also take new hits at that time.
    */
   private findPassStart(): Probe | undefined {
     const delivering = [...this.turns.values()].filter((own) => own.some(({ effects }) => effects.some(isDelivery)));
-    const firsts = delivering.flatMap((own) => this.findNewStep(own) ?? []);
+    const firsts = delivering.flatMap((own) => this.findNewHit(own) ?? []);
     const [most] = [...Map.groupBy(firsts, (probe) => probe).values()].sort((a, b) => b.length - a.length);
     return most !== undefined && 2 * most.length > delivering.length ? most[0] : undefined;
   }
 
   /**
-   * Returns the first step that a service takes after its first message, and never took before. A service that polls
+   * Returns the first hit that a service takes after its first message, and never took before. A service that polls
    * takes it some turns later. A lone server may deliver right after a handler has begun to wait.
    */
-  private findNewStep(turns: readonly LoggedTurn[]): Probe | undefined {
+  private findNewHit(turns: readonly LoggedTurn[]): Probe | undefined {
     const { lines, servers } = this.run;
     const first = turns.findIndex(({ effects }) => effects.some(isDelivery));
-    const stepsOf = (turn: LoggedTurn): RecordedStep[] =>
+    const hitsOf = (turn: LoggedTurn): RecordedHit[] =>
       lines.branchesOf(turn).some((branch) => this.isInService(branch))
-        ? lines.stepsOf(turn).filter(({ probe }) => this.isInService(probe))
+        ? lines.hitsOf(turn).filter(({ probe }) => this.isInService(probe))
         : [];
-    const earlier = new Set(turns.slice(0, first).flatMap((turn) => stepsOf(turn).map(({ probe }) => probe)));
+    const earlier = new Set(turns.slice(0, first).flatMap((turn) => hitsOf(turn).map(({ probe }) => probe)));
     for (const turn of turns.slice(first, first + POLLS_MAX)) {
-      const steps = stepsOf(turn);
+      const hits = hitsOf(turn);
       const isClientRequest = turn.trigger?.kind === "deliver" && turn.trigger.from >= servers;
-      const from = isClientRequest ? steps.findIndex((step) => waitId(step, "+") !== undefined) : 0;
-      const found = steps.slice(from).find(({ probe }) => from >= 0 && probe.kind !== "wait" && !earlier.has(probe));
+      const from = isClientRequest ? hits.findIndex((hit) => waitId(hit, "+") !== undefined) : 0;
+      const found = hits.slice(from).find(({ probe }) => from >= 0 && probe.kind !== "wait" && !earlier.has(probe));
       if (found !== undefined) return found.probe;
     }
     return undefined;
@@ -188,12 +188,12 @@ export class ServiceTasks {
 
   private splitIntoStretches(turn: LoggedTurn): Stretch[] {
     const stretches: Stretch[] = [];
-    for (const step of turn.probed.startsWith("?") ? [] : this.run.lines.stepsOf(turn)) {
-      const before = stretches.at(-1)?.steps.at(-1);
-      if (step.probe === this.head && before !== undefined && waitId(before, "-")) this.receiveWaits.add(before.probe);
-      if (step.probe === this.head) stretches.push({ turn, steps: [], pass: { delivery: undefined } });
-      else if (stretches.length === 0 || waitId(step, "-") !== undefined) stretches.push({ turn, steps: [] });
-      stretches.at(-1)!.steps.push(step);
+    for (const hit of turn.probed.startsWith("?") ? [] : this.run.lines.hitsOf(turn)) {
+      const before = stretches.at(-1)?.hits.at(-1);
+      if (hit.probe === this.head && before !== undefined && waitId(before, "-")) this.receiveWaits.add(before.probe);
+      if (hit.probe === this.head) stretches.push({ turn, hits: [], pass: { delivery: undefined } });
+      else if (stretches.length === 0 || waitId(hit, "-") !== undefined) stretches.push({ turn, hits: [] });
+      stretches.at(-1)!.hits.push(hit);
     }
     return stretches;
   }
@@ -243,9 +243,9 @@ export class ServiceTasks {
     return stretches;
   }
 
-  private deliveriesReadIn({ steps }: Stretch, waiting: readonly Delivery[]): Delivery[] {
+  private deliveriesReadIn({ hits }: Stretch, waiting: readonly Delivery[]): Delivery[] {
     const isIndex = (probe: Probe) => /^(command)?index$/i.test(endOfPath(probe));
-    const reads = steps.filter(({ probe }) => probe.kind === "read" && this.isInService(probe) && isIndex(probe));
+    const reads = hits.filter(({ probe }) => probe.kind === "read" && this.isInService(probe) && isIndex(probe));
     return waiting.filter(({ index }) => reads.some(({ result }) => result === `${index}`));
   }
 
@@ -267,20 +267,20 @@ export class ServiceTasks {
   }
 
   /**
-   * Returns a stretch's steps without those of unrelated callbacks. A promise's callback runs without a wait, so it
+   * Returns a stretch's hits without those of unrelated callbacks. A promise's callback runs without a wait, so it
    * starts no stretch of its own. A pass therefore keeps only the functions that it has called.
    */
-  private withoutCallbacks({ steps, pass }: Stretch): RecordedStep[] {
+  private withoutCallbacks({ hits, pass }: Stretch): RecordedHit[] {
     const { structure } = this.run;
-    if (pass === undefined || languageOfFile(steps[0].probe.file)?.hasThreads) return steps;
-    const nameOf = ({ probe }: RecordedStep): string | undefined => structure.functionAround(probe)?.name;
-    const called = new Set([nameOf(steps[0])]);
+    if (pass === undefined || languageOfFile(hits[0].probe.file)?.hasThreads) return hits;
+    const nameOf = ({ probe }: RecordedHit): string | undefined => structure.functionAround(probe)?.name;
+    const called = new Set([nameOf(hits[0])]);
     let isAfterCall = false;
-    return steps.filter((step) => {
-      const isOwn = isAfterCall || called.has(nameOf(step));
-      isAfterCall = isOwn && step.probe.kind === "call";
-      if (isOwn) called.add(nameOf(step));
-      if (isAfterCall) called.add(pathOf(step.probe).at(-1));
+    return hits.filter((hit) => {
+      const isOwn = isAfterCall || called.has(nameOf(hit));
+      isAfterCall = isOwn && hit.probe.kind === "call";
+      if (isOwn) called.add(nameOf(hit));
+      if (isAfterCall) called.add(pathOf(hit.probe).at(-1));
       return isOwn;
     });
   }

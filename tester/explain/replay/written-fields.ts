@@ -1,5 +1,5 @@
 /**
- * Finds the field of a server that each recorded step writes. A write belongs to an object, which is known in one of
+ * Finds the field of a server that each recorded hit writes. A write belongs to an object, which is known in one of
  * three ways: its class is that of one of the server's objects, the call that entered its method names it, or the
  * turn has changed a shown field to the written value.
  */
@@ -10,7 +10,7 @@ import { parseFields } from "../../engine/trace/json-text";
 import { lastNameOf, overlap } from "./field-path";
 import type { LoggedTurn } from "./logged-turns";
 import { pathOf } from "./names";
-import type { RecordedStep } from "./probed";
+import type { RecordedHit } from "./probed";
 import type { Recording } from "./recording";
 
 /** An expression that a probe changes. */
@@ -24,7 +24,7 @@ interface Target {
 }
 
 export interface FieldWrite {
-  step: RecordedStep;
+  hit: RecordedHit;
   target: Target;
   field: string;
 }
@@ -61,7 +61,7 @@ function changedTexts({ fields }: LoggedTurn): [field: string, text: string][] {
 }
 
 /** Returns the part of a changed field that a write through another variable explains, if its value proves that. */
-function explainedBy({ result }: RecordedStep, { names, isWhole }: Target, change: FieldChange): string | undefined {
+function explainedBy({ result }: RecordedHit, { names, isWhole }: Target, change: FieldChange): string | undefined {
   const { field, before, after } = change;
   const name = names.at(-1);
   if (name === lastNameOf(field)) return !isWhole || result === "" || result === after ? field : undefined;
@@ -99,10 +99,10 @@ export class WrittenFields {
   /** Returns the writes of a turn, in their order. */
   writesIn(turn: LoggedTurn): FieldWrite[] {
     const scope: Scope = { server: turn.server, receivers: new Map() };
-    const all = this.run.lines.stepsOf(turn).flatMap((step) => {
-      const { probe } = step;
+    const all = this.run.lines.hitsOf(turn).flatMap((hit) => {
+      const { probe } = hit;
       const writes = this.targetsOf(probe).map((target) => ({
-        step,
+        hit,
         target,
         field: this.resolve(probe, target.names, scope),
       }));
@@ -113,8 +113,8 @@ export class WrittenFields {
       return writes;
     });
     const certain = all.filter((write): write is FieldWrite => write.field?.includes(".") === true);
-    const others = all.filter(({ field, step }) => field === undefined && step.probe.kind !== "field");
-    return [...certain, ...this.findByValue(turn, others, certain)].sort((a, b) => a.step.position - b.step.position);
+    const others = all.filter(({ field, hit }) => field === undefined && hit.probe.kind !== "field");
+    return [...certain, ...this.findByValue(turn, others, certain)].sort((a, b) => a.hit.position - b.hit.position);
   }
 
   /** Returns the fields that a probe writes wherever it is called from. */
@@ -157,10 +157,10 @@ export class WrittenFields {
     certain: readonly FieldWrite[],
   ): FieldWrite[] {
     const roots = new Map<string, string>();
-    return writes.flatMap(({ step, target }) => {
-      const [field, other] = this.changes.get(turn)!.flatMap((change) => explainedBy(step, target, change) ?? []);
+    return writes.flatMap(({ hit, target }) => {
+      const [field, other] = this.changes.get(turn)!.flatMap((change) => explainedBy(hit, target, change) ?? []);
       if (field === undefined || other !== undefined || certain.some((each) => overlap(each.field, field))) return [];
-      return getOrInsert(roots, field, () => target.root) === target.root ? { step, target, field } : [];
+      return getOrInsert(roots, field, () => target.root) === target.root ? { hit, target, field } : [];
     });
   }
 }

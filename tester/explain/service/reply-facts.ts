@@ -2,15 +2,15 @@
  * Finds the remark that goes with a listing of a service's code in a failure report. It is what the replay shows
  * about a reply or an entry, such as that the server replied when it applied another request's entry.
  *
- * A `Try` is one arrival of a client's request at a server. A step is a read, write, call or condition that the replay
+ * A `Try` is one arrival of a client's request at a server. A hit is a read, write, call or condition that the replay
  * recorded, and a pass is the apply loop's iteration over one entry.
  */
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { inputsOf, readsOf } from "../replay/flow";
 import { changedField, pathOf, endOfPath } from "../replay/names";
-import type { RecordedStep } from "../replay/probed";
+import type { RecordedHit } from "../replay/probed";
 import { isKind } from "../search-lists";
-import type { RequestSteps, TrySteps } from "./request-steps";
+import type { RequestHits, TryHits } from "./request-hits";
 import type { ServiceOperation, Try } from "./service-run";
 
 /** Values are compared by this many characters, because the replay may truncate a longer string. */
@@ -45,17 +45,17 @@ export interface Divergence {
  * this request.
  */
 export function findUnusualReply(
-  steps: RequestSteps,
+  hits: RequestHits,
   attempt: Try,
-  { handler, delivery, isOwn }: TrySteps,
+  { handler, delivery, isOwn }: TryHits,
 ): ReplyFact | undefined {
-  const { service, entries } = steps;
+  const { service, entries } = hits;
   const { arrival, answer } = attempt;
   if (answer === undefined || !service.hasLog(arrival.server)) return undefined;
-  if (delivery?.kind !== "apply") return findAnsweredRetry(steps, attempt);
+  if (delivery?.kind !== "apply") return findAnsweredRetry(hits, attempt);
   if (service.turnOf(delivery) !== service.turnOf(answer)) return undefined;
   if (!isOwn) {
-    const other = findOtherEntry(steps, attempt, delivery, handler);
+    const other = findOtherEntry(hits, attempt, delivery, handler);
     return other && { kind: "replied-at-other-entry", attempt, index: delivery.index, ...other };
   }
   const earlier = entries.appliedBy(arrival.server, attempt, delivery.n).map(({ index }) => index);
@@ -69,7 +69,7 @@ export function findUnusualReply(
  * Finds a server that answers a repeated request in the turn of its arrival, without saving or sending anything,
  * although it got the first copy as leader.
  */
-function findAnsweredRetry({ service }: RequestSteps, attempt: Try): ReplyFact | undefined {
+function findAnsweredRetry({ service }: RequestHits, attempt: Try): ReplyFact | undefined {
   const { operation, send, arrival, answer } = attempt;
   const { trigger, effects = [] } = service.turnOf(answer!) ?? {};
   const first = operation.tries.find((each) => each.send.args === send.args && each.send.to === send.to)!;
@@ -79,54 +79,54 @@ function findAnsweredRetry({ service }: RequestSteps, attempt: Try): ReplyFact |
 }
 
 function findOtherEntry(
-  steps: RequestSteps,
+  hits: RequestHits,
   attempt: Try,
   entry: EventOf<"apply">,
-  handler: readonly RecordedStep[],
+  handler: readonly RecordedHit[],
 ): OtherEntry | undefined {
-  const { service, entries, run } = steps;
+  const { service, entries, run } = hits;
   const other = entries.tryIn(entry);
   if (other === undefined) return undefined;
   const boot = service.eventsOf("boot", entry.server, other.arrival.n, attempt.arrival.n).at(-1);
   // The handler has registered itself under these values, to be woken later.
-  const keys = handler.filter(({ probe }) => changedField(probe)).flatMap((step) => readsOf(run, step));
-  const nameOf = ({ probe }: RecordedStep) => endOfPath(probe);
+  const keys = handler.filter(({ probe }) => changedField(probe)).flatMap((hit) => readsOf(run, hit));
+  const nameOf = ({ probe }: RecordedHit) => endOfPath(probe);
   const shared = keys.find((key) => entries.hasField(entry, nameOf(key), key.result));
   return { other, boot, shared: shared && { name: nameOf(shared), value: shared.result } };
 }
 
-/** Returns the step at which the apply loop's pass over an entry stored the value of a write in a field. */
+/** Returns the hit at which the apply loop's pass over an entry stored the value of a write in a field. */
 export function findStore(
-  { run }: RequestSteps,
-  pass: readonly RecordedStep[],
+  { run }: RequestHits,
+  pass: readonly RecordedHit[],
   { invoke }: ServiceOperation,
-): RecordedStep | undefined {
+): RecordedHit | undefined {
   const value = JSON.stringify(invoke.value ?? "").slice(0, VALUE_PREFIX_LENGTH);
   const changes = pass.filter(({ probe }) => changedField(probe) !== undefined);
-  return changes.find((step) => inputsOf(run, step).some(({ result }) => result.startsWith(value)));
+  return changes.find((hit) => inputsOf(run, hit).some(({ result }) => result.startsWith(value)));
 }
 
 /** If another server skipped an entry that one executed, finds the first field in which their passes differed. */
 export function findDivergence(
-  steps: RequestSteps,
+  hits: RequestHits,
   entry: EventOf<"apply">,
   write: ServiceOperation,
 ): Divergence | undefined {
-  const { service } = steps;
-  const ownPass = steps.ofWholePass(entry);
+  const { service } = hits;
+  const ownPass = hits.ofWholePass(entry);
   if (ownPass.length === 0) return undefined;
-  const isStored = findStore(steps, ownPass, write) !== undefined;
+  const isStored = findStore(hits, ownPass, write) !== undefined;
   const others = service.eventsOf("apply").filter((each) => each.index === entry.index && each.server !== entry.server);
   for (const other of others) {
-    const pass = steps.ofWholePass(other);
-    if (pass.length === 0 || (findStore(steps, pass, write) !== undefined) === isStored) continue;
+    const pass = hits.ofWholePass(other);
+    if (pass.length === 0 || (findStore(hits, pass, write) !== undefined) === isStored) continue;
     const [executed, skipped] = (isStored ? [entry, other] : [other, entry]).map(({ server }) => server);
     // `fork` is the first condition with different outcomes in the two passes. Report the first field before it that
     // they read differently.
-    const fork = ownPass.findIndex((step, i) => step.probe.kind === "test" && step.result !== pass.at(i)?.result);
-    const isDifferent = (step: RecordedStep, i: number) =>
-      i < fork && step.probe === pass.at(i)?.probe && step.probe.kind === "read" && step.result !== pass[i].result;
-    const at = ownPass.findIndex((step, i) => isDifferent(step, i) && pathOf(step.probe).length > 1);
+    const fork = ownPass.findIndex((hit, i) => hit.probe.kind === "test" && hit.result !== pass.at(i)?.result);
+    const isDifferent = (hit: RecordedHit, i: number) =>
+      i < fork && hit.probe === pass.at(i)?.probe && hit.probe.kind === "read" && hit.result !== pass[i].result;
+    const at = ownPass.findIndex((hit, i) => isDifferent(hit, i) && pathOf(hit.probe).length > 1);
     const difference = { index: entry.index, executed, skipped };
     if (at < 0) return { ...difference, field: undefined };
     const readings = [

@@ -14,7 +14,7 @@ const MEASURED = 20;
  * received.
  */
 interface Delay {
-  step: Stage;
+  hit: Stage;
   from: TraceEvent;
   fire: Turn["trigger"];
   operation: ServiceOperation;
@@ -47,7 +47,7 @@ function findDelays(run: ServiceRun, operation: ServiceOperation): Delay[] {
       if (from === undefined) break;
       const stage = trigger.server === invoke.server ? "clerk" : effect?.kind === "send" ? "send" : "answer";
       if (stage !== "send" || !hasSentSince(run, invoke, trigger))
-        delays.push({ step: stage, from, fire: trigger, operation });
+        delays.push({ hit: stage, from, fire: trigger, operation });
       turn = run.turnOf(from);
       continue;
     }
@@ -80,7 +80,7 @@ export function findSlowOperations(run: ServiceRun): SlowOperationFact[] {
 
   const byStage = Map.groupBy(
     operations.flatMap((each) => findDelays(run, each)),
-    ({ step }) => step,
+    ({ hit }) => hit,
   );
   const [delays = []] = [...byStage.values()].sort((a, b) => sumBy(b, lengthOf) - sumBy(a, lengthOf));
   const mean = (total: number) => Math.round((10 * total) / operations.length) / 10;
@@ -89,12 +89,12 @@ export function findSlowOperations(run: ServiceRun): SlowOperationFact[] {
   const { invoke, endedBy } = operations.at(-1)!;
   const last = delays.at(-1);
   const own = delays.filter(({ fire }) => fire.server === last?.fire.server);
-  const wait = last && { node: last.fire.server, stage: last.step, lengthMs: mean(sumBy(own, lengthOf) / 1_000) };
+  const wait = last && { node: last.fire.server, stage: last.hit, lengthMs: mean(sumBy(own, lengthOf) / 1_000) };
   const means = { durationMs: mean(totalUs / 1_000), requests: mean(requests), wait };
   // Many retries explain more than any timer.
   if (requests > 1.5 * operations.length)
     return [{ kind: "many-requests", ...means, nodes: [invoke.server], at: [(endedBy?.send ?? invoke).n] }];
   if (last === undefined) return [{ kind: "time-spent", ...means }];
   const at = [last.fire.n, (last.operation.endedBy?.arrival ?? last.from).n];
-  return [{ kind: last.step === "send" ? "sent-by-timer" : "timer-waited", ...means, nodes: [last.fire.server], at }];
+  return [{ kind: last.hit === "send" ? "sent-by-timer" : "timer-waited", ...means, nodes: [last.fire.server], at }];
 }

@@ -8,11 +8,11 @@ import type { Branch, Probe } from "../../engine/runtime/program";
 import { readsOf } from "../replay/flow";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { endOfPath } from "../replay/names";
-import type { RecordedStep } from "../replay/probed";
+import type { RecordedHit } from "../replay/probed";
 import type { ProgramStructure } from "../replay/program-structure";
 import type { Recording } from "../replay/recording";
 import { isKind } from "../search-lists";
-import type { BlockingStep } from "./waits";
+import type { BlockingHit } from "./waits";
 
 /** A condition on the way to a target, and the result that leads away from it. */
 interface Fork {
@@ -48,29 +48,29 @@ function forksAt(structure: ProgramStructure, branch: Branch): Fork[] {
  * Whether a condition is like `peer === this.me`. Every program skips itself in a loop over the peers, so that is never
  * the cause.
  */
-function skipsItself(run: Recording, test: RecordedStep): boolean {
+function skipsItself(run: Recording, test: RecordedHit): boolean {
   const reads = readsOf(run, test);
   return reads.length === 2 && reads.some(({ probe }) => /^(me|self|id)$/.test(endOfPath(probe)));
 }
 
-/** Returns the step at which a turn took this fork away from the target, or undefined if it didn't. */
-function blockingStepIn(
+/** Returns the hit at which a turn took this fork away from the target, or undefined if it didn't. */
+function blockingHitIn(
   run: Recording,
   turn: LoggedTurn,
   { branch, result }: Fork,
   target: Probe,
-): BlockingStep | undefined {
+): BlockingHit | undefined {
   const hasRun = run.lines.branchesOf(turn).includes(branch);
-  const steps = run.lines.stepsOf(turn);
+  const hits = run.lines.hitsOf(turn);
   const tests = run.structure.testsOf(branch);
   const isReached = run.lines.branchesOf(turn).includes(run.structure.around(target)[0]);
   // The exit has no condition of its own, as in a `case` or a `catch`, so point to its last line.
   if (branch.test === undefined) {
     const exit = { file: branch.file, line: branch.lines.at(-1) ?? branch.line };
     const remark = { kind: "exited", turn, target, exit } as const;
-    return hasRun && !isReached ? { ...run.stepAtLine(turn, exit), kind: "condition", remark } : undefined;
+    return hasRun && !isReached ? { ...run.hitAtLine(turn, exit), kind: "condition", remark } : undefined;
   }
-  const test = steps.findLast(({ probe, result: actual }) => tests.includes(probe) && actual === `${result}`);
+  const test = hits.findLast(({ probe, result: actual }) => tests.includes(probe) && actual === `${result}`);
   // A loop that has made a pass ends in the ordinary way.
   if (test === undefined || skipsItself(run, test) || (hasRun && run.structure.isLoop(branch))) return undefined;
   const isMissed = target.line !== test.probe.line && !isReached;
@@ -87,7 +87,7 @@ export function findBlockingCondition(
   targets: readonly Probe[],
   turns: readonly LoggedTurn[],
   onlyLoopExits = false,
-): BlockingStep | undefined {
+): BlockingHit | undefined {
   const { structure } = run;
   const forks = targets
     .flatMap((target) =>
@@ -96,7 +96,7 @@ export function findBlockingCondition(
     .filter(({ fork }) => !onlyLoopExits || fork.endsLoop);
   for (const turn of turns)
     for (const { target, fork } of forks) {
-      const blocking = blockingStepIn(run, turn, fork, target);
+      const blocking = blockingHitIn(run, turn, fork, target);
       if (blocking !== undefined) return blocking;
     }
   return undefined;

@@ -5,16 +5,16 @@
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import { parseFrame, type SourcePlace } from "../../engine/trace/stack-frame";
 import type { Violation } from "../../laws/violation";
-import type { AnnotatedStep, StepNote } from "../annotated-step";
+import type { AnnotatedHit, HitNote } from "../annotated-hit";
 import { callersOf } from "../replay/flow";
-import { parseReports, type RecordedStep } from "../replay/probed";
+import { parseReports, type RecordedHit } from "../replay/probed";
 import type { Recording } from "../replay/recording";
 import { findBlockedCall } from "./blocked-call";
 
 type Stall = EventOf<"stall">;
 
 /** Marks the first thread in the report of a deadlock, which lists the likeliest cause first. */
-export function locateDeadlock(run: Recording, violation: Violation): AnnotatedStep | undefined {
+export function locateDeadlock(run: Recording, violation: Violation): AnnotatedHit | undefined {
   const { frames } = findBlockedCall(violation) ?? violation;
   return heldAt(run, violation.servers[0], violation.n, parseFrame(frames.at(0)), { kind: "deadlocked" });
 }
@@ -23,25 +23,25 @@ export function locateDeadlock(run: Recording, violation: Violation): AnnotatedS
  * Marks the line before which a thread was stalled. The code above it is the race's window. If the stall is at the
  * start of a helper, the window is in its caller, so the call is marked.
  */
-export function locateStall(run: Recording, stall: Stall): AnnotatedStep | undefined {
+export function locateStall(run: Recording, stall: Stall): AnnotatedHit | undefined {
   const held = heldAt(run, stall.server, stall.n, parseFrame(stall.place), { kind: "stalled-before" });
   if (held === undefined) return undefined;
   const call = callAround(run, stall, held);
-  const step = call === undefined ? held : { ...call, note: { kind: "stalled-in-call" } as const };
-  return { ...step, endsWindow: true };
+  const hit = call === undefined ? held : { ...call, note: { kind: "stalled-in-call" } as const };
+  return { ...hit, endsWindow: true };
 }
 
 /**
  * Returns the call that led to a stall, in the innermost function that also holds the thread's previous action. Returns
  * undefined if that action is above the stall in the same function, where the window is already visible.
  */
-function callAround(run: Recording, stall: Stall, held: RecordedStep): RecordedStep | undefined {
+function callAround(run: Recording, stall: Stall, held: RecordedHit): RecordedHit | undefined {
   const { structure } = run;
   // `stall.did` describes what the thread did before the stall. Its last item ends like `at file:12 (in name)`.
   const [, file, line] = / at (\S+):(\d+) \(in \S+\)$/.exec(stall.did.at(-1) ?? "") ?? [];
   const earlier = structure.functionAt({ file, line: Number(line) });
   // The turn's recording has a line `stall 2` where stall 2 happened. The reports before that line give its position
-  // among the steps.
+  // among the hits.
   const mark = held.turn.probed.search(new RegExp(`^stall\\s${stall.stall}$`, "m"));
   if (earlier === undefined || mark < 0) return undefined;
   if (earlier === structure.functionAt(held.probe) && Number(line) < held.probe.line) return undefined;
@@ -56,9 +56,9 @@ function heldAt(
   node: NodeId,
   n: number,
   place: SourcePlace | undefined,
-  note: StepNote,
-): AnnotatedStep | undefined {
+  note: HitNote,
+): AnnotatedHit | undefined {
   const turn = run.lastTurn(node, n);
   if (place === undefined || turn === undefined) return undefined;
-  return { ...run.stepAtLine(turn, { file: place.file, line: place.line }), note, position: -1 };
+  return { ...run.hitAtLine(turn, { file: place.file, line: place.line }), note, position: -1 };
 }

@@ -8,7 +8,7 @@
 import type { Probe } from "../../engine/runtime/program";
 import { serverOf, type NodeId } from "../../engine/trace/event";
 import { languageOfFile } from "../../submission/languages";
-import type { AnnotatedStep } from "../annotated-step";
+import type { AnnotatedHit } from "../annotated-hit";
 import type { SourceLine } from "../replay/lines-that-ran";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { endOf, type Recording } from "../replay/recording";
@@ -52,7 +52,7 @@ export function findHeldLock(
   suspects: readonly NodeId[],
   others: readonly NodeId[],
   n: number,
-): AnnotatedStep | undefined {
+): AnnotatedHit | undefined {
   if (!languageOfFile(run.code.probes?.[0]?.file ?? "")?.hasThreads) return undefined;
   for (const node of new Set([...suspects, ...others])) {
     const culprit = findHeldLockOn(run, node, n, suspects.includes(node));
@@ -65,7 +65,7 @@ export function findHeldLock(
  * If the recording ends early, a lock that it shows as held counts as still held, unless the node has since sent a
  * message or crashed.
  */
-function findHeldLockOn(run: Recording, node: NodeId, n: number, isSuspect: boolean): AnnotatedStep | undefined {
+function findHeldLockOn(run: Recording, node: NodeId, n: number, isSuspect: boolean): AnnotatedHit | undefined {
   const turn = run.lastTurn(node, n);
   if (turn === undefined) return undefined;
   const activity = new NodeActivity(run, node, 0, Math.min(n, turn.effects.at(-1)?.n ?? turn.n));
@@ -111,14 +111,14 @@ function lastInChain(first: LockHolder, all: readonly LockHolder[]): LockHolder 
   return [...chain].at(-1)!;
 }
 
-function annotateHolder(activity: NodeActivity, hold: LockHolder): AnnotatedStep | undefined {
+function annotateHolder(activity: NodeActivity, hold: LockHolder): AnnotatedHit | undefined {
   const { waiter, holder, taken, atUs, exit } = hold;
   const lock = waiter.probe.text.replace(/\.R?Lock\(\)$/, "");
   const held = { lock, waiter, isSameThread: holder === waiter, taken, atUs };
   if (exit !== undefined && hasLeft(activity, hold, exit)) {
-    const step = activity.run.stepAtLine(turnOfExit(activity, hold), exit);
+    const hit = activity.run.hitAtLine(turnOfExit(activity, hold), exit);
     return {
-      ...step,
+      ...hit,
       position: -1,
       note: { kind: "still-locked", lock },
       remark: { kind: "lock-left", ...held, exit },
@@ -131,7 +131,7 @@ function annotateHolder(activity: NodeActivity, hold: LockHolder): AnnotatedStep
   const note = { kind: call === undefined ? "waits-locked" : "calls-locked", lock } as const;
   // The call may be older than the wait that it led to.
   const { turn } = (call && activity.run.lastBefore(endOf(holder.turn), [call])) ?? holder;
-  return { ...activity.run.stepAtLine(turn, call ?? holder.probe), note, remark };
+  return { ...activity.run.hitAtLine(turn, call ?? holder.probe), note, remark };
 }
 
 /**

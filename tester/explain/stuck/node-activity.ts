@@ -5,7 +5,7 @@
 import type { Branch, Probe } from "../../engine/runtime/program";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import type { LoggedTurn } from "../replay/logged-turns";
-import type { RecordedStep } from "../replay/probed";
+import type { RecordedHit } from "../replay/probed";
 import type { ProgramStructure } from "../replay/program-structure";
 import { endOf, type Recording } from "../replay/recording";
 
@@ -51,8 +51,8 @@ export class NodeActivity {
     return this.run.lines.branchesOf(turn).includes(branch);
   }
 
-  /** Returns the last step at one of the probes since the boot. */
-  lastStepAt(probes: readonly Probe[]): RecordedStep | undefined {
+  /** Returns the last hit at one of the probes since the boot. */
+  lastHitAt(probes: readonly Probe[]): RecordedHit | undefined {
     return this.turnsSinceBoot.length === 0 ? undefined : this.run.lastBefore(endOf(this.turnsSinceBoot[0]), probes);
   }
 
@@ -72,8 +72,8 @@ export class NodeActivity {
     return [...open.values()].map((wait) => ({ ...wait, isOvertaken: latest.get(wait.probe) !== wait.turn }));
   }
 
-  /** Returns the step at which a wait began. */
-  stepOf({ turn, probe, id }: Wait): RecordedStep {
-    return this.run.lines.stepsOf(turn).find((step) => step.probe === probe && parseInt(step.result) === id)!;
+  /** Returns the hit at which a wait began. */
+  hitOf({ turn, probe, id }: Wait): RecordedHit {
+    return this.run.lines.hitsOf(turn).find((hit) => hit.probe === probe && parseInt(hit.result) === id)!;
   }
 }

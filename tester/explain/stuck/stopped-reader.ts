@@ -4,12 +4,12 @@
  * one message.
  */
 import type { NodeId } from "../../engine/trace/event";
-import type { AnnotatedStep, Remark } from "../annotated-step";
+import type { AnnotatedHit, Remark } from "../annotated-hit";
 import type { Recording } from "../replay/recording";
 import type { Delivery, Stretch } from "../replay/service-tasks";
-import { RequestSteps } from "../service/request-steps";
+import { RequestHits } from "../service/request-hits";
 import { NodeActivity } from "./node-activity";
-import { blockingStepAt } from "./waits";
+import { blockingHitAt } from "./waits";
 
 /** The tester may slow down a running service, but not for this long. */
 const UNREAD_MIN_US = 2_000_000;
@@ -17,13 +17,13 @@ const UNREAD_MIN_US = 2_000_000;
 export interface StoppedReader {
   remark: Remark;
   /** Where the reader waits. It is undefined if the reader has ended, or never began. */
-  wait?: AnnotatedStep | undefined;
+  wait?: AnnotatedHit | undefined;
   lastPass?: Stretch | undefined;
 }
 
 /** Returns the messages that a running server's service has left unread for long. */
 function findUnread({ run, node, to, turnsSinceBoot }: NodeActivity): readonly Delivery[] {
-  const { tasks, service } = RequestSteps.of(run);
+  const { tasks, service } = RequestHits.of(run);
   const { kind } = service.last(node, "boot", "resume", "pause", "crash", "kill") ?? {};
   const unread =
     (kind === "boot" || kind === "resume") && turnsSinceBoot.length > 0 ? tasks.unreadAfter(turnsSinceBoot[0]) : [];
@@ -32,7 +32,7 @@ function findUnread({ run, node, to, turnsSinceBoot }: NodeActivity): readonly D
 }
 
 function findStoppedReaderOn(run: Recording, server: NodeId, n: number): StoppedReader | undefined {
-  const { tasks } = RequestSteps.of(run);
+  const { tasks } = RequestHits.of(run);
   const activity = new NodeActivity(run, server, n, n);
   const unread = findUnread(activity);
   if (unread.length === 0) return undefined;
@@ -45,7 +45,7 @@ function findStoppedReaderOn(run: Recording, server: NodeId, n: number): Stopped
   if (own.some(({ probe }) => tasks.isReceive(probe))) return undefined;
   const wait = activity.openWaits().find(({ id }) => own.some(({ result }) => parseInt(result) === id));
   if (wait === undefined) return lastPass.turn.effects.includes(unread.at(-1)!) ? undefined : { remark, lastPass };
-  return { remark: { ...remark, wait }, wait: blockingStepAt(activity, wait), lastPass };
+  return { remark: { ...remark, wait }, wait: blockingHitAt(activity, wait), lastPass };
 }
 
 /**
@@ -53,7 +53,7 @@ function findStoppedReaderOn(run: Recording, server: NodeId, n: number): Stopped
  * recorded, and no client's operation ever returned.
  */
 function isNeverRead(run: Recording): boolean {
-  const { tasks, service } = RequestSteps.of(run);
+  const { tasks, service } = RequestHits.of(run);
   const boots = service.eventsOf("boot").flatMap(({ n }) => run.lines.turnAt(n) ?? []);
   const isRecorded = boots.some((turn) => run.lines.branchesOf(turn).some((branch) => tasks.isInService(branch)));
   return isRecorded && service.operations.every(({ ok }) => ok === undefined);
@@ -61,7 +61,7 @@ function isNeverRead(run: Recording): boolean {
 
 /** Looks at the servers among some nodes, in order. The run ends with event `n`. */
 export function findStoppedReader(run: Recording, nodes: readonly NodeId[], n: number): StoppedReader | undefined {
-  const { tasks } = RequestSteps.of(run);
+  const { tasks } = RequestHits.of(run);
   if (tasks.head === undefined && !isNeverRead(run)) return undefined;
   for (const server of new Set(nodes.filter((id) => id < run.servers))) {
     const found = findStoppedReaderOn(run, server, n);

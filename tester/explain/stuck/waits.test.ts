@@ -1,6 +1,6 @@
 import type { Probe } from "../../engine/runtime/program";
 import type { NodeActivity, Wait } from "./node-activity";
-import { isOtherPeersPause, findBlockingWait, withPeersValues, type BlockingStep } from "./waits";
+import { isOtherPeersPause, findBlockingWait, withPeersValues, type BlockingHit } from "./waits";
 
 test("a pause after a request's timeout belongs to that peer's loop, unless there is only one loop", () => {
   const probe = { kind: "wait" } as Probe;
@@ -24,11 +24,11 @@ test("a pause after a request's timeout belongs to that peer's loop, unless ther
 
 test("a wait shows no values if it may be that of another peer's loop", () => {
   const turn = { effects: [0, 1].map((to) => ({ kind: "send", to })) };
-  const step = { probe: {}, turn, position: 3 } as unknown as BlockingStep;
-  const activity = { openWaits: () => [step, step] } as unknown as NodeActivity;
-  expect(withPeersValues(activity, step, 0).position).toBe(-1);
+  const hit = { probe: {}, turn, position: 3 } as unknown as BlockingHit;
+  const activity = { openWaits: () => [hit, hit] } as unknown as NodeActivity;
+  expect(withPeersValues(activity, hit, 0).position).toBe(-1);
   turn.effects.pop();
-  expect(withPeersValues(activity, step, 0).position).toBe(3);
+  expect(withPeersValues(activity, hit, 0).position).toBe(3);
 });
 
 test("if tasks pile up at a lock, the remark is about the first", () => {
@@ -41,7 +41,7 @@ test("if tasks pile up at a lock, the remark is about the first", () => {
       events: Array.from({ length: 23 }, (_, s) => ({ atUs: s * 1e6 })),
     },
     structure: { around: () => [0] },
-    stepOf: () => ({}),
+    hitOf: () => ({}),
   } as unknown as NodeActivity;
   const { remark } = findBlockingWait(activity, [{ ...probe, line: 2 }], waits)!;
   expect(remark).toEqual({ kind: "wait", wait: waits[0], awaited: { kind: "lock" } });

@@ -10,12 +10,12 @@ import { addIfNew } from "../../base/add-if-new";
 import type { Probe } from "../../engine/runtime/program";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { languageOfFile } from "../../submission/languages";
-import type { AnnotatedStep, Awaited, Remark } from "../annotated-step";
+import type { AnnotatedHit, Awaited, Remark } from "../annotated-hit";
 import { isKind } from "../search-lists";
 import type { NodeActivity, Wait } from "./node-activity";
 
-/** What keeps a step from running. */
-export interface BlockingStep extends AnnotatedStep {
+/** What keeps a hit from running. */
+export interface BlockingHit extends AnnotatedHit {
   remark: Remark;
   /** A `signal` is a wait that only the node's own code can end. A `lapse` is a timer that nothing has set again. */
   kind: "condition" | "wait" | "signal" | "timer" | "lapse";
@@ -31,7 +31,7 @@ export function precedes(activity: NodeActivity, wait: Probe, target: Probe, isF
   if (first.at(-1) !== second.at(-1)) return false;
   // A wait for a reply doesn't block a retry further down that has never run, because the requests don't depend on that
   // retry.
-  const isRetry = isForReply && target.text !== "" && activity.lastStepAt([target]) === undefined;
+  const isRetry = isForReply && target.text !== "" && activity.lastHitAt([target]) === undefined;
   return (
     (wait.line < target.line && !isRetry) || first.some((branch) => structure.isLoop(branch) && second.includes(branch))
   );
@@ -49,7 +49,7 @@ export function findBlockingWait(
   activity: NodeActivity,
   targets: readonly Probe[],
   waits: readonly Wait[],
-): BlockingStep | undefined {
+): BlockingHit | undefined {
   const [fromUs, toUs] = [activity.from, activity.to].map((n) => activity.run.events[n].atUs);
   const latestUs = toUs - Math.max(LONG_US, (toUs - fromUs) / 2);
   // Thousands of tasks may wait at one place, so only the newest one at each is examined.
@@ -60,7 +60,7 @@ export function findBlockingWait(
   const wait =
     long.find((each) => holdsUp(each, [each.probe])) ??
     long.find((each) => holdsUp(each, blockingCallers(activity, each.probe)));
-  return wait && blockingStepAt(activity, findFirstSimilarWait(activity, wait, waits));
+  return wait && blockingHitAt(activity, findFirstSimilarWait(activity, wait, waits));
 }
 
 /** Tasks may pile up behind what holds up the first of them. Returns the period's first one that waits like `wait`. */
@@ -71,10 +71,10 @@ function findFirstSimilarWait(activity: NodeActivity, wait: Wait, waits: readonl
   return waits.find((each) => each === wait || isAlike(each))!;
 }
 
-export function blockingStepAt(activity: NodeActivity, wait: Wait): BlockingStep {
+export function blockingHitAt(activity: NodeActivity, wait: Wait): BlockingHit {
   const awaited = findAwaited(activity, wait);
   return {
-    ...activity.stepOf(wait),
+    ...activity.hitOf(wait),
     kind: awaited === undefined || wait.object === "channel" ? "signal" : "wait",
     note: { kind: "waits" },
     remark: { kind: "wait", wait, awaited },
@@ -100,15 +100,15 @@ export function isOtherPeersPause(activity: NodeActivity, wait: Wait, open: read
 }
 
 /**
- * If several tasks wait at a step's place, its values are shown only if they are certainly the peer's. Position -1
+ * If several tasks wait at a hit's place, its values are shown only if they are certainly the peer's. Position -1
  * hides them.
  */
-export function withPeersValues(activity: NodeActivity, step: BlockingStep, peer: NodeId): BlockingStep {
-  const tasks = activity.openWaits().filter(({ probe }) => probe === step.probe);
-  const own = tasks.find(({ turn }) => turn === step.turn);
-  if (tasks.length < 2 || own === undefined) return step;
+export function withPeersValues(activity: NodeActivity, hit: BlockingHit, peer: NodeId): BlockingHit {
+  const tasks = activity.openWaits().filter(({ probe }) => probe === hit.probe);
+  const own = tasks.find(({ turn }) => turn === hit.turn);
+  if (tasks.length < 2 || own === undefined) return hit;
   const peers = new Set(peersBefore(activity, own));
-  return peers.size === 1 && peers.has(peer) ? step : { ...step, position: -1 };
+  return peers.size === 1 && peers.has(peer) ? hit : { ...hit, position: -1 };
 }
 
 /** Returns the peers of the turn in which a wait began, or else those of the turn that set its timeout. */

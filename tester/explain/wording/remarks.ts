@@ -1,9 +1,9 @@
-/** Words what a replay shows about a step: why a node didn't get further, or how a service came to its reply. */
+/** Words what a replay shows about a hit: why a node didn't get further, or how a service came to its reply. */
 import { listed } from "../../base/text/shown";
 import { methodName, formatSeconds, type TraceEvent } from "../../engine/trace/event";
 import { THREAD } from "../../engine/trace/stalls";
 import { protocolIn } from "../../protocols/protocols";
-import type { Remark, HandledMessage, HeldLock, Visit } from "../annotated-step";
+import type { Remark, HandledMessage, HeldLock, Visit } from "../annotated-hit";
 import { formatPlace } from "../replay/recording";
 import type { Wait } from "../stuck/node-activity";
 import { REPLY_FACTS, describeDivergence } from "./clerks/replies";

@@ -38,7 +38,7 @@ test.each([
 
 test("a backup's reply is told in words, and one of an unknown form is cut between its values", () => {
   expect(told("vr", rpc(0, 1, "prepare", { view: 0, opNumber: 1 }, { view: 0, opNumber: 2 }))).toContain(
-    "S1 gets S0's prepare with op-number 1 and replies that it has a log up to op-number 2.",
+    "S1 gets S0's prepare with op-number 1 (a request of view 0) and replies that it has a log up to op-number 2.",
   );
   const entries = Array.from({ length: 9 }, () => "command");
   expect(told("vr", rpc(0, 1, "fetch", {}, { entries }))).toContain('{entries:["command","command","command",…]}');
@@ -61,6 +61,6 @@ test.each([
 ])("an acceptor that reports ballot %d %s", (promised, words) => {
   const args = { ballot: 7, proposals: [{ slot: 2, command: "a" }], decided: 1 };
   expect(told("px", rpc(1, 0, "accept", args, { promised, decided: 0 }))).toContain(
-    `S0 gets S1's proposal of "a" for slot 2 (decided up to slot 1) and ${words}.`,
+    `S0 gets S1's proposal of "a" for slot 2 (decided up to slot 1) (a request of ballot 7) and ${words}.`,
   );
 });

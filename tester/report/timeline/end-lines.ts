@@ -8,7 +8,7 @@
  */
 import type { Site } from "../../explain/locate/site";
 import type { RunLines } from "../../explain/replay/lines-that-ran";
-import type { RecordedStep } from "../../explain/replay/probed";
+import type { RecordedHit } from "../../explain/replay/probed";
 import { briefConditionNote } from "../../explain/replay/ran-line";
 import type { Recording } from "../../explain/replay/recording";
 import { formatValues } from "../html-frame";
@@ -17,7 +17,7 @@ import { linesWithoutOtherEntries, type EndLine } from "./service-lines";
 import type { MessageEnd } from "./step-ends";
 
 /**
- * A range of a turn's recorded steps (what the probes reported), by their positions. It excludes `after`, and includes
+ * A range of a turn's recorded hits (what the probes reported), by their positions. It excludes `after`, and includes
  * `until`.
  */
 interface Pass {
@@ -46,7 +46,7 @@ export function collectEndLines(recording: Recording, end: MessageEnd, site: Sit
     const allExecutions = part === "continuation" ? [] : runLines.executionsOf(turn, ran);
     const inPass = allExecutions.filter(([{ position }]) => pass && pass.after < position && position <= pass.until);
     const executions = inPass.length > 0 ? inPass : allExecutions;
-    const valuesIn = (execution: RecordedStep[] | undefined): string =>
+    const valuesIn = (execution: RecordedHit[] | undefined): string =>
       formatValues(runLines.valuesOf(turn, ran, execution ?? []));
     const shown = allExecutions.length === 0 ? undefined : (inPass.at(-1) ?? runLines.lastExecution(turn, ran));
     const missing = part === "continuation" ? undefined : explainMissingValues(runLines, turn, ran, shown, pass?.until);
@@ -69,13 +69,13 @@ export function withoutClutter(lines: readonly EndLine[]): EndLine[] {
 }
 
 /**
- * Returns the recorded steps that led to one request. This works only if the code began to wait for a reply once for
+ * Returns the recorded hits that led to one request. This works only if the code began to wait for a reply once for
  * each request that the turn sent, so that the nth wait ends the nth pass. Otherwise it returns undefined.
  */
 function passOfRequest(runLines: RunLines, { event, turn }: MessageEnd): Pass | undefined {
   const sends = turn.effects.filter(({ kind }) => kind === "send");
   const waits = runLines
-    .stepsOf(turn)
+    .hitsOf(turn)
     .filter(({ probe, result }) => probe.kind === "wait" && result.includes(" reply "));
   // If a function waits for a reply and its caller waits for that function, both waits name the same reply. Keep only
   // the last of them.
@@ -91,12 +91,12 @@ function replyIn(wait: string | undefined): string | undefined {
 }
 
 /**
- * If the failure's marked line ran several times, returns the recorded steps that led to the execution that the code
+ * If the failure's marked line ran several times, returns the recorded hits that led to the execution that the code
  * frame shows. The values of other passes would contradict the frame.
  */
 function passOfSite(runLines: RunLines, { turn }: MessageEnd, site: Site): Pass | undefined {
   const executions = runLines.executionsOf(turn, site);
-  const isFramed = (execution: RecordedStep[]): boolean =>
+  const isFramed = (execution: RecordedHit[]): boolean =>
     runLines.valuesOf(turn, site, execution).every(({ value }, i) => site.values?.at(i)?.value.startsWith(value));
   const i = executions.findLastIndex(isFramed);
   if (i < 0 || (executions.length === 1 && !runLines.isInOtherPass(executions[i]))) return undefined;

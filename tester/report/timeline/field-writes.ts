@@ -2,14 +2,14 @@
  * Collects the recorded writes to each node's fields, so that the timeline page can say which line gave a field its
  * value. Differences between states would miss a write of the same value, and any state behind an interface.
  *
- * A probe is an instrumented expression, and a step is one evaluation of it.
+ * A probe is an instrumented expression, and a hit is one evaluation of it.
  */
 import { getOrInsert } from "../../base/get-or-insert";
 import type { Probe } from "../../engine/runtime/program";
 import { splitIntoSpans } from "../../engine/trace/turns";
 import type { LoggedTurn } from "../../explain/replay/logged-turns";
 import { overlap, withHolders } from "../../explain/replay/field-path";
-import { asDuration, type RecordedStep } from "../../explain/replay/probed";
+import { asDuration, type RecordedHit } from "../../explain/replay/probed";
 import type { Recording } from "../../explain/replay/recording";
 import { WrittenFields, type FieldWrite } from "../../explain/replay/written-fields";
 import { formatValues } from "../html-frame";
@@ -55,9 +55,9 @@ class History {
   }
 }
 
-function describeWrite({ lines }: Recording, step: RecordedStep): Omit<Row, "ns" | "line"> {
-  const { turn, probe, result } = step;
-  const reads = lines.valuesOf(turn, probe, lines.executionOf(step));
+function describeWrite({ lines }: Recording, hit: RecordedHit): Omit<Row, "ns" | "line"> {
+  const { turn, probe, result } = hit;
+  const reads = lines.valuesOf(turn, probe, lines.executionOf(hit));
   const element = reads.flatMap(({ text, value }) => (probe.text.includes(`[${text}]`) ? value : [])).join();
   return { value: asDuration(result, turn.atUs), reads: formatValues(reads), element };
 }
@@ -66,10 +66,10 @@ function describeWrite({ lines }: Recording, step: RecordedStep): Omit<Row, "ns"
 function collectMembers(writes: readonly FieldWrite[]): FieldWrites["members"] {
   const members = new Map<string, FieldWrites["members"][number]>();
   for (const [field, same] of Map.groupBy(writes, (write) => write.field))
-    for (const [{ text }, [{ step }]] of Map.groupBy(same, ({ target }) => target))
+    for (const [{ text }, [{ hit }]] of Map.groupBy(same, ({ target }) => target))
       for (const [name, holder] of text.matchAll(MEMBER)) {
         const named = withHolders(field).findLast((each) => each.endsWith(`.${name}`));
-        const member = named && { text: `${holder}.${name}`, file: step.probe.file, field: named };
+        const member = named && { text: `${holder}.${name}`, file: hit.probe.file, field: named };
         if (member) members.set(JSON.stringify(member), member);
       }
   return [...members.values()];
@@ -109,11 +109,11 @@ export function collectFieldWrites(run: Recording, omitted: number, anchors: rea
   const lineIndexes = new Map<Probe, number>();
   for (const [i, turn] of turns.entries()) {
     const { lost, skipped } = lines.gapsOf(turn);
-    const afterGaps = skipped.map((probe) => lines.stepsOf(turn).findLast((step) => step.probe === probe));
-    for (const { step, field, target } of writes[i]) {
-      const write = { ...describeWrite(run, step), line: getOrInsert(lineIndexes, step.probe, () => lineIndexes.size) };
+    const afterGaps = skipped.map((probe) => lines.hitsOf(turn).findLast((hit) => hit.probe === probe));
+    for (const { hit, field, target } of writes[i]) {
+      const write = { ...describeWrite(run, hit), line: getOrInsert(lineIndexes, hit.probe, () => lineIndexes.size) };
       for (const history of historiesOf(field, turn)) {
-        if (afterGaps.includes(step)) history.addGap(turn.n);
+        if (afterGaps.includes(hit)) history.addGap(turn.n);
         history.add(turn.n, target.isWhole && history.field === field ? { ...write, isWhole: true } : write);
       }
     }

@@ -4,7 +4,7 @@
  */
 import type { LoggedTurn } from "../../explain/replay/logged-turns";
 import type { RunLines, SourceLine } from "../../explain/replay/lines-that-ran";
-import type { RecordedStep } from "../../explain/replay/probed";
+import type { RecordedHit } from "../../explain/replay/probed";
 import { formatValues } from "../html-frame";
 import { NOT_RECORDED, TURN_LOST, VALUES_LEFT_OUT, type Listings } from "./timeline-data";
 
@@ -25,13 +25,13 @@ function keyOf({ ran, probed, frames, n }: LoggedTurn): string {
 /**
  * Says why a line that ran can't show the values of an execution, or returns undefined if it can.
  *
- * @param position that of a step in the pass that is shown. The default is the turn's last pass.
+ * @param position that of a hit in the pass that is shown. The default is the turn's last pass.
  */
 export function explainMissingValues(
   run: RunLines,
   turn: LoggedTurn,
   line: SourceLine,
-  execution: readonly RecordedStep[] | undefined,
+  execution: readonly RecordedHit[] | undefined,
   position?: number,
 ): string | undefined {
   const { lost } = run.gapsOf(turn);

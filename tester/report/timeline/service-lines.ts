@@ -8,7 +8,7 @@ import type { RanLine } from "../../explain/replay/lines-that-ran";
 import type { LoggedTurn } from "../../explain/replay/logged-turns";
 import { briefConditionNote } from "../../explain/replay/ran-line";
 import type { Recording } from "../../explain/replay/recording";
-import { RequestSteps } from "../../explain/service/request-steps";
+import { RequestHits } from "../../explain/service/request-hits";
 import { formatValues, type FrameLine } from "../html-frame";
 
 export type EndLine = Pick<RanLine, "file" | "line" | "text" | "within" | "part"> & Pick<FrameLine, "values" | "note">;
@@ -23,7 +23,7 @@ export function isServiceRun([run]: readonly TraceEvent[]): boolean {
  */
 export function collectRequestLines(run: Recording, event: TraceEvent): EndLine[] | undefined {
   if (!isServiceRun(run.events)) return undefined;
-  const requestSteps = RequestSteps.of(run);
+  const requestSteps = RequestHits.of(run);
   // A try is one arrival of a request at a server. A reply shows the lines of its whole try.
   const answered = event.kind === "answer" ? requestSteps.service.tryAt(event.n) : undefined;
   const lines =
@@ -41,7 +41,7 @@ export function collectRequestLines(run: Recording, event: TraceEvent): EndLine[
  * other requests, so only the replica's lines are returned.
  */
 export function linesWithoutOtherEntries(run: Recording, turn: LoggedTurn): RanLine[] {
-  const tasks = isServiceRun(run.events) ? RequestSteps.of(run).tasks : undefined;
+  const tasks = isServiceRun(run.events) ? RequestHits.of(run).tasks : undefined;
   const lines = run.lines.linesOf(turn);
   return tasks?.hasPass(turn) ? lines.filter((line) => !tasks.isInService(line)) : lines;
 }

@@ -1,5 +1,5 @@
 /**
- * Collects the steps (the reads, writes, calls and conditions that a replay recorded) that a server took for one client
+ * Collects the hits (the reads, writes, calls and conditions that a replay recorded) that a server took for one client
  * request, and for no other. They are those of the request's handler, and of the apply loop's pass over the entry that
  * led to the reply. A failure report lists their lines.
  *
@@ -10,34 +10,34 @@
 import type { TraceEvent } from "../../engine/trace/event";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { endOfPath } from "../replay/names";
-import type { RecordedStep } from "../replay/probed";
-import type { StepLine } from "../replay/ran-line";
+import type { RecordedHit } from "../replay/probed";
+import type { HitLine } from "../replay/ran-line";
 import type { Recording } from "../replay/recording";
 import { isDelivery, ServiceTasks, type Delivery, type Stretch } from "../replay/service-tasks";
-import { listStepLines } from "../replay/step-lines";
+import { listHitLines } from "../replay/hit-lines";
 import { RequestEntries } from "./request-entries";
 import { ServiceRun, type Try } from "./service-run";
 
-export interface TrySteps {
-  handler: RecordedStep[];
+export interface TryHits {
+  handler: RecordedHit[];
   /** The message whose pass led to the reply, or else the request's last entry. */
   delivery: Delivery | undefined;
   /** Whether that message holds the request. */
   isOwn: boolean;
-  /** The steps of that pass, or of a timer's task that ran before the reply. */
-  others: RecordedStep[];
+  /** The hits of that pass, or of a timer's task that ran before the reply. */
+  others: RecordedHit[];
 }
 
-/** The number of ordinary replies from which the steps that wake a handler are learned. */
+/** The number of ordinary replies from which the hits that wake a handler are learned. */
 const SAMPLE = 8;
 
-const cache = new WeakMap<Recording, RequestSteps>();
+const cache = new WeakMap<Recording, RequestHits>();
 
-function waitsForIndex(handler: readonly RecordedStep[], { index }: Delivery): boolean {
+function waitsForIndex(handler: readonly RecordedHit[], { index }: Delivery): boolean {
   return handler.some(({ probe, result }) => result === `${index}` && /index$/i.test(endOfPath(probe)));
 }
 
-export class RequestSteps {
+export class RequestHits {
   readonly service: ServiceRun;
   readonly entries: RequestEntries;
   readonly tasks: ServiceTasks;
@@ -49,32 +49,32 @@ export class RequestSteps {
     this.tasks = new ServiceTasks(run);
   }
 
-  static of(run: Recording): RequestSteps {
-    if (!cache.has(run)) cache.set(run, new RequestSteps(run));
+  static of(run: Recording): RequestHits {
+    if (!cache.has(run)) cache.set(run, new RequestHits(run));
     return cache.get(run)!;
   }
 
-  ofDelivery(delivery: Delivery): RecordedStep[] {
+  ofDelivery(delivery: Delivery): RecordedHit[] {
     const pass = this.tasks.passOver(delivery);
     return pass === undefined ? [] : this.ofPass(pass);
   }
 
-  /** Like {@link ofDelivery}, but without the steps of a pass that hasn't ended. */
-  ofWholePass(delivery: Delivery): RecordedStep[] {
+  /** Like {@link ofDelivery}, but without the hits of a pass that hasn't ended. */
+  ofWholePass(delivery: Delivery): RecordedHit[] {
     const pass = this.tasks.passOver(delivery);
     return pass !== undefined && this.tasks.hasEnded(pass) ? this.ofPass(pass) : [];
   }
 
-  ofPass(pass: Stretch): RecordedStep[] {
-    return this.tasks.stepsIn(this.tasks.follow(pass).stretches);
+  ofPass(pass: Stretch): RecordedHit[] {
+    return this.tasks.hitsIn(this.tasks.follow(pass).stretches);
   }
 
-  ofTry(attempt: Try): TrySteps {
+  ofTry(attempt: Try): TryHits {
     const { tasks, entries } = this;
     const { arrival, answer } = attempt;
     const first = tasks.handlerOf(arrival);
     const stretches = first === undefined ? [] : tasks.follow(first, answer?.n).stretches;
-    const handler = tasks.stepsIn(stretches);
+    const handler = tasks.hitsIn(stretches);
     const turn = answer && this.run.lines.turnAt(answer.n);
     const wakingDelivery = turn && this.findWakingPass(attempt, turn, handler)?.pass!.delivery;
     const delivery =
@@ -84,31 +84,31 @@ export class RequestSteps {
       return { handler, delivery, isOwn, others: this.ofDelivery(delivery) };
     }
     // No entry led to the reply. If it was sent in a later turn, another task such as a timeout prompted it, so include
-    // that task's steps.
+    // that task's hits.
     const isPrompted = turn !== undefined && turn !== first?.turn && !tasks.hasPass(turn);
     const prompting = isPrompted ? tasks.stretchesIn(turn).filter((each) => !stretches.includes(each)) : [];
-    return { handler, delivery, isOwn: false, others: tasks.stepsIn(prompting) };
+    return { handler, delivery, isOwn: false, others: tasks.hitsIn(prompting) };
   }
 
   /** Lists the lines of a try in the order in which they began. Another request's values are left out. */
-  listTry({ handler, isOwn, others }: TrySteps, turn?: LoggedTurn): StepLine[] {
-    const steps = [...handler, ...others].filter((step) => turn === undefined || step.turn === turn);
-    steps.sort((a, b) => a.turn.n - b.turn.n || a.position - b.position);
-    return listStepLines(this.run, steps, (step) => isOwn || handler.includes(step));
+  listTry({ handler, isOwn, others }: TryHits, turn?: LoggedTurn): HitLine[] {
+    const hits = [...handler, ...others].filter((hit) => turn === undefined || hit.turn === turn);
+    hits.sort((a, b) => a.turn.n - b.turn.n || a.position - b.position);
+    return listHitLines(this.run, hits, (hit) => isOwn || handler.includes(hit));
   }
 
   /**
    * Lists the service's lines in the turn of a client's request, of a reply to one, or of a delivery. Returns undefined
    * for any other event.
    */
-  listAt(event: TraceEvent): StepLine[] | undefined {
-    if (isDelivery(event)) return listStepLines(this.run, this.ofDelivery(event));
+  listAt(event: TraceEvent): HitLine[] | undefined {
+    if (isDelivery(event)) return listHitLines(this.run, this.ofDelivery(event));
     const attempt = this.service.tryAt(event.n);
     return attempt && this.listTry(this.ofTry(attempt), this.run.lines.turnAt(event.n));
   }
 
   /** Several clerks may send equal requests. Then only the index that the handler read tells its entry from theirs. */
-  private isOwn(delivery: Delivery, attempt: Try, handler: readonly RecordedStep[]): boolean {
+  private isOwn(delivery: Delivery, attempt: Try, handler: readonly RecordedHit[]): boolean {
     const { entries } = this;
     if (delivery.kind !== "apply" || !entries.isIn(delivery.command, attempt)) return false;
     return (
@@ -121,7 +121,7 @@ export class RequestSteps {
    * are the passes that ran the code that wakes a handler. It prefers the pass over the request's own entry, then the
    * one over the index that the handler waits for, and then pairs passes and replies in order.
    */
-  private findWakingPass(own: Try, turn: LoggedTurn, handler: readonly RecordedStep[]): Stretch | undefined {
+  private findWakingPass(own: Try, turn: LoggedTurn, handler: readonly RecordedHit[]): Stretch | undefined {
     const passes = this.tasks.passesIn(turn).filter(({ pass }) => (pass!.delivery?.n ?? Infinity) < own.answer!.n);
     if (turn.effects.filter(isDelivery).length <= 1) return passes.at(0);
     const wakingReports = (this.wakingReports ??= this.learnWakingReports());
@@ -156,11 +156,11 @@ export class RequestSteps {
   }
 
   /**
-   * Returns a pass's steps as they start in a turn's recorded text (`probed`): a newline and the probe's number,
+   * Returns a pass's hits as they start in a turn's recorded text (`probed`): a newline and the probe's number,
    * followed by the outcome if it is a condition.
    */
   private reportsOf(pass: Stretch): string[] {
-    const decisive = this.tasks.stepsIn([pass]).filter(({ probe }) => probe.kind !== "wait");
+    const decisive = this.tasks.hitsIn([pass]).filter(({ probe }) => probe.kind !== "wait");
     return decisive.map(
       ({ probe, result }) => `\n${this.run.structure.numberOf(probe)} ${probe.kind === "test" ? result : ""}`,
     );

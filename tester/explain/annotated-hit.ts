@@ -1,32 +1,32 @@
 /**
- * A step of a replay that a report's code frame may mark, and what was found out about it, as data. wording/steps.ts
+ * A hit of a replay that a report's code frame may mark, and what was found out about it, as data. wording/hits.ts
  * and wording/remarks.ts have an example of each kind.
  */
 import type { Probe } from "../engine/runtime/program";
 import type { NodeId, EventOf } from "../engine/trace/event";
 import type { SourceLine } from "./replay/lines-that-ran";
 import type { LoggedTurn } from "./replay/logged-turns";
-import type { RecordedStep } from "./replay/probed";
-import type { StepLine } from "./replay/ran-line";
+import type { RecordedHit } from "./replay/probed";
+import type { HitLine } from "./replay/ran-line";
 import type { Delivery } from "./replay/service-tasks";
 import type { ReplyFact, Divergence } from "./service/reply-facts";
 import type { Try, ServiceOperation } from "./service/service-run";
 
-export interface AnnotatedStep extends RecordedStep {
+export interface AnnotatedHit extends RecordedHit {
   column?: number | undefined;
-  /** What to write beside the step's line. */
-  note?: StepNote | undefined;
-  /** What to say about the step above the frame. */
+  /** What to write beside the hit's line. */
+  note?: HitNote | undefined;
+  /** What to say about the hit above the frame. */
   remark?: Remark | undefined;
-  /** Set if the run has no evidence against the step, which then only says which lines to show. */
+  /** Set if the run has no evidence against the hit, which then only says which lines to show. */
   isUnmarked?: boolean;
-  /** Set if the code that matters ends at this step. */
+  /** Set if the code that matters ends at this hit. */
   endsWindow?: boolean;
-  /** The lines to show in place of those around the step, what they ran for, and that event. */
-  listing?: { lines: readonly StepLine[]; about: ListingSubject; n: number };
+  /** The lines to show in place of those around the hit, what they ran for, and that event. */
+  listing?: { lines: readonly HitLine[]; about: ListingSubject; n: number };
 }
 
-export type StepNote =
+export type HitNote =
   | { kind: "stopped-here" | "stopped-in-call" | "waits" | "deadlocked" | "stalled-before" | "stalled-in-call" }
   | { kind: "saved" | "saved-nothing" | "printed" | "built-snapshot" | "changed-state" | "loop-ended" }
   | { kind: "sent"; send: EventOf<"send"> }
@@ -43,7 +43,7 @@ export type ListingSubject =
   | { kind: "result"; operation: ServiceOperation };
 
 /** A place in the source, and the turn in which a node was there. */
-export type Visit = Pick<RecordedStep, "turn" | "probe">;
+export type Visit = Pick<RecordedHit, "turn" | "probe">;
 
 export type Awaited = { kind: "timer" | "lock" | "channel" } | { kind: "reply"; from: NodeId };
 
@@ -66,11 +66,11 @@ export interface HeldLock {
 export type Remark =
   // Why some code, the target, didn't run.
   | { kind: "exited"; turn: LoggedTurn; target: Probe; exit: SourceLine }
-  | { kind: "condition"; test: RecordedStep; target: Probe | undefined }
+  | { kind: "condition"; test: RecordedHit; target: Probe | undefined }
   | { kind: "wait"; wait: Visit; awaited: Awaited | undefined }
   | { kind: "waits-after-majority"; wait: Probe; silent: NodeId[] }
-  | { kind: "skipped-pass"; wait: Remark; test: RecordedStep }
-  | { kind: "stuck-flag"; flag: RecordedStep; test: Probe; cause: Remark }
+  | { kind: "skipped-pass"; wait: Remark; test: RecordedHit }
+  | { kind: "stuck-flag"; flag: RecordedHit; test: Probe; cause: Remark }
   | { kind: "unchanged"; server: NodeId; message: HandledMessage; field: string }
   | { kind: "renewed"; field: string; message: HandledMessage; agoUs: number; test: Probe }
   // Timers

@@ -1,15 +1,15 @@
 /**
- * Turns the steps that a replay recorded for one task, such as a request's handler, into a listing of source lines with
+ * Turns the hits that a replay recorded for one task, such as a request's handler, into a listing of source lines with
  * their values. A listing of all lines that ran for an event would mix several tasks.
  *
- * A step is one evaluation of a probe (an instrumented expression), and a branch is a function or a block of the
+ * A hit is one evaluation of a probe (an instrumented expression), and a branch is a function or a block of the
  * source.
  */
 import type { Branch } from "../../engine/runtime/program";
 import { withConstantName } from "./constant-names";
 import type { RanLine } from "./lines-that-ran";
-import type { ProbedValue, RecordedStep } from "./probed";
-import type { StepLine } from "./ran-line";
+import type { ProbedValue, RecordedHit } from "./probed";
+import type { HitLine } from "./ran-line";
 import type { Recording } from "./recording";
 
 /** The functions that every program has, and that decide nothing: prints, and the locks around the code. */
@@ -21,16 +21,16 @@ function isClutter({ text }: RanLine): boolean {
   return path !== undefined && (/^(console|log|fmt)$/.test(path[0]) || CLUTTER.test(path.at(-1)!));
 }
 
-/** Returns the branches that hold the steps, that their conditions chose, or that ran inside these without a step. */
-function branchesOf({ code, structure, lines }: Recording, steps: readonly RecordedStep[]): Branch[] {
+/** Returns the branches that hold the hits, that their conditions chose, or that ran inside these without a hit. */
+function branchesOf({ code, structure, lines }: Recording, hits: readonly RecordedHit[]): Branch[] {
   const taskBranches = new Set<Branch>();
-  for (const { probe, result } of steps) {
+  for (const { probe, result } of hits) {
     const chosen = probe.kind === "test" ? structure.selectedBy(probe) : [];
     const taken = chosen.filter(({ test }) => `${test!.isTrue}` === result);
     for (const branch of [...structure.around(probe).slice(0, 1), ...taken]) taskBranches.add(branch);
   }
   const probed = new Set(structure.probes.map(({ within }) => code.branches![within ?? -1]));
-  const ran = new Set([...new Set(steps.map(({ turn }) => turn))].flatMap((turn) => lines.branchesOf(turn)));
+  const ran = new Set([...new Set(hits.map(({ turn }) => turn))].flatMap((turn) => lines.branchesOf(turn)));
   const unprobed = [...ran].filter((each) => each.kind !== "function" && !each.test && !probed.has(each));
   // Of several cases of one statement, the recording doesn't say which was this task's.
   const isOnlyCase = (branch: Branch) =>
@@ -46,14 +46,14 @@ function isSibling(a: Branch, b: Branch): boolean {
 }
 
 /** Whether a line is a condition whose body never ran in the whole run, such as a check for a killed server. */
-function isIdle({ structure, lines }: Recording, lineSteps: readonly RecordedStep[]): boolean {
-  const bodies = lineSteps.flatMap(({ probe }) => (probe.kind === "test" ? structure.selectedBy(probe) : []));
+function isIdle({ structure, lines }: Recording, lineHits: readonly RecordedHit[]): boolean {
+  const bodies = lineHits.flatMap(({ probe }) => (probe.kind === "test" ? structure.selectedBy(probe) : []));
   return bodies.some((branch) => branch.kind === "block" && branch.test!.isTrue && lines.countOf(branch) === 0);
 }
 
 /** A line shows the values of its last execution, so it also has that one's outcome. */
-function outcomeOf({ outcome }: RanLine, lineSteps: readonly RecordedStep[]): RanLine["outcome"] {
-  const tests = lineSteps.filter(({ probe }) => probe.kind === "test");
+function outcomeOf({ outcome }: RanLine, lineHits: readonly RecordedHit[]): RanLine["outcome"] {
+  const tests = lineHits.filter(({ probe }) => probe.kind === "test");
   const isRepeated = tests.length > 1 && tests.every(({ probe }) => probe === tests[0].probe);
   return outcome !== undefined && isRepeated ? (tests.at(-1)!.result as "true" | "false") : outcome;
 }
@@ -73,15 +73,15 @@ function countTurns({ lines }: Recording, { file, line }: RanLine, branches: rea
 function valuesOf(
   run: Recording,
   line: RanLine,
-  lineSteps: readonly RecordedStep[],
-  hasValues: (step: RecordedStep) => boolean,
+  lineHits: readonly RecordedHit[],
+  hasValues: (hit: RecordedHit) => boolean,
 ): ProbedValue[] {
-  const last = lineSteps.findLast(({ probe }) => probe.kind === "read");
+  const last = lineHits.findLast(({ probe }) => probe.kind === "read");
   if (last === undefined || !hasValues(last)) return [];
   // The line ran several times in the turn, as in a loop over the requests of all clients, so its values may be another
   // task's.
-  if (lineSteps.filter(({ probe, turn }) => probe === last.probe && turn === last.turn).length > 1) return [];
-  const execution = run.lines.executionOf(last).filter((step) => lineSteps.includes(step));
+  if (lineHits.filter(({ probe, turn }) => probe === last.probe && turn === last.turn).length > 1) return [];
+  const execution = run.lines.executionOf(last).filter((hit) => lineHits.includes(hit));
   const values = run.lines.valuesOf(last.turn, line, execution).map((each) => withConstantName(run, last, each));
   return values.sort((a, b) => isLookup(b) - isLookup(a));
 }
@@ -89,33 +89,33 @@ function valuesOf(
 /**
  * Returns the lines of some branches in reading order, without prints and locks.
  *
- * @param steps give the lines their values and outcomes, if `hasValues` allows it
+ * @param hits give the lines their values and outcomes, if `hasValues` allows it
  */
 export function listBranchLines(
   run: Recording,
   branches: readonly Branch[],
-  steps: readonly RecordedStep[] = [],
-  hasValues: (step: RecordedStep) => boolean = () => true,
-): StepLine[] {
+  hits: readonly RecordedHit[] = [],
+  hasValues: (hit: RecordedHit) => boolean = () => true,
+): HitLine[] {
   const isInClutter = (branch: Branch) => CLUTTER.test(run.structure.functionOf(branch).name ?? "");
   // Make up a turn that ran only these branches, in the format that `linesOf` expects: `,3,7`.
   const numbers = branches.flatMap((branch) => (isInClutter(branch) ? [] : `,${run.code.branches!.indexOf(branch)}`));
   let isInClutterCall = false;
-  return run.lines.linesOf({ ran: numbers.join(""), frames: [] }).flatMap((line): StepLine[] => {
+  return run.lines.linesOf({ ran: numbers.join(""), frames: [] }).flatMap((line): HitLine[] => {
     isInClutterCall = isClutter(line) || (isInClutterCall && line.part === "continuation");
     if (isInClutterCall) return [];
-    const lineSteps = steps.filter(({ probe }) => probe.file === line.file && probe.line === line.line);
-    const values = valuesOf(run, line, lineSteps, hasValues);
+    const lineHits = hits.filter(({ probe }) => probe.file === line.file && probe.line === line.line);
+    const values = valuesOf(run, line, lineHits, hasValues);
     const turns = countTurns(run, line, branches);
-    const outcome = lineSteps.length === 0 || lineSteps.some(hasValues) ? outcomeOf(line, lineSteps) : undefined;
-    return [{ ...line, outcome, values, turns, isIdle: isIdle(run, lineSteps) }];
+    const outcome = lineHits.length === 0 || lineHits.some(hasValues) ? outcomeOf(line, lineHits) : undefined;
+    return [{ ...line, outcome, values, turns, isIdle: isIdle(run, lineHits) }];
   });
 }
 
-export function listStepLines(
+export function listHitLines(
   run: Recording,
-  steps: readonly RecordedStep[],
-  hasValues?: (step: RecordedStep) => boolean,
-): StepLine[] {
-  return listBranchLines(run, branchesOf(run, steps), steps, hasValues);
+  hits: readonly RecordedHit[],
+  hasValues?: (hit: RecordedHit) => boolean,
+): HitLine[] {
+  return listBranchLines(run, branchesOf(run, hits), hits, hasValues);
 }

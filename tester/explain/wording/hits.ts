@@ -1,11 +1,11 @@
 /** Words the heading of a code frame, and the note beside its marked line. */
 import { methodName, formatSeconds } from "../../engine/trace/event";
 import { THREAD } from "../../engine/trace/stalls";
-import type { StepNote, AnnotatedStep, ListingSubject } from "../annotated-step";
+import type { HitNote, AnnotatedHit, ListingSubject } from "../annotated-hit";
 import { nameRequest } from "./clerks/operations";
 import { type Wording, word, type Names } from "./wording";
 
-export const STEP_NOTES: Wording<StepNote> = {
+export const HIT_NOTES: Wording<HitNote> = {
   "stopped-here": () => "the run stopped here",
   "stopped-in-call": () => "the run stopped in this call",
   waits: () => "it waits here",
@@ -50,7 +50,7 @@ const LISTINGS: Wording<ListingSubject> = {
 };
 
 /** `on S0 at 1.320 s`, or `on S0 at 1.320 s: what ran for C0's get`. */
-export function describeWhen({ turn, listing }: AnnotatedStep, names: Names): string {
+export function describeWhen({ turn, listing }: AnnotatedHit, names: Names): string {
   const when = `on ${names.name(turn.server)} at ${formatSeconds(turn.atUs)}`;
   return listing === undefined ? when : `${when}: ${word(LISTINGS, listing.about, names)}`;
 }

@@ -14,7 +14,7 @@ import type { LoggedTurn } from "../replay/logged-turns";
 import { findBlockingCondition } from "./conditions";
 import type { NodeActivity, Wait } from "./node-activity";
 import { findLastTimer, timerSetters } from "./timers";
-import { isOtherPeersPause, requestOf, findBlockingWait, type BlockingStep } from "./waits";
+import { isOtherPeersPause, requestOf, findBlockingWait, type BlockingHit } from "./waits";
 
 const CALLS_MAX = 5;
 /** A node that polls has thousands of turns, which take only a few different paths. */
@@ -40,7 +40,7 @@ export function callChain(activity: NodeActivity, targets: readonly Probe[], sto
   const levels: Probe[][] = [];
   for (let level = targets; levels.length <= CALLS_MAX && level.length > 0;) {
     levels.push([...level]);
-    const open = level.filter((probe) => activity.lastStepAt(timerSetters(structure, [probe])) === undefined);
+    const open = level.filter((probe) => activity.lastHitAt(timerSetters(structure, [probe])) === undefined);
     const functions = open.flatMap((probe) => structure.ownFunctionOf(probe) ?? []);
     level = functions.filter((each) => addIfNew(seen, each)).flatMap((each) => structure.callersOf(each));
   }
@@ -52,7 +52,7 @@ function findStoppedTimer(
   activity: NodeActivity,
   chain: readonly Probe[],
   turns: readonly LoggedTurn[],
-): BlockingStep | undefined {
+): BlockingHit | undefined {
   const { structure, run } = activity;
   const setters = timerSetters(structure, chain);
   const timer = findLastTimer(activity, setters);
@@ -76,11 +76,11 @@ function findStoppedTimer(
  *
  * @param peer the only peer that the target didn't run for
  */
-export function findBlockingStep(
+export function findBlockingHit(
   activity: NodeActivity,
   levels: readonly Probe[][],
   peer?: NodeId,
-): BlockingStep | undefined {
+): BlockingHit | undefined {
   const { run, structure } = activity;
   // If other tasks have passed a wait since, it holds up only its own. That matters only if it is this peer's task.
   const holdsUp = (wait: Wait) =>
@@ -97,7 +97,7 @@ export function findBlockingStep(
   // The handler of a reply may send again, but rightly doesn't if all is well. So in a reply's turn, a condition counts
   // as blocking only if it ends a loop.
   const isReply = ({ trigger }: LoggedTurn) => peer !== undefined && trigger?.kind === "return";
-  const conditionAt = (level: readonly Probe[]): BlockingStep | undefined =>
+  const conditionAt = (level: readonly Probe[]): BlockingHit | undefined =>
     turns.flatMap((turn) => findBlockingCondition(run, level, [turn], isReply(turn)) ?? []).at(0);
   const nearest = levels.map((level) => findBlockingWait(activity, level, newWaits) ?? conditionAt(level));
   const found =
