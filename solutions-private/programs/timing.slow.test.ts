@@ -7,7 +7,7 @@ import type { Inspected } from "../../tester/engine/trace/inspected";
 import { withRunReport } from "../../tester/explain/explain";
 import { diagnose } from "../../tester/explain/explainers";
 import { findCode } from "../../tester/explain/locate/find-code";
-import { marginLines } from "../../tester/report/terminal/margins";
+import { marginLines } from "../../tester/report/terminal/timer-advice";
 import type { RunOutcome } from "../../tester/run/outcome";
 import { runOnce, type Run } from "../../tester/run/run-once";
 import { REFERENCE } from "./bank";

@@ -6,8 +6,7 @@ import { line, shown, type Shown } from "../base/text/shown";
 import { describeMachineError, systemCode } from "../base/machine-error";
 import { isHelpOrVersion } from "../build/installed/delegate";
 import { faultLine } from "../report/terminal/fault-text";
-import { fitToWidth } from "../report/terminal/wrap";
-import { terminalWidthOf } from "../report/terminal/width";
+import { fitToWidth, terminalWidthOf } from "../report/terminal/wrap";
 import { EXIT } from "../run/outcome";
 import { sayToStderr, whenPrinted } from "./say";
 

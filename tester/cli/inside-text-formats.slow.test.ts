@@ -5,7 +5,6 @@
 import { runEvent } from "../engine/trace/run-event.fixture";
 import * as fc from "fast-check";
 import type { Diagnosis } from "../explain/diagnosis";
-import { formatClassFiles } from "../grade/formats/class-files";
 import { FORMAT_NAMES, type FormatContext } from "../grade/formats/formats";
 import { gradesCsv } from "../grade/formats/grades-csv";
 import { renderClassPage } from "../grade/pages/class-page";
@@ -35,6 +34,7 @@ import { Trace } from "../engine/trace/trace";
 import { formatUnitResult } from "./instructor/grade/printer";
 import { SuiteOutput } from "./suite-output";
 import { shareOf } from "../dev/sample.fixture";
+import { formatClassFiles } from "../grade/formats/class-files";
 
 /** Returns a run in which every string that a submission controls is `text`. */
 function eventsOf(text: string): TraceEvent[] {

@@ -25,9 +25,8 @@ import {
   versionCurveOf,
   versionSchema,
 } from "../report/performance/versions";
-import { passedSamples } from "../report/terminal/margins";
+import { passedSamples, adviceOnTimers } from "../report/terminal/timer-advice";
 import { labTitle } from "../report/terminal/test-lines";
-import { adviceOnTimers } from "../report/terminal/timer-advice";
 import { readBuiltFile } from "../run/kit-identity";
 import { detectEdition } from "./course-numbers";
 import { filePrefixOf } from "./failure-files";

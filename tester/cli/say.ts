@@ -2,11 +2,10 @@
  * All output of the commands goes through this module. Text must be {@link Shown} (escaped), so that a submission, a
  * file or an argument can't send control sequences to a terminal or a CI server.
  */
-import { fitToWidth } from "../report/terminal/wrap";
+import { fitToWidth, terminalWidthOf } from "../report/terminal/wrap";
 import { isColoured, createPaint, type Paint } from "../report/terminal/paint";
 import { Page } from "../report/terminal/page";
 import { SCREEN_ROWS } from "../report/terminal/rows";
-import { terminalWidthOf } from "../report/terminal/width";
 import { line, type Shown } from "../base/text/shown";
 
 let page: Page | undefined;

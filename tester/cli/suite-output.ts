@@ -7,7 +7,7 @@ import { line, paragraph, type Shown } from "../base/text/shown";
 import { explainAtOnce, withRunReport, type ExplainedResult } from "../explain/explain";
 import { TerminalReport, type TerminalOptions } from "../report/terminal/terminal";
 import { waitLine } from "../report/terminal/wait-line";
-import { WIDTH } from "../report/terminal/width";
+import { WIDTH } from "../report/terminal/wrap";
 import type { Wait } from "../run/child/long-wait";
 import type { ScenarioResult, SuiteResult } from "../run/result";
 import type { Inspect } from "../run/suite/options";

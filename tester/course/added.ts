@@ -11,7 +11,7 @@ import { checkNames } from "./definition";
 import { guardLaw, isLaw } from "./lab-law";
 import type { LabPart } from "./lab-part";
 import { isScenario, type ScenarioDefinition } from "./scenario";
-import { LAB_POINTS } from "../score/rules";
+import { LAB_POINTS } from "../score/round-points";
 
 /** The default exports of the files that a lab part's lab.ts doesn't list, by folder and file name. */
 interface AddedExports {

@@ -14,7 +14,7 @@ import { ownTest } from "./own-scenario";
 import { OLD_WALKS, type Scenario } from "./scenario";
 import { rulesOfScope, type LabScope } from "./scope";
 import { AUDITED_QUICK_SEEDS, endsAtGoals } from "./tiers";
-import { LAB_POINTS } from "../score/rules";
+import { LAB_POINTS } from "../score/round-points";
 
 /** The name of a lab part, such as `2a`. */
 export type Lab = string;

@@ -173,7 +173,6 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
     "execute/control",
     "execute/grader-kit",
     "execute/journal",
-    "execute/language-versions",
     "execute/local",
     "execute/queue/redis",
     "execute/queue/worker",

@@ -2,6 +2,9 @@
  * Chooses the explainer for a run: that of its protocol, adapted to a dialect and to stalls if the run has them. An
  * explainer describes why a run failed, and never decides the verdict.
  */
+import * as px from "./px/diagnose";
+import * as raft from "./raft/diagnose";
+import * as vr from "./vr/diagnose";
 import type { TraceEvent } from "../engine/trace/event";
 import { groupsIn } from "../engine/trace/groups";
 import type { Inspected } from "../engine/trace/inspected";
@@ -14,10 +17,10 @@ import { brokenInWholeRun, splitIntoGroups } from "./groups";
 import { isAboutProgress } from "./ranking";
 import { isKind } from "./search-lists";
 import { keepDespiteStalls } from "./stalled-run";
-import { withTiming } from "./timing-diagnosis";
-import * as px from "./px/diagnose";
-import * as raft from "./raft/diagnose";
-import * as vr from "./vr/diagnose";
+import { findTimingMistake, findEarlyCandidate } from "./timing";
+import { TIMING_MISTAKES, TIMING_FACTS } from "./wording/timing";
+import { namesIn, toBrokenRule, toFact } from "./wording/wording";
+import { TIMING_RULES } from "./timing-rule";
 
 const EXPLAINERS: Readonly<Partial<Record<string, Explainer>>> = { raft, vr, px };
 
@@ -93,4 +96,22 @@ export function diagnose(
   // A broken rule may cause any pattern of elections, and a stalled thread any delay.
   const hasOtherCause = found.broken.some(({ isHint }) => !isHint) || events.some(isKind("stall"));
   return hasOtherCause ? found : withTiming(found, events, violation);
+}
+
+/** Blames the program's timers if they account for the failure. Otherwise it adds at most one fact about them. */
+function withTiming(found: Explanation, events: readonly TraceEvent[], violation: Violation): Explanation {
+  const names = namesIn(events);
+  const facts = found.facts ?? [];
+  const timing = findTimingMistake(events, violation);
+  if (timing !== undefined) {
+    // If no line sets the timeout that is at fault, a leader's long silence may still point to the heartbeats' timer.
+    const silences = timing.subcase === "unplaced-timer" ? facts.filter(isKind("no-heartbeat")) : [];
+    return {
+      ...found,
+      broken: [toBrokenRule(timing, TIMING_RULES, TIMING_MISTAKES, names)],
+      facts: found.facts && silences,
+    };
+  }
+  const early = findEarlyCandidate(events, violation);
+  return early === undefined ? found : { ...found, facts: facts.toSpliced(1, 0, toFact(TIMING_FACTS, early, names)) };
 }

@@ -5,6 +5,7 @@
 import { countBefore } from "../engine/trace/count-before";
 import { nameIn, serverOf, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/event";
 import { isTurn, splitIntoTurns, type Turn } from "../engine/trace/turns";
+import { isKind } from "./search-lists";
 
 export type NodeEvent = TraceEvent & { server: NodeId };
 
@@ -114,4 +115,21 @@ export function hasFollowerApplied(events: readonly TraceEvent[]): boolean {
     if (event.kind === "state") leaders[event.isLeader ? "add" : "delete"](event.server);
     return (event.kind === "apply" || event.kind === "applySnapshot") && !leaders.has(event.server);
   });
+}
+
+export interface ActivitySinceBoot {
+  events: TraceEvent[];
+  /** The last event that changed the server's term, role or up/down status. */
+  change: EventOf<"boot" | "crash" | "state"> | undefined;
+  /** The last index that the server applied, or 0. */
+  applied: number;
+}
+
+/** Finds what a server did from its last boot to the end of a run. */
+export function activityOfLastBoot(id: NodeId, run: TraceIndex): ActivitySinceBoot {
+  const own = run.between(id);
+  const events = own.slice(own.findLastIndex(isKind("boot")));
+  const change = events.findLast(isKind("boot", "crash", "state"));
+  const last = events.findLast(isKind("apply", "applySnapshot"));
+  return { events, change, applied: last?.index ?? 0 };
 }

@@ -8,14 +8,13 @@ import { majorityIn } from "../protocols/protocols";
 import type { Explainer, Rule, Broken } from "./diagnosis";
 import type { Finding, Hint } from "./finding";
 import { findForeignSnapshot } from "./foreign-snapshot";
-import { activityOfLastBoot } from "./last-boot";
+import { activityOfLastBoot, TraceIndex } from "./trace-index";
 import { collectMessageFacts } from "./message-facts";
 import { isAboutProgress, rankFindings } from "./ranking";
 import { guessServiceMistake } from "./service/hints";
 import type { SharedMistake } from "./shared-mistake";
-import { TraceIndex } from "./trace-index";
 import { MESSAGE_FACTS } from "./wording/run-facts";
-import type { WatchWording } from "./wording/watch-wording";
+import type { WatchWording } from "./wording/shared-mistakes";
 import { namesIn, toBrokenRule, toFact } from "./wording/wording";
 
 /** Records each rule that a server provably breaks. */

@@ -1,13 +1,13 @@
 import * as fc from "fast-check";
 import { FAILED, resultWith, VIOLATION } from "../run/result.fixture";
 import { explainFailure } from "./execute/failure";
-import { formatClassFiles } from "./formats/class-files";
 import { FORMAT_NAMES, type FormatContext } from "./formats/formats";
 import { forStudents } from "./hidden";
 import { renderReportFiles, withoutNames } from "./pages/reports";
 import { renderStudentPage } from "./pages/student-page";
 import type { Grade, TestGrade } from "./result";
 import { gradeWith, labWith, testWith } from "./grade.fixture";
+import { formatClassFiles } from "./formats/class-files";
 
 const SEED = 3_141_592_653;
 const SECRET = "said-by-the-submission";

@@ -1,4 +1,3 @@
-import { formatClassFiles } from "./formats/class-files";
 import { FORMAT_NAMES, formatGrade, buildFormatContext } from "./formats/formats";
 import type { Visibility } from "./formats/gradescope";
 import { faultGrade, gradeSoFar } from "./execute/unit";
@@ -8,6 +7,7 @@ import { planTimelines } from "./pages/timelines";
 import { planHash, planLabs } from "./plan";
 import { gradesFileSchema, type TestGrade } from "./result";
 import { sheetOf } from "./sheet";
+import { formatClassFiles } from "./formats/class-files";
 
 const CANARY = /canary/i;
 const OPEN = testWith({ scenario: "open", title: "open", points: 90, earned: 90 });

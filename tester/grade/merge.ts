@@ -8,7 +8,7 @@ import { withoutCounterexamples } from "./hidden";
 import { differenceBetween } from "./provenance";
 import { submissionsOfOtherShards, type GradesFile, type Grade } from "./result";
 import { studentKey, type Student } from "./student";
-import { disagreementBetween } from "./students/shards/shard-tables";
+import { disagreementBetween } from "./students/shards/merge-tables";
 
 /** The grades of one shard. Its `absent` list covers the whole class, not just the shard. */
 export type ShardGrades = Omit<GradesFile, "format"> & { folder: string };

@@ -16,7 +16,7 @@ import { everyTestOf, isLab, labNames, scenariosOf } from "../course/registry";
 import { fullName } from "../course/choose-tests";
 import { SCOPES } from "../course/scope";
 import type { Bounds, Grading, RaftRules, Scope, TestSettings } from "../settings";
-import { LAB_POINTS } from "../score/rules";
+import { LAB_POINTS } from "../score/round-points";
 
 export interface Settings {
   bounds: Bounds;

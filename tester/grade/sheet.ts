@@ -4,8 +4,7 @@
  * some runs are missing) or "missing" (no grade).
  */
 import type { Deduction, NamedTestScore } from "../score/part-score";
-import { roundPoints } from "../score/round-points";
-import { LAB_POINTS } from "../score/rules";
+import { roundPoints, LAB_POINTS } from "../score/round-points";
 import { describeLateness, type Lateness } from "../score/corrections";
 import { scoreSheet, type PartResult, type PartSheet, type Sheet } from "../score/sheet";
 import { isUnsettled, noGradeWords, type Grade, type LabGrade, type TestGrade, isLabGraded } from "./result";

@@ -8,13 +8,13 @@ import { isFolder, listFolder } from "../base/disk";
 import { indexBy } from "../base/index-by";
 import { sha256 } from "../base/platform/sha256";
 import { EARLIER_FOLDER } from "../grade/platforms/downloaded/class-file";
-import { withTeamsKept } from "../grade/platforms/downloaded/kept-teams";
 import type { ClassFile, StoredAttempt, StoredSubmission } from "../grade/platforms/downloaded/class-file";
 import { foldName, isDocument } from "../submission/file-name";
 import { factsOf, isoTimeOf } from "./facts";
 import { pathsFor, takeFolderName } from "./file-names";
 import type { Session } from "./open-service";
 import type { Attempt, Cell, RemoteFile, Work } from "./service";
+import { withTeamsKept } from "../grade/platforms/downloaded/kept-teams";
 
 /** The same limit that the grader has for one tarball. */
 export const SUBMISSION_BYTES_MAX = 128 * 2 ** 20;

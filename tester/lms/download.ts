@@ -27,8 +27,7 @@ import {
 } from "../grade/platforms/downloaded/class-file";
 import { isSystemFile } from "../submission/file-name";
 import { ClassPlan, earlierFolderOf, SUBMISSION_BYTES_MAX } from "./class-plan";
-import { Failures } from "./failures";
-import { mapInParallel } from "./in-parallel";
+import { Failures, mapInParallel } from "./in-parallel";
 import type { Session } from "./open-service";
 import type { Cell, OnProgress } from "./service";
 

@@ -1,6 +1,7 @@
 /** Runs the requests to Canvas or Moodle for a whole class, a few students at a time. */
 import pLimit from "p-limit";
 import type { OnProgress } from "./service";
+import { Refusal, Unavailable } from "./connection";
 
 /** Canvas charges parallel requests against a token's quota, and a Moodle may be a small server. */
 const AT_ONCE = 4;
@@ -23,4 +24,22 @@ export async function mapInParallel<Item, Result>(
   await Promise.all(items.map((item, i) => limit(() => run(item, i).catch((error: unknown) => errors.push(error)))));
   if (errors.length > 0) throw errors[0];
   return results;
+}
+
+/** The command gives up at this many outages. Each has already taken half a minute of retries. */
+const OUTAGES_MAX = 4;
+
+/**
+ * During a download from or an upload to Canvas or Moodle, keeps one student's failed request from stopping the whole
+ * class, unless the service is down for all.
+ */
+export class Failures {
+  private outages = 0;
+
+  /** Returns why a request failed, as a clause. @throws the error, if it isn't about one student */
+  explain(error: unknown): string {
+    if (error instanceof Refusal) return error.message;
+    if (error instanceof Unavailable && ++this.outages < OUTAGES_MAX) return error.message;
+    throw error;
+  }
 }

@@ -3,8 +3,7 @@
  * cell (her entry in the gradebook) is read just before it is written, and again afterward. Her page follows only once
  * her points have been read back, because a platform may take one and silently drop the other.
  */
-import { Failures } from "./failures";
-import { mapInParallel } from "./in-parallel";
+import { Failures, mapInParallel } from "./in-parallel";
 import type { Session } from "./open-service";
 import { pointsOnPage } from "./page-name";
 import { decide, isPenalizedTwice, planUpload, type Decision, type Upload } from "./plan";

@@ -14,7 +14,7 @@ import { renderProblems, renderWarnings } from "../report/problems";
 import { renderSuiteWarnings } from "../report/run-warnings";
 import { HOW_TO_MEASURE, renderSummary } from "../report/terminal/summary";
 import { verdictWithoutExtraRuns, formatPassedCount } from "../report/terminal/test-counts";
-import { terminalWidthOf } from "../report/terminal/width";
+import { terminalWidthOf } from "../report/terminal/wrap";
 import { compile, interfaceOf } from "../run/gate/compile";
 import { chooseStopCondition } from "../run/order/early-stop";
 import { runSuiteWith } from "../run/suite/suite";

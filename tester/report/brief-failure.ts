@@ -19,7 +19,7 @@ import { chooseBestSentences, type BestSentences } from "./best-sentence";
 import { buildParts, LEAD_PART_BY_SOURCE, type BriefOptions, type PartName } from "./brief-parts";
 import { indentLines, originLines } from "./failure-sections";
 import { countRows, sentencesPart, shareRows, wholePart, type ReportPart } from "./terminal/rows";
-import { WIDTH } from "./terminal/width";
+import { WIDTH } from "./terminal/wrap";
 
 export type { BriefOptions } from "./brief-parts";
 

@@ -23,7 +23,7 @@ import { describeHarm } from "./harm-note";
 import { renderStepLines, renderNarrativeLines } from "./narrative/narrative-text";
 import type { NarrativeStep } from "./narrative/step";
 import { clipToRows, leadingPart, countRows, sentencesPart, wholePart, type ReportPart } from "./terminal/rows";
-import { WIDTH } from "./terminal/width";
+import { WIDTH } from "./terminal/wrap";
 import { describeTest } from "./test-note";
 import { isStepListRun } from "./narrative/whole-run";
 

@@ -6,7 +6,7 @@
  * adds what a replay with instrumentation found. `Shown` is text that has been escaped for a terminal.
  */
 import type { ScenarioResult, SmallerRun } from "../run/result";
-import { fitToWidth } from "./terminal/wrap";
+import { fitToWidth, WIDTH } from "./terminal/wrap";
 import { cutShown, line, shown, shownLine, type Shown } from "../base/text/shown";
 import type { Failure } from "../explain/run-report";
 import { replayCommand } from "./run-commands";
@@ -15,7 +15,6 @@ import { renderCodeFrame } from "./code-frame";
 import type { Paint } from "./terminal/paint";
 import { clipToRows, countRows } from "./terminal/rows";
 import { frameIn, quoteStackFrame } from "./source-lines";
-import { WIDTH } from "./terminal/width";
 import { hasFrameAt } from "../engine/trace/stack-frame";
 
 export interface FailureOptions {

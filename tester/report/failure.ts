@@ -29,8 +29,7 @@ import {
 import { describeHarm } from "./harm-note";
 import { renderNarrativeLines, renderStepLines } from "./narrative/narrative-text";
 import { linkCommand } from "./run-commands";
-import { WIDTH } from "./terminal/width";
-import { fitToWidth } from "./terminal/wrap";
+import { WIDTH, fitToWidth } from "./terminal/wrap";
 
 /** The most rows for the sentence that is repeated below the code. */
 const REMINDER_ROWS = 3;

@@ -2,7 +2,7 @@
 import { sumBy } from "../base/sum";
 import { hasDeductions, hiddenTestPoints } from "../course/registry";
 import { scorePart, type NamedTestScore, type PartScore } from "../score/part-score";
-import { LAB_POINTS } from "../score/rules";
+import { LAB_POINTS } from "../score/round-points";
 
 /** `points` leaves out the hidden tests, which a handout doesn't include. */
 export interface LabScore extends PartScore {

@@ -1,11 +1,10 @@
 /** Formats the problems that keep a submission from being tested: type errors, forbidden imports and missing files. */
 import type { Problem } from "../run/result";
 import { pathIn, quoteLine } from "./source-lines";
-import { fitToWidth } from "./terminal/wrap";
+import { fitToWidth, WIDTH } from "./terminal/wrap";
 import { line as words, paragraph, shown, shownLine, type Shown } from "../base/text/shown";
 import type { Paint } from "./terminal/paint";
 import { clipToRows, countRows } from "./terminal/rows";
-import { WIDTH } from "./terminal/width";
 
 /**
  * Formats a problem as tsc does: `raft.ts(12,5): error TS2322: …`. A problem without a location is printed as it is.

@@ -1,3 +1,5 @@
+/** What a lab part is worth, and how points are rounded. */
+
 /** Rounds points to two decimals. */
 export function roundPoints(points: number): number {
   return Math.round(points * 100) / 100;
@@ -12,3 +14,6 @@ export function roundPreservingSum(points: readonly number[]): number[] {
     return roundPoints(roundPoints(sum) - before);
   });
 }
+
+/** The points of a whole lab part, and its weight unless the course gives it another. */
+export const LAB_POINTS = 100;

@@ -5,8 +5,7 @@
 import { sumBy } from "../base/sum";
 import { applyCorrections, type Circumstances, type Correction } from "./corrections";
 import type { Deduction, NamedTestScore, PartScore } from "./part-score";
-import { roundPoints, roundPreservingSum } from "./round-points";
-import { LAB_POINTS } from "./rules";
+import { roundPoints, roundPreservingSum, LAB_POINTS } from "./round-points";
 
 /**
  * `bound`: runs are missing, and the number can only go up. `missing`: there is no grade, and the number means nothing.

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
-import { WIDTH } from "../../report/terminal/width";
+import { WIDTH } from "../../report/terminal/wrap";
 import { generateMakefile } from "./contents";
 import { testIf } from "../../dev/skip.fixture";
 

@@ -1,5 +1,4 @@
-import { graderKit } from "../../grade/execute/grader-kit";
-import { findInstalled } from "../../grade/execute/language-versions";
+import { graderKit, findInstalled } from "../../grade/execute/grader-kit";
 import { LocalExecutor } from "../../grade/execute/local";
 import { parseQueueAddress } from "../../grade/execute/queue/redis";
 import { work } from "../../grade/execute/queue/worker";

@@ -10,7 +10,7 @@ import { buildCodeContext } from "../../report/code-context";
 import { renderFailure } from "../../report/failure";
 import { notStartedText } from "../../report/terminal/not-started";
 import { createPaint } from "../../report/terminal/paint";
-import { withSourceFrames } from "../../report/terminal/source-stack";
+import { withSourceFrames } from "../../report/terminal/fault-text";
 import { renderProblems } from "../../report/problems";
 import { describeTest } from "../../report/test-note";
 import type { Problem, ScenarioResult } from "../../run/result";

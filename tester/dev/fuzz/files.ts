@@ -4,7 +4,6 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import * as fc from "fast-check";
 import { readExpected } from "../../cli/student/failure/expect";
-import { formatClassFiles } from "../../grade/formats/class-files";
 import { formatContextFromPlan, FORMAT_NAMES } from "../../grade/formats/formats";
 import { fillGradebook } from "../../grade/formats/gradebook.fixture";
 import { readTable } from "../../grade/roster/roster-options";
@@ -22,6 +21,7 @@ import { anyEdits, mangle, type TextEdit } from "./mangle";
 import { genuineMessageOf, read } from "./play";
 import { noListener } from "../../grade/listener";
 import { withRunReports } from "../../explain/explain";
+import { formatClassFiles } from "../../grade/formats/class-files";
 
 const GRADES = [FULL_GRADE, MIXED_GRADE, UNJUDGED_GRADE];
 const PROVENANCE = provenanceWith(GRADES.map(({ submission }) => submission));

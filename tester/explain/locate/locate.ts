@@ -12,9 +12,7 @@ import type { Recording } from "../replay/recording";
 import type { RunReport } from "../run-report";
 import { isAboutReplicas } from "../service/layers";
 import { isServiceRule } from "../service/mistakes";
-import { isDeadlock } from "../stuck/blocked-call";
-import { locateDeadlock, locateStall } from "../stuck/held-threads";
-import { TIMING_RULES } from "../timing-rule";
+import { isDeadlock, locateDeadlock, locateStall } from "../stuck/held-threads";
 import { findStatementBehind } from "./effect";
 import { locateTimer } from "./progress-locators";
 import { locateLastPrint, RULE_LOCATORS } from "./raft-locators";
@@ -26,6 +24,7 @@ import { StuckSearch, type Located } from "./stuck-search";
 import { parseFrame } from "../../engine/trace/stack-frame";
 import type { Violation } from "../../laws/violation";
 import type { AnnotatedHit } from "../annotated-hit";
+import { TIMING_RULES } from "../timing-rule";
 
 /** The most frames of a stack to look at for one that isn't an accessor. */
 const FRAMES_MAX = 3;

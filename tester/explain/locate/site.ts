@@ -4,7 +4,7 @@
  */
 import type { Branch } from "../../engine/runtime/program";
 import type { AnnotatedHit, HitNote } from "../annotated-hit";
-import { withConstantName } from "../replay/constant-names";
+import { withConstantName } from "../replay/hit-lines";
 import type { ProbedValue } from "../replay/probed";
 import { conditionNote, type HitLine } from "../replay/ran-line";
 import type { Recording } from "../replay/recording";

@@ -4,7 +4,7 @@ import type { Remark } from "../annotated-hit";
 import type { Fact, ServerWait } from "../diagnosis";
 import { isAboutProgress } from "../ranking";
 import { isAboutReplicas } from "../service/layers";
-import { isDeadlock } from "../stuck/blocked-call";
+import { isDeadlock } from "../stuck/held-threads";
 import { findHeldLock } from "../stuck/locks";
 import { findStoppedReader } from "../stuck/stopped-reader";
 import { PROGRESS_LOCATORS } from "./progress-locators";

@@ -13,9 +13,8 @@ import {
 } from "../../protocols/px/message";
 import { Findings } from "../finding";
 import { Acceptor } from "./acceptor";
-import { checkPromise, checkAcceptance } from "./acceptor-checks";
+import { checkPromise, checkAcceptance, checkLaterProposal, checkFirstProposal, checkNewLeader } from "./checks";
 import { Candidacy } from "./candidacy";
-import { checkLaterProposal, checkFirstProposal, checkNewLeader } from "./leader-checks";
 import type { Proposed } from "./mistakes";
 import { Decisions } from "./decisions";
 import type { ObservedPaxosServer, PaxosFindings } from "./observed-server";

@@ -5,9 +5,8 @@
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import type { Violation } from "../../laws/violation";
 import type { Hint } from "../finding";
-import { activityOfLastBoot } from "../last-boot";
+import { activityOfLastBoot, leadersAtEnd, RECENT_US, type TraceIndex } from "../trace-index";
 import { COMMAND_DEMANDS, isAboutProgress } from "../ranking";
-import { leadersAtEnd, RECENT_US, type TraceIndex } from "../trace-index";
 import type { PaxosWatch } from "./detector";
 import type { PaxosSymptom } from "./mistakes";
 import type { PaxosRuleName } from "./rule";

@@ -11,7 +11,7 @@ import { guessServiceMistake } from "../service/hints";
 import { createDetectors } from "./detectors/detectors";
 import type { RaftMistake } from "./detectors/mistakes";
 import { collectFacts, findNeedlessElection, type RaftFact } from "./facts/facts";
-import { type VoterHistory, findVoterHistory } from "./facts/voters";
+import { type VoterHistory, findVoterHistory } from "./facts/other-voters";
 import { RULES_READ_FROM_SAVES } from "./memory";
 import { selectPossibleCauses } from "./origins";
 import { keepReliable, hasOwnIndices } from "./own-indices";

@@ -1,7 +1,6 @@
 /** Reads messages using the field names of Figure 2. Case is ignored, because some programs write `VoteGranted`. */
 import { parseFields } from "../../engine/trace/json-text";
-import type { Fields } from "./parsing/json";
-import { memoizeByText } from "./parsing/memoize-by-text";
+import { type Fields, memoizeByText } from "./parsing/json";
 
 const REQUEST_FIELDS = ["term", "candidateId", "prevLogIndex", "entries", "leaderCommit"];
 const REPLY_FIELDS = ["voteGranted", "success"];

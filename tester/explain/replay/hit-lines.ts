@@ -6,11 +6,11 @@
  * source.
  */
 import type { Branch } from "../../engine/runtime/program";
-import { withConstantName } from "./constant-names";
 import type { RanLine } from "./lines-that-ran";
 import type { ProbedValue, RecordedHit } from "./probed";
 import type { HitLine } from "./ran-line";
 import type { Recording } from "./recording";
+import { readsOf } from "./flow";
 
 /** The functions that every program has, and that decide nothing: prints, and the locks around the code. */
 const CLUTTER = /^(d?(print|log)(f|ln)?|debug\w*|trace|r?(un)?lock)$/i;
@@ -118,4 +118,18 @@ export function listHitLines(
   hasValues?: (hit: RecordedHit) => boolean,
 ): HitLine[] {
   return listBranchLines(run, branchesOf(run, hits), hits, hasValues);
+}
+
+const FIELD = /^[\w.#]+\.(\w+)$/;
+
+/** Adds the name of the constant that was last assigned to a field, if the field still has that value at `hit`. */
+export function withConstantName(run: Recording, hit: RecordedHit, read: ProbedValue): ProbedValue {
+  const field = /^-?\d+$/.test(read.value) ? FIELD.exec(read.text)?.[1] : undefined;
+  const write = field === undefined ? undefined : run.lastBefore(hit, run.structure.writersOf(field));
+  if (write?.result !== read.value) return read;
+  const assignment = new RegExp(`\\b${field}(?:: \\w+)? *[=:] *([A-Za-z_][\\w.]*) *(?:[;,}]|//|$)`);
+  const name = assignment.exec(run.structure.textAt(write.probe))?.[1];
+  // A compiler replaces an enum's member with its number, so the assignment reads nothing.
+  const isConstant = name !== undefined && (/^[A-Z]/.test(name) || readsOf(run, write).length === 0);
+  return isConstant ? { ...read, value: `${read.value} (${name})` } : read;
 }

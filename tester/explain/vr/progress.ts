@@ -3,10 +3,9 @@ import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Violation } from "../../laws/violation";
 import { parseReply } from "../../protocols/vr/message";
 import type { Hint } from "../finding";
-import { activityOfLastBoot } from "../last-boot";
+import { activityOfLastBoot, RECENT_US, type TraceIndex } from "../trace-index";
 import { COMMAND_DEMANDS } from "../ranking";
 import { isKind } from "../search-lists";
-import { RECENT_US, type TraceIndex } from "../trace-index";
 import type { VrSymptom } from "./mistakes";
 import type { VrRuleName } from "./rule";
 

@@ -8,11 +8,11 @@ import { joinShown, line, listed, shown, shownLine, type Shown } from "../../bas
 import { nameOf, formatSeconds } from "../../engine/trace/event";
 import { dialects } from "../../protocols/protocols";
 import type { RunOutcome } from "../../run/outcome";
-import type { Violation } from "../../run/result";
 import { formatWait, type Broken, type Diagnosis } from "../diagnosis";
 import type { FirstBrokenRule, Failure, RunReport } from "../run-report";
-import { withBlockedCall } from "./blocked-call";
 import { withOwnNames } from "./own-names";
+import type { Violation } from "../../laws/violation";
+import { findBlockedCall } from "../stuck/held-threads";
 
 /**
  * We don't guess a cause for these laws: the stack trace is more useful, and a dialect's law already names the broken
@@ -155,4 +155,12 @@ function formatTimeAndServers({ atUs, servers }: Violation, serverCount: number)
   // server.
   const names = [...new Set(servers)].map((id) => nameOf(id, serverCount === 0 ? id + 1 : serverCount));
   return names.length === 0 ? line`at ${formatSeconds(atUs)}` : line`at ${formatSeconds(atUs)}, ${listed(names)}`;
+}
+
+/** Names the tester's call in the report of a deadlock, and lists it first. `servers` is their number in the run. */
+export function withBlockedCall(violation: Violation, servers: number): Violation {
+  const blocked = findBlockedCall(violation);
+  if (blocked === undefined) return violation;
+  const what = `${nameOf(violation.servers[0], servers)} is stuck in the tester's call of ${blocked.call}, which must return at once.`;
+  return { ...violation, what, frames: blocked.frames };
 }

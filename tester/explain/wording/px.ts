@@ -3,8 +3,7 @@ import { counted } from "../../base/text/counted";
 import { listed } from "../../base/text/shown";
 import type { EventOf } from "../../engine/trace/event";
 import type { PaxosMistake, PaxosSymptom, Proposed } from "../px/mistakes";
-import { SHARED_MISTAKES } from "./shared-mistakes";
-import type { WatchWording } from "./watch-wording";
+import { SHARED_MISTAKES, type WatchWording } from "./shared-mistakes";
 import { type MistakeWording, IN_LAST_2_S, type Names } from "./wording";
 
 const MISTAKES: MistakeWording<PaxosMistake> = {

@@ -4,8 +4,7 @@ import { listed } from "../../base/text/shown";
 import { brief } from "../../engine/trace/brief";
 import { formatSeconds } from "../../engine/trace/event";
 import type { VrMistake, Participation, VrSymptom } from "../vr/mistakes";
-import { SHARED_MISTAKES } from "./shared-mistakes";
-import type { WatchWording } from "./watch-wording";
+import { SHARED_MISTAKES, type WatchWording } from "./shared-mistakes";
 import type { MistakeWording } from "./wording";
 
 const MISTAKES: MistakeWording<VrMistake> = {

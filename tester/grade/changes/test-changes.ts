@@ -2,7 +2,7 @@
 import { indexBy } from "../../base/index-by";
 import { counted } from "../../base/text/counted";
 import type { Deduction } from "../../score/part-score";
-import { LAB_POINTS } from "../../score/rules";
+import { LAB_POINTS } from "../../score/round-points";
 import { isHandGraded } from "../hand-graded";
 import type { Grade, LabGrade, TestGrade } from "../result";
 import { deductionsInWords, deductionsOf } from "../sheet";

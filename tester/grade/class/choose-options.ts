@@ -42,14 +42,17 @@ export function chooseOptions(typed: TypedOptions, saved: SourcedChoices, assign
   offer("first settings", { labs: Object.keys(labs), ...choicesFrom(kept, "first settings") });
 
   const settings = withSettings(pickChoices({ ...choices, due: undefined }));
-  // An assignment may have deadlines only for its sections. If the course has none either, the commonest stands in.
-  const listedMs = assignment?.dueMs ?? (settings.due === undefined ? assignment?.commonestDueMs : undefined);
-  if (listedMs !== undefined) offer("download", { due: new Date(listedMs).toISOString() });
-  if (assignment === undefined) offer("download", downloaded);
+  offer("download", { due: assignment === undefined ? downloaded.due : deadlineIn(assignment, settings) });
   offer("settings", withSettings(choices));
   // Only a new deadline is compared, because the settings may be those of a later term than a saved one.
   if (typed.due !== undefined && assignment?.dueMs === undefined) choices.due = laterOf(typed.due, settings);
   return { choices, sources };
+}
+
+/** An assignment may have deadlines only for its sections. If the course has none either, the commonest stands in. */
+function deadlineIn({ dueMs, commonestDueMs }: Assignment, settings: Choices): string | undefined {
+  const ms = dueMs ?? (settings.due === undefined ? commonestDueMs : undefined);
+  return ms === undefined ? undefined : new Date(ms).toISOString();
 }
 
 /** A typed deadline only moves the course's later. */

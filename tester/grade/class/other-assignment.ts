@@ -11,6 +11,11 @@ import { warning, type Listener } from "../listener";
 import type { Gradebook } from "../roster/gradebook-rows";
 import { inQuotes } from "../roster/table/sheet";
 import type { Column } from "../roster/table/table";
+import { collectForLabs, hasCodeFor } from "../candidate/for-labs";
+import type { Grading } from "./resolve-options";
+import { reopenRows } from "../intake/ledger";
+import { shellWord } from "../students/match/match";
+import type { Ledger } from "../stages/ledger";
 
 interface Assignment {
   parts: readonly string[];
@@ -64,4 +69,23 @@ export function checkAssignment(submissions: readonly HandedIn[], graded: Assign
         shownLine(`${problem} Correct the download or --labs, or confirm the column with --gradebook-column.`),
       );
   }
+}
+
+/**
+ * A course may number its labs differently, so that its "Lab 3A" is our Lab 2A. Every correct program would then get
+ * 0. So a lab part that only the assignment's title has chosen gets no grades while no submission has its files.
+ *
+ * Withholds every grade if that is so.
+ */
+export function withTitleChecked(ledger: Ledger, { labs, memory }: Grading): Ledger {
+  const title = memory.sources.labs === "download" ? memory.assignment?.title : undefined;
+  if (title === undefined) return ledger;
+  const isHandedIn = (lab: string): boolean =>
+    ledger.submissions.some(({ path }) => hasCodeFor(collectForLabs(path, [lab]), lab));
+  const lacking = labs.filter((lab) => !isHandedIn(lab));
+  if (lacking.length === 0) return ledger;
+  const open = `The title ${inQuotes(title)} chose ${describeParts(lacking)}, but no submission has its files. Name the lab parts with --labs. If you number your labs differently, also add --gradebook-column ${shellWord(title)}`;
+  const submissions = ledger.submissions.map((each) => ({ ...each, open, openKind: "lab parts" as const }));
+  const rows = reopenRows(ledger.rows, new Map(submissions.map(({ name }) => [name, open])));
+  return { ...ledger, submissions, rows };
 }

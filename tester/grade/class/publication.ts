@@ -19,7 +19,6 @@ import type { NoticeLog } from "../notices";
 import { type RememberedOptions, MEMORY_FILE, formatMemoryFile } from "../folder/memory-file";
 import type { SubmissionCopies, EarlierGrading } from "../folder/graded-folder";
 import { Backup, CANVAS_FILE, GRADEBOOK_FILE, GRADES_FILE, Outputs } from "../folder/outputs";
-import { formatClassFiles } from "../formats/class-files";
 import { type FormatContext, canWrite, type FormatName, formatOf, isReleased } from "../formats/formats";
 import { gradesCsv } from "../formats/grades-csv";
 import { LEDGER_FILE, ledgerCsv } from "../intake/ledger";
@@ -43,6 +42,7 @@ import type { Adjustments } from "../students/adjustments/adjustments-file";
 import { reportUnusedAdjustments } from "../students/adjustments/folder-adjustments";
 import { lateInWords } from "../time/deadline";
 import { todayIn, zoneNamed } from "../time/zone";
+import { formatClassFiles } from "../formats/class-files";
 
 interface PublishedContents {
   graded: GradesFile;

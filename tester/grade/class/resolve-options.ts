@@ -24,7 +24,7 @@ import type { ExecutorOptions } from "./class-tests";
 import { buildPlanFromOptions, loadSubstituteReplica } from "./plan-options";
 import { chooseOptions } from "./choose-options";
 import type { RequestedOutputs } from "./publication";
-import { pickChoices, type Choices } from "../options";
+import { pickChoices, type Choices, type SourcedChoices } from "../options";
 import type { GradesFile } from "../result";
 import { type Hunt, loadHunt } from "../hunt/hunt-grade";
 import type { StudentRow } from "../students/row";
@@ -114,15 +114,13 @@ export function readTables(resolved: ResolvedOptions, people?: readonly ListedPe
 function completeOptions(typed: GradeOptions, listed: Assignment | undefined, listener: Listener): ResolvedOptions {
   const compared = typed.compare === undefined ? undefined : readGradesFile(typed.compare);
   const { past, earlier, saved } = loadSavedOptions(typed, listed, listener);
-  const { choices, sources } = chooseOptions(typed, saved.memory, listed);
-  const reused = announceReusedOptions(typed, saved, { choices, sources }, listener);
-  const options = { ...typed, ...(choices as Choices & Defaults) };
+  const chosen = chooseOptions(typed, saved.memory, listed);
+  const reused = announceReusedOptions(typed, saved, chosen, listener);
+  const options = { ...typed, ...(chosen.choices as Choices & Defaults) };
   const hunt = options.hunt === undefined ? undefined : loadHunt(options.hunt);
   const salt = chooseSalt(options, { ...earlier, folder: saved.folder }, listener);
   const tests = buildPlanFromOptions({ ...options, labs: hunt?.labs ?? options.labs, salt });
-  const stated = lateRuleFrom(options, zoneNamed(options.timeZone));
-  const assignment = listed && { ...listed, dueMs: sources.due === "download" ? stated.dueMs : listed.dueMs };
-  const late = notBeforeAssignment(stated, assignment);
+  const { late, typedDueMs, assignment } = resolveDeadline(chosen, listed);
   const labs = { graded: labsIn(tests.labs), all: labNames() };
 
   const reading = { ...late, labs, isIndividual: hunt !== undefined, keepsProblems: true };
@@ -130,8 +128,8 @@ function completeOptions(typed: GradeOptions, listed: Assignment | undefined, li
   const { carried, carriedFrom, fitted } = saved.memory;
   const memory = {
     // A bug hunt's key file names its lab part.
-    choices: hunt === undefined ? choices : pickChoices({ ...choices, labs: undefined }),
-    sources,
+    choices: hunt === undefined ? chosen.choices : pickChoices({ ...chosen.choices, labs: undefined }),
+    sources: chosen.sources,
     salt: tests.salt,
     ...(!typed.forget?.includes("adjustments") && { carried, carriedFrom }),
     fitted,
@@ -152,13 +150,24 @@ function completeOptions(typed: GradeOptions, listed: Assignment | undefined, li
     reused,
     students: earlier.before?.students ?? [],
     late,
-    typedDueMs: sources.due === "download" || sources.due === "settings" ? undefined : stated.dueMs,
+    typedDueMs,
     reading,
     // If a lab part has been removed from the settings, it keeps its weight from the previous grading.
     worth: hunt ? {} : { ...earlier.before?.grades.at(0)?.worth, ...courseSettings().grading.labs },
     memory,
     context: formatContextFromPlan(tests, options, typed.env),
   };
+}
+
+/** The assignment that it returns has a deadline if the platform decides who has one. @throws UsageError */
+function resolveDeadline(
+  { choices, sources }: SourcedChoices,
+  listed: Assignment | undefined,
+): Pick<ResolvedOptions, "late" | "typedDueMs"> & { assignment: Assignment | undefined } {
+  const stated = lateRuleFrom(choices, zoneNamed(choices.timeZone));
+  const assignment = listed && { ...listed, dueMs: sources.due === "download" ? stated.dueMs : listed.dueMs };
+  const typedDueMs = sources.due === "download" || sources.due === "settings" ? undefined : stated.dueMs;
+  return { late: notBeforeAssignment(stated, assignment), typedDueMs, assignment };
 }
 
 /**

@@ -90,8 +90,8 @@ export function announceReusedOptions(
 }
 
 /** Whether the settings now give the option another value. */
-function hasChanged(name: ChoiceName, { choices }: SourcedChoices): boolean {
-  const [saved, now] = [choices, withSettings(pickChoices({ ...choices, [name]: undefined }))];
+function hasChanged(name: ChoiceName, { choices: saved }: SourcedChoices): boolean {
+  const now = withSettings(pickChoices({ ...saved, [name]: undefined }));
   const msOf = ({ due = "", timeZone }: Choices): number => parseDeadline(due, { zone: zoneNamed(timeZone) }) ?? NaN;
   return name === "due" ? !isSameDeadline(msOf(saved), msOf(now)) : String(saved[name]) !== String(now[name]);
 }

@@ -7,7 +7,7 @@ import { lstatSync } from "node:fs";
 import { join } from "node:path";
 import { isFolder } from "../../base/disk";
 import { pathOnDisk } from "../../submission/disk-name";
-import { foldName, isDocument, isDraft, isTestFile, showName } from "../../submission/file-name";
+import { foldName, isDocument, isDraft, isTestFile, showName, withoutArchiveEnding } from "../../submission/file-name";
 import { FolderTree } from "../../submission/folder-tree";
 import { surveyFiles } from "../../submission/survey";
 import { isMainFile } from "../../submission/take";
@@ -17,8 +17,9 @@ import { findRelativeSpecifiers } from "../../submission/imports";
 import { readTextOrEmpty } from "../../submission/source-text";
 import type { DownloadEntry } from "./download";
 import { collectForLabs } from "../candidate/for-labs";
-import { LooseFiles, type Submission, type UploadPath, isEntryFile } from "../candidate/submission";
+import { LooseFiles, type Submission, type UploadPath, isEntryFile, hashOf } from "../candidate/submission";
 import { declaresRaft, mainFileOf } from "../candidate/rivals";
+import type { Grade } from "../result";
 
 /** The name in an import such as `"./log.js"`. */
 const IMPORT_PATTERN = /["'`]\.\/([^"'`\n/]+)["'`]/g;
@@ -165,4 +166,65 @@ export function groupIntoAttempts(entries: readonly DownloadEntry[], labs: reado
   return [...wholeAttempts, ...[...groups.values()].map((uploads) => readLooseAttempt(uploads, labs))].sort(
     (a, b) => b.order - a.order,
   );
+}
+
+/**
+ * A submission's time is when its graded files last changed. So a report that a student adds after the deadline, or
+ * the same code that she hands in again, doesn't make her work late.
+ *
+ * Returns the oldest attempt since which the graded files are the same. @param older newest first
+ */
+export function findFirstWithSameFiles(attempt: Attempt, older: readonly Attempt[]): Attempt {
+  const { files } = attempt.contents;
+  const differs = ({ order, contents }: Attempt): boolean => !(order > 0) || hashOf(contents.files) !== hashOf(files);
+  const end = older.findIndex(differs);
+  return (files.length > 0 && older.slice(0, end < 0 ? undefined : end).at(-1)) || attempt;
+}
+
+/**
+ * Returns when an attempt's graded files last changed, or undefined if nothing says.
+ *
+ * @param last the submission's last grade. It may know of an attempt that the platform has overwritten since.
+ */
+export function timeOfFiles({ entries: [entry], contents }: Attempt, last: Grade | undefined): number | undefined {
+  const { submittedAtMs = Infinity, changedAtMs, path } = entry;
+  if (changedAtMs === undefined) return entry.submittedAtMs;
+  const paths = changedAtMs.size === 0 ? [] : listFiles(path);
+  const graded = contents.files.map(({ name }) => paths.filter((each) => `/${each}`.endsWith(`/${name}`)));
+  // If a graded file came from an archive or was renamed, any file may be it that isn't plainly something else.
+  const counted =
+    graded.every(({ length }) => length > 0) && graded.length > 0
+      ? graded.flat()
+      : paths.filter((each) => !isDocument(each) && !isTestFile(each));
+  const ownMs =
+    counted.length === 0 ? submittedAtMs : Math.max(...counted.map((each) => changedAtMs.get(each) ?? submittedAtMs));
+  const isGradedBefore = contents.files.length > 0 && last?.submissionHash === hashOf(contents.files);
+  const timeMs = Math.min(ownMs, (isGradedBefore && last.uploadOrder) || Infinity);
+  return Number.isFinite(timeMs) ? timeMs : undefined;
+}
+
+/**
+ * The instructor can discard a student's attempt with `--match NAME=`, which assigns it to nobody, so that an earlier
+ * attempt counts. This finds those attempts.
+ *
+ * Returns the names that a --match can use for just this entry or its attempt, rather than for all of its owner's work.
+ */
+export function namesOfAttempt({ name, attempt, alias, owner }: DownloadEntry): string[] {
+  return [name, withoutArchiveEnding(name), attempt ?? alias ?? name].filter((each) => each !== owner);
+}
+
+/**
+ * Returns the entries to discard. An entry without an earlier attempt to replace it stays, as a submission that counts
+ * for nobody.
+ *
+ * @param entries those of one student or team
+ */
+export function findDiscarded(
+  entries: readonly DownloadEntry[],
+  isForNobody: (name: string) => boolean,
+): DownloadEntry[] {
+  const named = entries.filter((entry) => namesOfAttempt(entry).some(isForNobody));
+  const others = entries.filter((entry) => !named.includes(entry) && !isLooseDocument(entry));
+  // An unknown order is NaN, and `!(a > b)` then treats the other attempt as possibly earlier.
+  return named.filter(({ order }) => others.some((other) => !(other.order > order)));
 }

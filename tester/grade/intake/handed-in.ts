@@ -8,8 +8,7 @@ import { showName, withoutArchiveEnding } from "../../submission/file-name";
 import { byName } from "../../submission/tree";
 import type { Directory, KnownStudent } from "../students/match/directory";
 import { possibleTeamsAmong } from "../students/match/owners";
-import { timeOfFiles } from "./attempt-time";
-import { isLooseDocument, type Attempt } from "./attempts";
+import { timeOfFiles, isLooseDocument, type Attempt, findDiscarded, namesOfAttempt } from "./attempts";
 import { sharedPrefix } from "../submission-names";
 import type { AuthorInfo } from "./author-info";
 import { listEntries, type Download, type DownloadEntry, isHousekeeping } from "./download";
@@ -22,7 +21,6 @@ import { openDownload, withoutWrapper } from "./open-download";
 import { accountIn, platformOfNumbered } from "../platforms/platforms";
 import { warningsAbout } from "./skipped-files";
 import { type Listener, reportList, warnOfAll, warning } from "../listener";
-import { findDiscarded, namesOfAttempt } from "./discarded";
 import { readHeadCommit } from "./head-commit";
 
 /** One student's or team's submission, as the download has it. */

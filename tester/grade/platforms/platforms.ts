@@ -5,12 +5,12 @@
  * and says how grades and pages go back. No rule outside asks which platform it is.
  */
 import type { Column } from "../roster/table/columns";
-import { BLACKBOARD } from "./blackboard/blackboard";
+import { BLACKBOARD } from "./blackboard";
 import { BRIGHTSPACE } from "./brightspace/brightspace";
 import { CANVAS } from "./canvas/canvas";
-import { CLASSROOM_50 } from "./classroom50/classroom50";
+import { CLASSROOM_50 } from "./classroom50";
 import { DOWNLOADED } from "./downloaded/downloaded";
-import { GRADESCOPE } from "./gradescope/gradescope";
+import { GRADESCOPE } from "./gradescope";
 import { MOODLE } from "./moodle/moodle";
 import type { GradeColumn, Platform, PlatformTable } from "./platform";
 

@@ -3,8 +3,8 @@
  * columns were used.
  */
 import { basename } from "node:path";
+import { stringify } from "csv-stringify/sync";
 import { Roster, type RosterOptions } from "./roster";
-import { readSpreadsheet } from "./spreadsheet";
 import { RowError, TableError } from "./table/sheet";
 import type { TableSource } from "./table/table";
 import { keepOutOfGit } from "../../base/private-files";
@@ -12,8 +12,9 @@ import { teamKey } from "./table/person";
 import { counted } from "../../base/text/counted";
 import { UsageError } from "../../base/usage-error";
 import { type Listener, type Notice, noteSummary, warnOfAll } from "../listener";
-import { stringify } from "csv-stringify/sync";
 import type { ListedPerson } from "../platforms/platform";
+import { readFileUpTo, decodeTextFile } from "../../base/platform/text-file";
+import { readWorkbookSheets } from "./table/workbook";
 
 /** Turns an error in a table into a sentence about its file. @param kind the kind of table @throws UsageError */
 export function withTableErrors<T>(file: string, kind: string, read: () => T): T {
@@ -84,4 +85,39 @@ export function rosterFromDownload(
   ]);
   const csv = stringify([["name", "id", "login", "section", "team"], ...rows], { quoted: true });
   return withTableErrors("The download's list of students", "roster", () => new Roster(csv, options));
+}
+
+const FILE_BYTES_MAX = 16 * 2 ** 20;
+
+/** File signatures, in hex. */
+const ZIP = /^504b0[35]0[46]/;
+const OLD_OFFICE = /^d0cf11e0/;
+const BYTE_ORDER_MARK = /^(efbbbf|fffe|feff)/;
+
+interface Spreadsheet {
+  /** CSV text keeps its byte order mark, so that a gradebook can be written back unchanged. */
+  source: TableSource;
+  /** The file isn't in Unicode, so its names may be misread. */
+  isLegacy: boolean;
+}
+
+/**
+ * Opens the file of a table: CSV in any encoding, or an Excel workbook.
+ *
+ * Supporting more legacy encodings would need an option, because the bytes don't identify them. Supporting `.xls` and
+ * `.ods` would need a size limit.
+ *
+ * @throws FileError, TableError
+ */
+export function readSpreadsheet(file: string): Spreadsheet {
+  const bytes = readFileUpTo(file, FILE_BYTES_MAX);
+  const start = bytes.toString("hex", 0, 4);
+  if (ZIP.test(start)) return { source: readWorkbookSheets(bytes), isLegacy: false };
+  if (OLD_OFFICE.test(start))
+    throw new TableError("it is an old .xls workbook or is password-protected: save it as .xlsx or as “CSV UTF-8”");
+  const { text, encoding } = decodeTextFile(bytes, file);
+  return {
+    source: BYTE_ORDER_MARK.test(start) ? `\uFEFF${text}` : text,
+    isLegacy: encoding === "windows-1252",
+  };
 }

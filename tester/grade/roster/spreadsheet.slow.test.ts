@@ -6,7 +6,7 @@ import { stringify } from "csv-stringify/sync";
 import * as fc from "fast-check";
 import { zipSync } from "fflate";
 import { build } from "node-xlsx";
-import { readSpreadsheet } from "./spreadsheet";
+import { readSpreadsheet } from "./roster-options";
 import { Table } from "./table/table";
 
 const folder = mkdtempSync(join(tmpdir(), "spreadsheet-"));

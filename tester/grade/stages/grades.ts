@@ -12,6 +12,9 @@ import type { Grading } from "../class/resolve-options";
 import type { Hunt } from "../hunt/hunt-grade";
 import { collectNotices, type Noticed } from "../notices";
 import { reportMatchRemarks } from "../students/report-matches";
+import { withCurrentMatches } from "../folder/saved-options";
+import { collectAdjustments } from "../students/adjustments/folder-adjustments";
+import type { ClassPlan } from "./plan";
 
 export interface ClassGrades {
   ledger: Ledger;
@@ -70,4 +73,17 @@ export function computeGrades(
     reportMatchRemarks(attributed, listener);
     return { ledger, attributed, graded };
   });
+}
+
+/** A grading with its adjustments. Its `memory` has only the matches and inherited adjustments that fit this class. */
+export interface AdjustedGrading extends Grading {
+  adjustments: Adjustments;
+}
+
+/** @throws UsageError */
+export function readAdjustments({ ledger, list }: ClassPlan, grading: Grading): Noticed<AdjustedGrading> {
+  const { options, newMatches, students, past, check } = grading;
+  const memory = withCurrentMatches(grading.memory, newMatches, ledger.submissions);
+  const folder = { out: options.out, memory, students, before: past.before, hasLegacyNames: ledger.hasLegacyNames };
+  return collectNotices("tables", (listener) => ({ ...grading, ...collectAdjustments(folder, list, check, listener) }));
 }

@@ -25,8 +25,7 @@ import { joinStudents, withoutDeparted } from "../students/join/join";
 import { inferLinks } from "../students/join/links";
 import type { StudentRow } from "../students/row";
 import { collectNotices, type Noticed } from "../notices";
-import { withRestOfClass } from "../students/exceptions";
-import { withListedFacts } from "../students/listed-facts";
+import { withRestOfClass, withListedFacts } from "../students/listed-facts";
 
 export interface Ledger {
   /** The whole class, even if only one shard is graded. */

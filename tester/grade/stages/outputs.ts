@@ -8,8 +8,7 @@ import { inheritUploads } from "../folder/uploads-file";
 import { isReleased } from "../formats/formats";
 import { planTimelines } from "../pages/timelines";
 import { reportMatchProblems } from "../students/report-matches";
-import type { ClassGrades } from "./grades";
-import type { AdjustedGrading } from "./adjustments";
+import type { ClassGrades, AdjustedGrading } from "./grades";
 import type { NoticeLog } from "../notices";
 
 /** Returns the exit codes for the outputs and the timelines. */

@@ -2,8 +2,7 @@
 import { testClass, type ExecutorContext } from "../class/class-tests";
 import { withDialects } from "../class/dialects";
 import { noteEditions, noteCompilerMismatches, noteOwnReplicas } from "../class/language-notes";
-import { graderKit } from "../execute/grader-kit";
-import { withCompilerVersions } from "../execute/language-versions";
+import { graderKit, withCompilerVersions } from "../execute/grader-kit";
 import { reasonsToRegrade } from "../folder/regrading";
 import type { StagedSubmission } from "../candidate/staged-submission";
 import { stageSubmissions } from "../candidate/stage";

@@ -1,12 +1,11 @@
-/**
- * A download's manifest may have each student's account number and own deadline. This adds them to the instructor's
- * roster.
- */
+/** Completes the instructor's roster with what a download or a gradebook knows about the class. */
 import type { ListedPerson } from "../platforms/platform";
-import type { Enrolled, RosterFacts } from "../roster/roster";
+import { type Enrolled, type RosterFacts, groupingOf, type RosterOptions } from "../roster/roster";
 import { Directory } from "./match/directory";
 import { isExact } from "./match/match";
 import { findSameStudent } from "./match/same-student";
+import type { Gradebook } from "../roster/gradebook-rows";
+import { joinStudents, signatureOf } from "./join/join";
 
 export interface ClassDeadlines {
   /** The class's. */
@@ -48,4 +47,34 @@ export function withListedFacts(
     return { ...student, canvasId: person.user ?? student.canvasId, ownDueMs: ownDeadlineOf(person, deadlines) };
   };
   return { students: roster.students.map(withFacts), grouping: roster.grouping, isLegacy: roster.isLegacy };
+}
+
+function isException({ extension, submittedAtMs = -Infinity, problem }: Enrolled, dueMs: number): boolean {
+  return extension !== "" || submittedAtMs > dueMs || problem !== undefined;
+}
+
+/**
+ * An instructor's roster may list only the exceptions in a class: the students who are late or have an extension. This
+ * detects such a roster, and completes it with the rest of the class from the gradebook.
+ *
+ * Returns the completed roster. Returns undefined unless every row is an exception, because any other short roster may
+ * be one section's.
+ */
+export function withRestOfClass(
+  roster: RosterFacts,
+  book: Gradebook,
+  { dueMs, isIndividual }: RosterOptions,
+): RosterFacts | undefined {
+  if (dueMs === undefined || isIndividual || roster.grouping !== "none") return undefined;
+  if (!roster.students.every((student) => isException(student, dueMs))) return undefined;
+  const listed = new Map(roster.students.map((student) => [signatureOf(student), student]));
+  const { rows } = joinStudents({ roster: roster.students, entries: book.entries, stored: [] });
+  // A misread name would look like one more student, and the real one would lose her exception.
+  if (roster.isLegacy && rows.some(({ gradebook }) => gradebook === undefined)) return undefined;
+  const students = rows.map(({ roster: own, gradebook }): Enrolled => {
+    if (own === undefined) return { ...gradebook!, extension: "", dialect: "" };
+    return { ...listed.get(signatureOf(own))!, team: gradebook?.team ?? "" };
+  });
+  if (students.length === roster.students.length) return undefined;
+  return { students, isLegacy: roster.isLegacy, grouping: groupingOf(book.table) };
 }

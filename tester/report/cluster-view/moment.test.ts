@@ -3,12 +3,11 @@ import { withSavedLogs } from "../../explain/raft/saved-logs";
 import { longRun } from "../timeline/long-run.fixture";
 import { condense } from "./condense";
 import { RunAnimation } from "./run-animation";
-import { describeGroup } from "./group-boxes";
+import { describeGroup, buildScene } from "./scene";
 import { chooseColumns } from "./logs";
 import type { LogRow } from "./log-row";
 import { computeMoment, type Moment } from "./moment";
 import { RunBuilder } from "./run.fixture";
-import { buildScene } from "./scene";
 
 const at = (animation: RunAnimation, place = animation.last, laterMs = 0): Moment =>
   computeMoment(animation, { place, ms: animation.pace.ms[place] + laterMs });

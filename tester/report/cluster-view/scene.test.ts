@@ -1,5 +1,5 @@
 import type { TraceEvent } from "../../engine/trace/event";
-import { lanesToHide } from "../timeline/lanes";
+import { lanesToHide } from "../timeline/page/lane-heads";
 import { describeTurn } from "./captions";
 import { ClientKinds } from "./client-kinds";
 import { RunAnimation } from "./run-animation";

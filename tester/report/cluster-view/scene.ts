@@ -7,8 +7,7 @@
  */
 import type { NodeId } from "../../engine/trace/event";
 import type { RunAnimation, AnimatedGroup } from "./run-animation";
-import { groupBoxSprites } from "./group-boxes";
-import { CLERK_BOX, Layout } from "./layout";
+import { CLERK_BOX, Layout, type GroupBox } from "./layout";
 import { GroupLogs } from "./logs";
 import type { Moment } from "./moment";
 import {
@@ -20,8 +19,9 @@ import {
   chooseVisibleClerks,
   serverSprite,
 } from "./ring";
-import { text, type Emphasis, type Sprite } from "./sprite";
+import { text, type Emphasis, type Sprite, box, clipText, estimateTextWidth, type Shape } from "./sprite";
 import { Traffic, type NodeSpot } from "./traffic";
+import { groupIntoRanges } from "../../engine/trace/ranges";
 
 export interface SpriteScene {
   width: number;
@@ -109,4 +109,49 @@ function locateEndpoints(
     spots.set(id, { x: Math.max(x - reachPx, Math.min(x + reachPx, hub.x)), y: edge, clearPx: 3 });
   });
   return spots;
+}
+
+const PADDING_PX = 8;
+const ITEM = { topPx: 25, heightPx: 16, widthMinPx: 6, widthMaxPx: 24, sizePx: 11, spareMinPx: 4 };
+
+/** Returns a group's heading. If the group's items are numbered, it calls them shards: `G1 owns shards 0-3, 7`. */
+export function describeGroup({ name, owns }: AnimatedGroup): string {
+  if (owns === undefined) return name;
+  if (owns.length === 0) return `${name} owns nothing`;
+  if (!owns.every((each) => /^\d+$/.test(each))) return `${name} owns ${owns.join(", ")}`;
+  const ranges = groupIntoRanges(owns.map(Number)).map((range) => range.join("-"));
+  return `${name} owns ${owns.length === 1 ? "shard" : "shards"} ${ranges.join(", ")}`;
+}
+
+function groupBoxSprites(boxes: readonly GroupBox[]): Sprite[] {
+  const owned = boxes.flatMap(({ group }) => group.owns ?? []);
+  const items = [...new Set(owned)].sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
+  return boxes.map(({ group, x, y, width, height }) => {
+    const label = describeGroup(group);
+    const innerPx = width - 2 * PADDING_PX;
+    const shapes = [
+      box("border", 0, 0, width, height, 8),
+      text("heading", PADDING_PX, 14, clipText(label, 13, innerPx)),
+      ...itemShapes(items, group.owns, innerPx),
+    ];
+    const covers = [{ x: 0, y: 0, width, height: ITEM.topPx + ITEM.heightPx }];
+    return { key: `group ${group.name}`, x, y, className: "group", shapes, label, covers };
+  });
+}
+
+/** Draws a cell for every item of the run, and fills those that the group owns. A longer label gets a wider cell. */
+function itemShapes(items: readonly string[], owns: AnimatedGroup["owns"], width: number): Shape[] {
+  const cellPx = Math.min(ITEM.widthMaxPx, width / items.length);
+  if (owns === undefined || cellPx < ITEM.widthMinPx) return [];
+  const sparePx = cellPx - estimateTextWidth(items.join(""), ITEM.sizePx) / items.length;
+  const hasLabels = sparePx >= ITEM.spareMinPx;
+  let right = PADDING_PX;
+  return items.flatMap((item) => {
+    const className = owns.includes(item) ? "item owned" : "item";
+    const left = right;
+    const itemPx = hasLabels ? estimateTextWidth(item, ITEM.sizePx) + sparePx : cellPx;
+    right += itemPx;
+    const cell = box(className, left, ITEM.topPx, itemPx - 1, ITEM.heightPx, 2);
+    return hasLabels ? [cell, text(className, left + (itemPx - 1) / 2, ITEM.topPx + ITEM.heightPx / 2, item)] : [cell];
+  });
 }

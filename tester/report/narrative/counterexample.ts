@@ -9,7 +9,7 @@ import { chooseBestSentences } from "../best-sentence";
 import { renderBriefFailure } from "../brief-failure";
 import { buildCodeContext } from "../code-context";
 import { textSection, type FailureOptions } from "../failure-sections";
-import { WIDTH } from "../terminal/width";
+import { WIDTH } from "../terminal/wrap";
 import { renderNarrativeLines } from "./narrative-text";
 
 const CAUSE_AND_CODE_ROWS = 24;

@@ -9,7 +9,6 @@ import { serverOf, type EventOf, type NodeId, type TraceEvent } from "../../engi
 import { parseVoterChange } from "../../engine/trace/voters";
 import type { Diagnosis } from "../../explain/diagnosis";
 import type { Violation } from "../../laws/violation";
-import type { Owed } from "./debt";
 import { findConflictingWrites } from "./operations";
 import type { NarratedRun } from "./narrated-run";
 
@@ -172,4 +171,43 @@ function electionsBefore(run: NarratedRun, event: TraceEvent): TraceEvent[] {
     (node) => run.stateBefore(node, run.turnOf(event)?.trigger ?? event) ?? [],
   );
   return states.filter(({ isLeader }) => isLeader);
+}
+
+interface Owed {
+  event: TraceEvent;
+  /** Follows the sentence of that event's step. */
+  remark: string;
+}
+
+/** Finds where the story of a failure of progress begins: at the entry, request or election that was owed. */
+export function findOwed(run: NarratedRun, { law, debt, servers, traffic }: Violation): Owed | undefined {
+  if (debt === undefined) return undefined;
+  const { sinceUs, index } = debt;
+  const owed = (event: TraceEvent | undefined, remark: string): Owed | undefined => event && { event, remark };
+  switch (law) {
+    case "agreement": {
+      const accepted = run.eventsOf("started").filter(({ isLeader }) => isLeader);
+      const entry =
+        index === undefined
+          ? accepted.findLast(({ atUs }) => atUs >= sinceUs)
+          : accepted.findLast((each) => each.index === index);
+      return owed(entry, "This entry is owed.");
+    }
+    case "leader":
+      return owed(
+        run.states.find(({ atUs, server }) => atUs >= sinceUs && servers.includes(server)),
+        "A leader is owed.",
+      );
+    case "operation":
+      return owed(servers[0] < run.servers ? undefined : run.last(servers[0], "invoke"), "An answer is owed.");
+    case "traffic": {
+      const sent = traffic?.link && run.eventsOf("send", traffic.link.from);
+      return owed(
+        sent?.find(({ atUs, to }) => atUs >= sinceUs && to === traffic!.link!.to),
+        "The count begins.",
+      );
+    }
+    default:
+      return undefined;
+  }
 }

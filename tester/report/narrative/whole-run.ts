@@ -7,7 +7,7 @@ import { counted } from "../../base/text/counted";
 import { line, type Shown } from "../../base/text/shown";
 import type { RunOutcome } from "../../run/outcome";
 import type { TraceEvent } from "../../engine/trace/event";
-import { NarratedRun } from "./narrated-run";
+import type { NarratedRun } from "./narrated-run";
 import { FINAL_CHECK } from "../../engine/trace/steps";
 import { findSituation } from "../../engine/trace/edit";
 import { type Action, delayedRequestsOf, isUnprompted } from "./actions";
@@ -49,7 +49,7 @@ export function describeFinalCheck({ events }: NarratedRun): string {
   return `The faults end. ${describeAbsentServers(events, end - 1, healthy) ?? ""}`.trim();
 }
 
-/** Returns the events that begin the story's steps, and the requests that arrive late. Returns none if they are many. */
+/** Returns the events that begin the story's steps, and the requests that arrive late, unless they are too many. */
 export function selectWholeRun(run: NarratedRun): TraceEvent[] | undefined {
   if (findSituation(run.run.edits)) return undefined;
   const end = findFinalCheck(run)?.n ?? Infinity;
@@ -98,23 +98,25 @@ function isToldWith(run: NarratedRun, before: Action, next: Action): boolean {
   return isPrompt && before.cause.kind === "deliver" && before.cause.call === cause.call && !!run.answerOf(cause);
 }
 
-/**
- * Splits a counterexample into turns, and joins some to the one before: a command to a command, because they come in
- * batches, and a timer to an input, because many programs use one to finish their work on it.
- */
+/** Splits a counterexample into turns, and joins each follow-up to the last turn that is worth a sentence. */
 export function joinFollowUps(events: readonly TraceEvent[]): (Turn | TraceEvent)[] {
-  const isCommand = ({ trigger }: Turn): boolean => trigger.kind === "start" && !parseVoterChange(trigger.command);
   const items: (Turn | TraceEvent)[] = [];
   let last: Turn | undefined;
   for (const item of splitIntoTurns(events)) {
-    const isTimer = isTurn(item) && isSpontaneous(item.trigger);
-    const follows = isTurn(item) && last?.server === item.server && !item.effects.some(isKind("state"));
-    if (follows && (isTimer || (isCommand(last!) && isCommand(item))))
-      last!.effects.push(item.trigger, ...item.effects);
-    else items.push(item);
+    if (isTurn(item) && last !== undefined && isFollowUp(last, item)) {
+      last.effects.push(item.trigger, ...item.effects);
+      continue;
+    }
+    items.push(item);
     if (!isTurn(item)) last = item.kind === "step" ? undefined : last;
-    else if (items.at(-1) === item && (!isTimer || item.effects.some(isNarrated)))
-      last = item.trigger.kind === "kill" ? undefined : item;
+    else if (!isSpontaneous(item.trigger) || item.effects.some(isNarrated)) last = item;
   }
   return items;
+}
+
+/** Commands come in batches, and many programs use a timer to finish their work on an input. */
+function isFollowUp(last: Turn, next: Turn): boolean {
+  const isCommand = ({ trigger }: Turn): boolean => trigger.kind === "start" && !parseVoterChange(trigger.command);
+  if (last.server !== next.server || last.trigger.kind === "kill" || next.effects.some(isKind("state"))) return false;
+  return isSpontaneous(next.trigger) || (isCommand(last) && isCommand(next));
 }

@@ -6,8 +6,7 @@ import type { ExplainedResult } from "../../explain/explain";
 import { shortToken } from "../run-commands";
 import type { Paint } from "./paint";
 import { labName } from "./test-lines";
-import { WIDTH } from "./width";
-import { fitToWidth } from "./wrap";
+import { WIDTH, fitToWidth } from "./wrap";
 
 /**
  * Returns the cause for a group's heading. It includes the source location, so that different errors form different

@@ -5,7 +5,7 @@
 import { line, paragraph, shownLine, type Shown } from "../../base/text/shown";
 import { isOwnResult } from "../../course/own-scenario";
 import type { ExplainedResult } from "../../explain/explain";
-import { isHarmless } from "../../run/outcome";
+import { isHarmless, type RunOutcome } from "../../run/outcome";
 import { renderAfterVerdict, renderBriefFailure, renderVerdict, type BriefOptions } from "../brief-failure";
 import { buildCodeContext } from "../code-context";
 import { renderFailure } from "../failure";
@@ -16,11 +16,13 @@ import { failureName } from "./failure-name";
 import type { TerminalOptions } from "./options";
 import type { Printer } from "./printer";
 import { clipToRows, countRows, FAILURE_ROWS, isCopyable } from "./rows";
-import { finalCheckHeading, stepDetails, stepHeading } from "./step-lines";
 import { briefSummaryRows } from "./summary";
 import { labName } from "./test-lines";
 import { fitToWidth } from "./wrap";
 import { isStepListRun } from "../narrative/whole-run";
+import { labStepsOf } from "../../course/order-of-work";
+import { labStepOfRun } from "../../run/order/step-of-run";
+import { languageWithId } from "../../submission/languages";
 
 /** The minimum number of rows for a failure, however many lab parts and notices share its screen. */
 const FAILURE_ROWS_MIN = 8;
@@ -125,4 +127,46 @@ export class FailurePrinter {
     this.printer.paragraph(paragraph(rows));
     return rows;
   }
+}
+
+/** Removes the marks around code, and spells it as the run's language does. */
+function withoutMarkup(text: string, { language }: RunOutcome): Shown {
+  const spell = languageWithId(language)?.spell;
+  return shownLine(text.replace(/`([^`]*)`/g, (_, code: string) => spell?.(code) ?? code));
+}
+
+/**
+ * Tells a student which lab step a failed run belongs to, such as "Lab 2A, step 2 of 4: ask for votes". The lab steps
+ * are the suggested order of work within a lab part.
+ *
+ * Returns a line such as `Lab 2A, step 2 of 4: ask for votes`, or undefined if the run tests no step.
+ */
+function stepHeading(run: RunOutcome): Shown | undefined {
+  const steps = labStepsOf(run.lab);
+  const position = labStepOfRun(run);
+  const step = steps.at(position);
+  return (
+    step && line`Lab ${labName(run.lab)}, step ${position + 1} of ${steps.length}: ${withoutMarkup(step.title, run)}`
+  );
+}
+
+/** Returns the heading for a run that fails after the last step, or undefined if its lab part has no steps. */
+function finalCheckHeading({ lab }: RunOutcome): Shown | undefined {
+  const hasSteps = labStepsOf(lab).length > 0;
+  return hasSteps ? line`Lab ${labName(lab)}, final check: look for the mistakes that the steps missed` : undefined;
+}
+
+/** Returns what else to know about a run's step. It includes the steps just before it that this course doesn't test. */
+function stepDetails(run: RunOutcome): Shown[] {
+  const steps = labStepsOf(run.lab);
+  const position = labStepOfRun(run);
+  if (position >= steps.length) return [];
+  const earlier = steps.slice(0, position);
+  const firstUntested = earlier.findLastIndex(({ tests }) => tests.length > 0) + 1;
+  const included = earlier
+    .slice(firstUntested)
+    .map(({ title }, i) => `This includes step ${firstUntested + i + 1}: ${title}.`);
+  // The details describe the starter's interface. A program in another language follows its own course's handout.
+  const details = run.language === undefined ? steps[position].details : undefined;
+  return [...included, details ?? []].flat().map((text) => withoutMarkup(text, run));
 }

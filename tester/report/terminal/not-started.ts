@@ -3,12 +3,11 @@
  * missing code.
  */
 import type { Violation } from "../../run/result";
-import { fitToWidth } from "./wrap";
+import { fitToWidth, WIDTH } from "./wrap";
 import { line, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
 import type { Paint } from "./paint";
 import { pathIn } from "../source-lines";
 import { labName } from "./test-lines";
-import { WIDTH } from "./width";
 import { findTopPlace } from "../../engine/trace/stack-frame";
 
 export type ReachedGap = Pick<Violation, "todo" | "frames">;

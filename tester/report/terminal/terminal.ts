@@ -8,7 +8,7 @@
  */
 import type { Problem, ScenarioResult, SuiteResult } from "../../run/result";
 import { faultLine } from "./fault-text";
-import { fitToWidth } from "./wrap";
+import { fitToWidth, WIDTH } from "./wrap";
 import { line, paragraph, type Shown } from "../../base/text/shown";
 import { firstToFix } from "../../explain/first-to-fix";
 import { traceOf } from "../../explain/parsed-trace";
@@ -20,8 +20,7 @@ import { gapReminder, notStartedText } from "./not-started";
 import type { TerminalOptions } from "./options";
 import { createPaint } from "./paint";
 import { Printer } from "./printer";
-import { renderScenarioOutput } from "./scenario-output";
-import { collectServerOutput } from "./server-logs";
+import { renderScenarioOutput, collectServerOutput } from "./server-logs";
 import { renderProblems, renderWarnings } from "../problems";
 import { renderSuiteWarnings, describeUntriedLocks } from "../run-warnings";
 import { noProgress } from "./progress";
@@ -29,7 +28,6 @@ import { FAILURE_ROWS, countRows, SCREEN_ROWS } from "./rows";
 import { renderBriefSummary, renderSummary } from "./summary";
 import { groupedLines } from "./failed-tests";
 import { passedCount, passedLine, passedTable, tableHead } from "./test-lines";
-import { WIDTH } from "./width";
 import { describeSkippedSteps } from "../narrative/whole-run";
 
 export type { TerminalOptions } from "./options";

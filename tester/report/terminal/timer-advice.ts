@@ -7,7 +7,10 @@ import {
   formatTimeouts,
   type FailoverSample,
   type TimeoutRange,
+  poolFailovers,
 } from "../../engine/trace/failover-sample";
+import type { JudgedRuns } from "../../run/result";
+import { fitToWidth } from "./wrap";
 
 /** With the narrowest range that the README advises, the votes split in about 2 % and 50 % of the failovers. */
 const SPLIT_SHARE_MAX = { ordinary: 0.12, slow: 0.7 };
@@ -123,4 +126,28 @@ export function adviceOnTimers(samples: readonly FailoverSample[]): Shown[] {
   if (advice === undefined) return [];
   const [problem, remedy] = describeFlaw(advice);
   return [line`Advice: ${problem}${advice.canFail ? ". That can fail a grade" : ""}: ${remedy}.`];
+}
+
+function marginLine(sample: FailoverSample): Shown {
+  const { links, limitMs, timesMs, splitVotes } = sample;
+  const name = links === "slow" ? line`On slow links` : line`${timesMs.length} failovers`;
+  const limit = line`limit ${limitMs / 1_000} s`;
+  const misses = countMisses(sample);
+  const worst =
+    misses > 0
+      ? line`${misses} over the ${limit}`
+      : line`worst ${timesMs.reduce((a, b) => Math.max(a, b))} ms (${limit})`;
+  const splits = splitVotes === 0 ? line`no` : line`${Math.ceil((100 * splitVotes) / timesMs.length)}% had`;
+  return line`${name}: median ${Math.round(medianOf(timesMs)!)} ms, ${worst}, ${splits} split votes`;
+}
+
+/** Returns the samples that get a margin and advice: those of the tests that passed. */
+export function passedSamples(results: readonly JudgedRuns[]): FailoverSample[] {
+  return results.flatMap(({ verdict, runs }) => (verdict === "pass" ? poolFailovers(runs) : []));
+}
+
+/** Returns a line for each test of failovers that passed, and at most one piece of advice. */
+export function marginLines(results: readonly JudgedRuns[], width: number): Shown[] {
+  const samples = passedSamples(results);
+  return [...samples.map(marginLine), ...adviceOnTimers(samples)].map((text) => fitToWidth(text, width));
 }

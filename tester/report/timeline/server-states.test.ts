@@ -3,7 +3,7 @@ import { RULES } from "../../explain/raft/rule";
 import { TraceBuilder } from "../../explain/raft/trace-builder.fixture";
 import { FAILED } from "../../run/result.fixture";
 import type { NarrativeStep } from "../narrative/step";
-import { withDisk } from "./server-states";
+import { withDisk } from "./page-content";
 
 test.each([
   ["saved-before-answered", { server: 0, first: 1, terms: [1, 2] }],

@@ -21,7 +21,7 @@ import { collectRequestLines, type EndLine } from "./service-lines";
 import { findEnds, type MessageEnd } from "./step-ends";
 import { findOpeningStep } from "./steps";
 import type { CodeEnd, CodeSection } from "./timeline-data";
-import { TraceIndex } from "../../explain/trace-index";
+import type { TraceIndex } from "../../explain/trace-index";
 import { isKind } from "../../explain/search-lists";
 
 type Position = [section: CodeSection, line: number];

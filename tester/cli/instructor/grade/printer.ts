@@ -3,9 +3,8 @@ import { counted } from "../../../base/text/counted";
 import { formatFixed, line, shown, shownLine, type Shown } from "../../../base/text/shown";
 import { isLabGraded, type Unit } from "../../../grade/result";
 import type { Listener } from "../../../grade/listener";
-import { fitToWidth } from "../../../report/terminal/wrap";
+import { fitToWidth, terminalWidthOf } from "../../../report/terminal/wrap";
 import { noProgress, createProgress, type Progress } from "../../../report/terminal/progress";
-import { terminalWidthOf } from "../../../report/terminal/width";
 import { say, sayToStderr } from "../../say";
 
 /** Shows progress as a bar on a terminal, and otherwise as one line per lab part. */

@@ -8,10 +8,10 @@ import { findNearestName, UsageError } from "../../../base/usage-error";
 import { isLab } from "../../../course/registry";
 import { collectForLabs } from "../../../grade/candidate/for-labs";
 import { hashOf, shortHash } from "../../../grade/candidate/submission";
-import { findSubmissionFolder } from "../../../grade/candidate/find-folder";
 import { whyOpen, type Grade } from "../../../grade/result";
 import { describeMismatch } from "../../../submission/compiler/checksum";
 import { showName } from "../../../submission/file-name";
+import { findSubmissionFolder } from "../../../grade/candidate/find-folder";
 
 interface Copy {
   impl: string;

@@ -14,9 +14,8 @@ import { defaultProtocol, isLab, protocolOfLab } from "../../../course/registry"
 import { parseToken } from "../../../course/token";
 import { buildClassList, type ClassList } from "../../../grade/students/adjustments/class-list";
 import { folderName } from "../../../grade/candidate/folder-name";
-import { graderKit } from "../../../grade/execute/grader-kit";
+import { graderKit, findInstalled } from "../../../grade/execute/grader-kit";
 import { readGradesFile, hasGrades } from "../../../grade/folder/grades-file";
-import { findInstalled } from "../../../grade/execute/language-versions";
 import { submissionsOfOtherShards, testsOf, type Grade, type GradesFile } from "../../../grade/result";
 import type { Provenance } from "../../../grade/provenance";
 import { builtFilePath } from "../../../run/kit-identity";

@@ -17,7 +17,7 @@ import { buildCodeContext, type CodeContext } from "../../../report/code-context
 import { fitCodeFrame } from "../../../report/code-frame";
 import { renderFailure } from "../../../report/failure";
 import { createPaint } from "../../../report/terminal/paint";
-import { WIDTH } from "../../../report/terminal/width";
+import { WIDTH } from "../../../report/terminal/wrap";
 import { protocolIn } from "../../../protocols/protocols";
 import { findReadmeHint } from "../../../report/readme-hint";
 import { fieldsOf } from "./hinted-fields";
@@ -126,7 +126,7 @@ function findLastChanges(
     const turn = executedLines.turnAt(event.n);
     // Visit each turn of this server once, at the event that starts it.
     if (turn?.trigger !== event || turn.server !== server) continue;
-    const writes = executedLines.stepsOf(turn).filter(({ probe }) => fields.includes(changedField(probe) ?? ""));
+    const writes = executedLines.hitsOf(turn).filter(({ probe }) => fields.includes(changedField(probe) ?? ""));
     for (const ran of executedLines.linesOf(turn))
       if (writes.some(({ probe }) => probe.file === ran.file && probe.line === ran.line))
         changes.set(`${ran.file}:${ran.line}`, { ...ran, n: event.n, atUs: event.atUs });

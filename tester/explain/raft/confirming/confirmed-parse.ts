@@ -9,8 +9,14 @@ import type { RaftReply, RaftRequest } from "../message";
 import { parseRun, type ParsedRun } from "../parsing/parsed-run";
 import type { SavedState } from "../saved-state";
 import { isConfirmed, type Check } from "./check";
-import { commitChecks, lastIndexChecks, prevIndexChecks, snapshotIndexChecks } from "./message-checks";
-import { successChecks, savedVoteChecks } from "./reply-checks";
+import {
+  commitChecks,
+  lastIndexChecks,
+  prevIndexChecks,
+  snapshotIndexChecks,
+  successChecks,
+  savedVoteChecks,
+} from "./message-checks";
 import { compactionChecks } from "./save-checks";
 
 /** The fields that programs encode in different ways. */

@@ -5,32 +5,25 @@
 import { AppliedEntries } from "./commits/applied-entries";
 import { LeaderCommits } from "./commits/leader-commits";
 import type { Detector } from "./detector";
-import { CandidateLog } from "./elections/candidate-log";
+import { CandidateLog, VoteByLog } from "./elections/candidate-log";
 import { OneVote } from "./elections/one-vote";
 import { SilentHandlers } from "./elections/silent-handlers";
 import { TimerResets } from "./elections/timer-resets";
-import { VoteByLog } from "./elections/vote-by-log";
 import { VoteCount } from "./elections/vote-count";
 import { AppendSuccess } from "./log/append-success";
-import { AppliedAsSent } from "./log/applied-as-sent";
-import { LateCuts } from "./log/late-cuts";
+import { AppliedAsSent, SentEntries } from "./log/sent-entries";
+import { LateCuts, RemovedEntries } from "./log/removals";
 import { LogAfterAppend } from "./log/log-after-append";
-import { RemovedEntries } from "./log/removed-entries";
 import { ReportedLogs } from "./log/reported-logs";
 import { SavedCommands } from "./log/saved-commands";
-import { SentEntries } from "./log/sent-entries";
 import { StartPromises } from "./log/start-promises";
-import { IncompleteSaves } from "./persistence/incomplete-saves";
-import { RestoredState } from "./persistence/restored-state";
-import { SavedBeforeAnswered } from "./persistence/saved-before-answered";
-import { InstalledSnapshots } from "./snapshots/installed-snapshots";
+import { IncompleteSaves, SavedBeforeAnswered, RestoredState } from "./persistence";
+import { InstalledSnapshots, SentSnapshots } from "./snapshots/transfers";
 import { SavedSnapshots } from "./snapshots/saved-snapshots";
-import { SentSnapshots } from "./snapshots/sent-snapshots";
 import { HigherTerm } from "./terms/higher-term";
 import { Leadership } from "./terms/leadership";
 import { LowerTerm } from "./terms/lower-term";
-import { ReportedTerm } from "./terms/reported-term";
-import { TermsGrow } from "./terms/terms-grow";
+import { ReportedTerm, TermsGrow } from "./terms/reported-term";
 import type { RaftFindings } from "../rule";
 
 /** Creates the detectors for one run. If two report the same event, the one listed earlier takes priority. */

@@ -3,8 +3,7 @@ import type { NodeId, EventOf } from "../../../engine/trace/event";
 import type { Cited } from "../../finding";
 import { type SentNumber, endOf } from "../message";
 import { type ObservedCall, type ObservedNode, appliedBy } from "../observed-node";
-import { REPEATS_MIN, type Ending } from "./ending";
-import { confirmedBy, type FollowerCalls, findAccepted } from "./follower-calls";
+import { REPEATS_MIN, type Ending, confirmedBy, type FollowerCalls, findAccepted } from "./ending";
 
 /** `applied` is the last index that the leader has applied, except in "not-applied". */
 export type ApplyingFact = Cited & { leader: NodeId; applied: number } & (

@@ -7,8 +7,7 @@ import type { Cited } from "../../finding";
 import { endOf } from "../message";
 import type { ObservedCall } from "../observed-node";
 import type { SavedState } from "../saved-state";
-import { REPEATS_MIN, type Ending } from "./ending";
-import { confirmedBy } from "./follower-calls";
+import { REPEATS_MIN, type Ending, confirmedBy } from "./ending";
 import { findRefusals, type RefusalFact } from "./refusals";
 
 export type ExcessFact = Cited &

@@ -4,15 +4,17 @@
  */
 import type { NodeId, TraceEvent } from "../../../engine/trace/event";
 import { Majority } from "../../../engine/trace/majority";
-import { parseVoterChange } from "../../../engine/trace/voters";
+import { parseVoterChange, type Voters } from "../../../engine/trace/voters";
 import { absencesAt } from "../../absent-servers";
 import type { Cited } from "../../finding";
 import { isAboutProgress } from "../../ranking";
 import { isVoteCall } from "../detectors/elections/vote-calls";
 import { appliedBy, type ObservedCall, type ObservedNode } from "../observed-node";
 import { termOfEntry } from "../saved-state";
-import type { Ending } from "./ending";
-import { confirmedBy } from "./follower-calls";
+import { type Ending, confirmedBy } from "./ending";
+import type { Violation } from "../../../laws/violation";
+import { votersAtStart } from "../../../protocols/protocols";
+import type { TraceIndex } from "../../trace-index";
 
 export type VoterMismatch = Cited & {
   kind: "other-voters";
@@ -152,4 +154,31 @@ function holdersOf({ server, savedVoters, sent }: Member, index: number): NodeId
 
 function receiversOf(calls: readonly ObservedCall[], ...more: NodeId[]): NodeId[] {
   return [...new Set([...more, ...calls.map(({ send }) => send.to)])].sort((a, b) => a - b);
+}
+
+export interface VoterHistory {
+  /** The last committed voters, and the index of their change. It is 0 for those at the start. */
+  committed: Voters["history"][number];
+  /** A change after that one. */
+  later: (Voters["changes"][number] & { isOpen: boolean }) | undefined;
+}
+
+/** Finds who the voters were, and which change was open or lost. Returns undefined if no leader has accepted one. */
+export function findVoterHistory(run: TraceIndex, violation: Violation): VoterHistory | undefined {
+  const voters = votersAtStart(run.events);
+  if (!voters.mayChange) return undefined;
+  // Skip the turn of the violation, which may have wrongly accepted or committed a change.
+  const last = run.events.at(violation.n);
+  const violatingTurnStart = (last && run.turnOf(last)?.trigger.n) ?? violation.n;
+  for (const event of run.events.slice(0, violatingTurnStart)) voters.see(event);
+  return voters.haveChanged
+    ? { committed: voters.history.at(-1)!, later: findLaterChange(voters, violation) }
+    : undefined;
+}
+
+/** Finds a change after the last committed one. It prefers the newest change of a server in the violation. */
+function findLaterChange({ changes, open, history }: Voters, { servers }: Violation): VoterHistory["later"] {
+  const later = changes.filter(({ index }) => index > history.at(-1)!.index && index < Infinity);
+  const change = later.findLast(({ server }) => servers.includes(server)) ?? later.at(-1);
+  return change && { ...change, isOpen: open.includes(change) };
 }

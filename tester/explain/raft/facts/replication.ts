@@ -12,8 +12,7 @@ import {
   findUnappliedEntry,
   findWaitingServer,
 } from "./applying";
-import type { Ending } from "./ending";
-import { type FollowerCalls, findNewestLeader, findLinks } from "./follower-calls";
+import { type Ending, type FollowerCalls, findNewestLeader, findLinks } from "./ending";
 import { findRefusals, type RefusalFact } from "./refusals";
 import {
   findMissingMessages,

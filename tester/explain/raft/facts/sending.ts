@@ -5,8 +5,7 @@ import { parseVoterChange } from "../../../engine/trace/voters";
 import type { Cited } from "../../finding";
 import { type SentNumber, endOf } from "../message";
 import { type ObservedCall, type ObservedNode, appliedBy } from "../observed-node";
-import { REPEATS_MIN, type Ending } from "./ending";
-import { type FollowerCalls, findNewestLeader, findLinks, findAccepted } from "./follower-calls";
+import { REPEATS_MIN, type Ending, type FollowerCalls, findNewestLeader, findLinks, findAccepted } from "./ending";
 
 /** A leader that sends heartbeats at all sends them more often than this. */
 const SILENCE_US = 700_000;

@@ -1,4 +1,5 @@
 /** Finds numbers, strings and lists in JSON whose structure the submission chose. */
+import { getOrInsert } from "../../../base/get-or-insert";
 
 /** A list in a JSON value: an array, or an object whose keys are numbers. */
 export interface List {
@@ -125,4 +126,15 @@ export function isId(pairs: readonly (readonly [owner: number, value: unknown])[
   const values = new Map(pairs);
   const isConstant = pairs.every(([owner, value]) => values.get(owner) === value);
   return isConstant && values.size > 1 && new Set(values.values()).size === values.size;
+}
+
+const TEXTS_MAX = 64;
+
+/** Returns `read` with a cache of recent texts. Callers share its results, so they must not change them. */
+export function memoizeByText<Value>(read: (text: string) => Value): (text: string) => Value {
+  const cache = new Map<string, Value>();
+  return (text) => {
+    if (cache.size > TEXTS_MAX) cache.clear();
+    return getOrInsert(cache, text, () => read(text));
+  };
 }

@@ -15,8 +15,7 @@ import type { SavedState } from "../saved-state";
 import { parseEntry } from "./entries";
 import type { Evidence } from "./evidence";
 import { Ids } from "./ids";
-import { isInteger, isObject, listsIn, nameAt, messageListAt, scalarsIn, valueAt } from "./json";
-import { memoizeByText } from "./memoize-by-text";
+import { isInteger, isObject, listsIn, nameAt, messageListAt, scalarsIn, valueAt, memoizeByText } from "./json";
 import { MessageForms } from "./message-forms";
 import { RequestReader, type RequestSample, type RequestShape } from "./request-reader";
 

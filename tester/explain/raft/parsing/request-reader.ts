@@ -25,8 +25,7 @@ import {
   varies,
   type List,
 } from "./json";
-import { KIND_FIELD_NAME } from "./message-forms";
-import { namedLikeTerm, withoutEntryTerms } from "./term-names";
+import { KIND_FIELD_NAME, namedLikeTerm, withoutEntryTerms } from "./message-forms";
 
 /** The maximum number of requests to sample for each form, spread evenly over the run. */
 const SAMPLES = 200;

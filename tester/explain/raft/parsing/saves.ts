@@ -26,7 +26,7 @@ import {
   type List,
 } from "./json";
 import { parseLines } from "./saved-text";
-import { namedLikeTerm, withoutEntryTerms } from "./term-names";
+import { namedLikeTerm, withoutEntryTerms } from "./message-forms";
 import {
   SNAPSHOT_INDEX_NAME,
   EARLY_SAVES,

@@ -5,9 +5,10 @@ import { formatSeconds } from "../../../engine/trace/event";
 import type { ServiceFact } from "../../service/facts";
 import type { Label } from "../../service/request-facts";
 import type { SlowOperationFact, Stage } from "../../service/slow-operation";
-import type { Wording, Names } from "../wording";
+import { type Wording, type Names, word } from "../wording";
 import { describeOperation } from "./operations";
 import { STUCK_OPERATION_FACTS } from "./stuck-operation";
+import type { Layer } from "../../service/layers";
 
 export const SERVICE_FACTS: Wording<ServiceFact> = {
   /** S0 applied C1's put of "x" at index 3, but its later reply to the get left that write out. */
@@ -61,4 +62,22 @@ function describeSlowOperations({ kind, durationMs, requests, wait }: SlowOperat
   const takes = `On average, an operation takes ${durationMs} ms${kind === "many-requests" ? ` and ${requests} requests` : ""}.`;
   if (wait === undefined) return takes;
   return `${takes} ${name(wait.node)} spends at least ${wait.lengthMs} ms of that waiting for a timer before it ${AFTER_TIMER[wait.stage]}.`;
+}
+
+/** Each takes the protocol's name, such as `Raft`. */
+const LAYERS: Wording<Layer, string> = {
+  "replica-law": (_, replica) => `Layer: this law is about ${replica}.`,
+  "replica-error": (_, replica) => `Layer: the error is in ${replica}. Also check what the service passes to it.`,
+  "service-law": () => "Layer: this law is about the service.",
+  "replica-mistake-first": (_, replica) => `Layer: this law is about the service, but ${replica} made a mistake first.`,
+  "no-leader": (_, replica) => `Layer: this law is about the service, but ${replica} has no leader at the end.`,
+  either: (_, replica) => `Layer: the cause may be in the service or in ${replica}.`,
+  unknown: () => "",
+};
+
+/** Says whether the replicas or the service on top of them are at fault. */
+export function describeLayer(layer: Layer, replica = "the replica"): string {
+  const text = word(LAYERS, layer, replica);
+  if (!layer.hasOtherMistake) return text;
+  return `${text} The tester also saw a mistake in ${replica}, which may be unrelated: run the tests for ${replica}.`;
 }

@@ -4,11 +4,9 @@ import type { SharedMistake } from "../../shared-mistake";
 import { SHARED_MISTAKES } from "../shared-mistakes";
 import type { MistakeWording } from "../wording";
 import { COMMIT_MISTAKES } from "./commit-mistakes";
-import { ELECTION_MISTAKES } from "./election-mistakes";
-import { LOG_MISTAKES } from "./log-mistakes";
-import { PERSISTENCE_MISTAKES } from "./persistence-mistakes";
+import { ELECTION_MISTAKES, TERM_MISTAKES } from "./election-mistakes";
+import { LOG_MISTAKES, PERSISTENCE_MISTAKES } from "./log-mistakes";
 import { SNAPSHOT_MISTAKES } from "./snapshot-mistakes";
-import { TERM_MISTAKES } from "./term-mistakes";
 
 export const RAFT_MISTAKES: MistakeWording<RaftMistake | SharedMistake> = {
   ...TERM_MISTAKES,

@@ -2,8 +2,7 @@
 import { listed } from "../../../base/text/shown";
 import { formatConfiguration } from "../../../engine/trace/configurations";
 import type { NodeId } from "../../../engine/trace/event";
-import type { VoterMismatch, Deviation } from "../../raft/facts/other-voters";
-import type { VoterHistory } from "../../raft/facts/voters";
+import type { VoterMismatch, Deviation, VoterHistory } from "../../raft/facts/other-voters";
 import type { TraceIndex } from "../../trace-index";
 import { type Wording, word, IN_LAST_2_S } from "../wording";
 

@@ -13,7 +13,7 @@ import type { Provenance } from "../../provenance";
 import { type Grade, type GradesFile, type TestGrade, testsOf } from "../../result";
 import { parseChoices, pickChoices, type Choices, optionsWithTrait } from "../../options";
 import { UNKNOWN_SALT, type RememberedOptions } from "../memory-file";
-import { LAB_POINTS } from "../../../score/rules";
+import { LAB_POINTS } from "../../../score/round-points";
 
 /** @param outputs the paths of the files that the grading left in the folder */
 export function inferSavedOptions(file: GradesFile, folder: string, outputs: readonly string[]): RememberedOptions {

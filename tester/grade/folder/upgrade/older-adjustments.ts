@@ -1,7 +1,7 @@
 /** Keeps the meaning of the adjustments that an earlier version has applied to a team. */
 import type { Adjustment } from "../../../score/corrections";
 import type { Grade } from "../../result";
-import { effectOf } from "../../students/adjustments/effect";
+import { effectOf } from "../../students/adjustments/totals";
 
 /**
  * Up to version 0.12, a member's row counted for her whole team, and equal rows of several members counted once. A

@@ -5,7 +5,7 @@ import type { Grade } from "../../result";
 import { studentKey } from "../../student";
 import { adjustmentsIn, isSameAdjustment } from "./adjustments-file";
 import type { ClassList } from "./class-list";
-import { effectOf } from "./effect";
+import { effectOf } from "./totals";
 
 export class AppliedRows {
   /** The last grades with adjustments. A new attempt or a new partner may have renamed their submissions. */

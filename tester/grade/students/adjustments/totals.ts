@@ -1,6 +1,7 @@
 /** A total that the instructor sets is a judgment of certain files in certain lab parts. For other work, it waits. */
 import type { Adjustment } from "../../../score/corrections";
 import type { Doubt, Grade } from "../../result";
+import { keyOf } from "../../roster/table/columns";
 
 export const OUTDATED_TOTAL: Doubt = {
   about: "adjustment row",
@@ -34,4 +35,9 @@ export function withTotalChecked({ doubts = [], ...grade }: Grade): Grade {
 
 export function hasOutdatedTotal({ doubts = [] }: Grade): boolean {
   return doubts.some(({ source }) => source === "total");
+}
+
+/** Returns a text that is the same for rows that do the same, whomever they name. */
+export function effectOf({ kind, points, written, lab, reason }: Adjustment): string {
+  return JSON.stringify([kind, written ?? points, lab, keyOf(reason)]);
 }

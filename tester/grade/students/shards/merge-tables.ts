@@ -3,10 +3,11 @@
  * with that of the merged folder.
  */
 import type { GradesFile } from "../../result";
-import { rowsOfDeparted, pairRows } from "../join/join";
+import { rowsOfDeparted, pairRows, signatureOf } from "../join/join";
 import { mergePublishedPoints } from "../published";
-import { withKeys } from "../table";
+import { withKeys, labelOfRow } from "../table";
 import type { Published, StudentRow } from "../row";
+import { few } from "../../../base/text/few";
 
 /** Every shard lists the whole class, but the one that graded a submission says whose it is. */
 export function mergeTables(shards: readonly GradesFile[], own: readonly StudentRow[] = []): StudentRow[] | undefined {
@@ -73,4 +74,50 @@ function mergePublished(first: Published | undefined, second: Published | undefi
   const { submission } = first.submission === undefined ? second : first;
   if (!second.isWithdrawn || second.submission !== first.submission) return { ...first, submission, points };
   return { ...first, isWithdrawn: true, points: points.map(({ value }) => ({ value, state: "withdrawn" })) };
+}
+
+type ShardTable = Pick<GradesFile, "students" | "hasInferredStudents"> & { folder: string };
+
+function listingIn(table: "roster" | "gradebook"): (row: StudentRow) => unknown {
+  return (row) => row.listedBy.includes(table) && signatureOf(row[table]!);
+}
+
+/**
+ * Checks before a merge that all shards (slices of a class that were graded separately) say the same about each
+ * student, so that it doesn't matter which shard graded her.
+ */
+export function exportedFactsOf(row: StudentRow): string {
+  return JSON.stringify([listingIn("gradebook")(row), row.closedColumns]);
+}
+
+/** The facts that decide a student's grade or her gradebook cell, by their names in a message. */
+const FACTS: Record<string, (row: StudentRow) => unknown> = {
+  "row in the roster": listingIn("roster"),
+  "row in the gradebook": exportedFactsOf,
+  submission: ({ submissions, isWaiting }) => [submissions.map(({ name }) => name).sort(), isWaiting],
+  "submission time": ({ submissions }) => submissions.flatMap(({ time }) => time ?? []).sort(),
+  extension: ({ extension }) => extension,
+};
+
+const STUDENTS_SHOWN = 10;
+
+/** Returns the students about whom two shards disagree, as a sentence without a final period, or undefined. */
+export function disagreementBetween(one: ShardTable, other: ShardTable): string | undefined {
+  if (one.hasInferredStudents || other.hasInferredStudents) return undefined;
+  const [left, right] = [one, other].map(({ students = [] }) => students.filter(({ listedBy }) => listedBy.length > 0));
+  const { rightOf, leftOf } = pairRows(left, right);
+  const clauses = [
+    ...[...rightOf].flatMap(([row, twin]) => differenceBetween(row, twin)),
+    ...left.filter((row) => !rightOf.has(row)).map((row) => `only ${one.folder} lists ${labelOfRow(row)}`),
+    ...right.filter((row) => !leftOf.has(row)).map((row) => `only ${other.folder} lists ${labelOfRow(row)}`),
+  ];
+  if (clauses.length === 0) return undefined;
+  return `${other.folder} can't be merged with ${one.folder}: ${few(clauses, STUDENTS_SHOWN).join("; ")}. Run grade again for each shard, with the same roster, gradebook and matches`;
+}
+
+function differenceBetween(row: StudentRow, twin: StudentRow): string[] {
+  const found = Object.entries(FACTS).find(
+    ([, factOf]) => JSON.stringify(factOf(row)) !== JSON.stringify(factOf(twin)),
+  );
+  return found === undefined ? [] : [`${labelOfRow(row)} has another ${found[0]}`];
 }

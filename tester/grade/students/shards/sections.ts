@@ -11,9 +11,8 @@ import { isNoTeam, teamKey } from "../../roster/table/person";
 import { inQuotes } from "../../roster/table/sheet";
 import { studentKey } from "../../student";
 import { pairRows } from "../join/join";
-import { combineRows } from "./merge-tables";
+import { combineRows, exportedFactsOf } from "./merge-tables";
 import type { StudentRow } from "../row";
-import { exportedFactsOf } from "./shard-tables";
 import { labelOfRow, rowsBySubmission } from "../table";
 import { quotedList } from "../../roster/table/table";
 

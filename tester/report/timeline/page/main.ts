@@ -21,9 +21,8 @@ import { PageRun, type TimelineSelection } from "./run";
 import { findOpeningStep } from "../steps";
 import { StepCodeView } from "./step-code-view";
 import { NarrativeView } from "./narrative-view";
-import { Tabs } from "./tabs";
+import { Tabs, readBookmark, writeBookmark } from "./tabs";
 import { listenForFields } from "./writes-view";
-import { readBookmark, writeBookmark } from "./bookmark";
 import type { FileLine } from "../timeline-data";
 
 async function readEmbeddedRun(): Promise<PageRun> {

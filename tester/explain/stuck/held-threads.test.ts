@@ -1,5 +1,5 @@
 import { VIOLATION } from "../../run/result.fixture";
-import { withBlockedCall } from "../wording/blocked-call";
+import { withBlockedCall } from "../wording/failure";
 
 const LEFTOVER = "a goroutine waits to send on a channel at Raft.push (raft/raft.go:9)";
 const START = [

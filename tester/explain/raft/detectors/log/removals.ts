@@ -1,13 +1,18 @@
+/** Checks that a follower removes only the entries that conflict with its leader's (Raft §5.3). */
+import type { EventOf, NodeId } from "../../../../engine/trace/event";
+import { endOf, type AppendRequest, endOfAppend } from "../../message";
+import type { ObservedCall } from "../../observed-node";
+import { savedEntry, lastIndex, type SavedState } from "../../saved-state";
+import { Detector, type Scene } from "../detector";
+import type { LogInMemory } from "../../memory";
+import type { LogMistake } from "../mistakes";
+import { findingDetails } from "./append-success";
+import { answeredAppendIn } from "./log-after-append";
+
 /**
  * Checks that a follower truncates its log only on a conflict (Raft §5.3). This covers a program that saves some time
  * after it handles an AppendEntries, so that the shorter log shows only in a later save.
  */
-import type { EventOf, NodeId } from "../../../../engine/trace/event";
-import { endOf, type AppendRequest } from "../../message";
-import type { ObservedCall } from "../../observed-node";
-import { savedEntry, lastIndex, type SavedState } from "../../saved-state";
-import { Detector, type Scene } from "../detector";
-
 export class LateCuts extends Detector {
   /**
    * The AppendEntries that each server received since its last save. A server without a key has received none. The
@@ -53,4 +58,41 @@ export class LateCuts extends Detector {
 function matchesLog({ prevLogIndex: prev, prevLogTerm, entries }: AppendRequest, log: SavedState): boolean {
   const isSame = (term: number, index: number) => (savedEntry(log, index)?.term ?? term) === term;
   return prev >= log.base && isSame(prevLogTerm, prev) && entries.every(({ term }, i) => isSame(term, prev + 1 + i));
+}
+
+/** Checks that a follower removes from its memory only entries that conflict with its leader's (Raft §5.3). */
+export class RemovedEntries extends Detector {
+  /**
+   * Compares the log in memory, which is known only in a replay that recorded the server's fields, before and after an
+   * AppendEntries. The request must be the only possible cause: no events queued up during a pause (`turn.waited`), and
+   * no earlier request is unanswered (`isAlone`).
+   */
+  override end(scene: Scene): void {
+    const { turn, world } = scene;
+    const append = turn.waited.length === 0 ? answeredAppendIn(scene) : undefined;
+    if (append === undefined || !append.call.delivery!.isAlone) return;
+    const logBefore = world.memory.before(turn.trigger).log;
+    const logAfter = world.memory.after(turn).log;
+    if (logBefore === undefined || logAfter === undefined) return;
+    const { request, answer, isSuccess } = append;
+    if (logAfter.lastIndex >= lastUndisputed(request, logBefore)) return;
+    const cut = { from: answer.to, oldEnd: logBefore.lastIndex, newEnd: logAfter.lastIndex };
+    const details = findingDetails(append, logAfter.lastIndex + 1);
+    if (isSuccess === false) {
+      const mistake: LogMistake = { kind: "cut-on-rejection", ...cut, prevLogIndex: request.prevLogIndex };
+      this.blame("refusal-changes-nothing", answer, mistake, details);
+    } else {
+      const mistake: LogMistake = { kind: "cut-without-conflict", ...cut };
+      this.blame("matching-entries-kept", answer, mistake, details);
+    }
+  }
+}
+
+/** Returns the index before the first entry that the request contradicts, or else the end of the log. */
+function lastUndisputed(request: AppendRequest, log: LogInMemory): number {
+  const { prevLogTerm, entries } = request;
+  const first = endOfAppend(request) - entries.length;
+  const terms = [prevLogTerm, ...entries.map(({ term }) => term)];
+  const conflict = terms.findIndex((term, i) => first + i > 0 && (log.termOfIndex(first + i) ?? term) !== term);
+  return conflict < 0 ? log.lastIndex : first + conflict - 1;
 }

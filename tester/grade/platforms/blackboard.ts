@@ -1,6 +1,6 @@
-/** Parses the names in a download from Blackboard, which dates each attempt. The dates have no time zone. */
-import { sharedPrefix } from "../../submission-names";
-import type { Upload } from "../platform";
+/** The adapter for Blackboard's downloads and gradebooks. */
+import { sharedPrefix } from "../submission-names";
+import type { Upload, GradeColumn, Platform, PlatformTable } from "./platform";
 
 /**
  * Matches `Lab 2_ada_attempt_2026-12-07-21-12-05_raft.ts`. Blackboard translates the word "attempt". An attempt's
@@ -59,6 +59,7 @@ function filterBlackboardNames(all: readonly BlackboardName[]): BlackboardName[]
   });
 }
 
+/** Parses the names in a download from Blackboard, which dates each attempt. The dates have no time zone. */
 export function parseBlackboardNames(names: readonly string[]): [string, Upload][] {
   const all = filterBlackboardNames(names.flatMap(parseName));
   // Both the assignment's name and a login may contain underscores.
@@ -85,3 +86,51 @@ export function parseBlackboardNames(names: readonly string[]): [string, Upload]
     ];
   });
 }
+
+/** Captures the maximum in `Lab 2 [Total Pts: 50 Score] |123456`. */
+const GRADE_HEADER = /\[[^[\]:：]*[:：][^[\]\d]*(\d(?:[\d.,\s]*\d)?)[^[\]]*\] ?\|\d+$/;
+const SUFFIX = /(\[[^[\]]*\] ?)?\|\d+$/;
+/** Matches the headers with which Blackboard expects something other than points. */
+const NOT_POINTS = /\[Total Pts:(?![^\]]*(Score|\d)\])|\d (Prozent|Po(u?)rcent|Percent)[^[]*\] ?\|\d+$/i;
+/** In a column out of 100, a percentage is the same number as the points. */
+const PERCENT_OF_100 = /: 100([.,]0+)? (Prozent|Po(u?)rcent|Percent)/i;
+
+/** Blackboard groups digits, as in `1,000` or, in German, `1.000`. */
+function maximumIn(header: string): string | undefined {
+  const separator = header.includes("[Total Pts:") ? /,/g : /[.,](?=\d\d0$)/;
+  return GRADE_HEADER.exec(header)?.[1].replace(separator, "");
+}
+
+/** The student's columns come before the first grade. */
+function columnsBeside({ columns }: PlatformTable): GradeColumn["columnsBeside"] {
+  const firstGrade = columns.findIndex(({ name }) => GRADE_HEADER.test(name));
+  return (read) =>
+    columns.filter((each) => (each.index < firstGrade || read.includes(each)) && !SUFFIX.test(each.name));
+}
+
+/**
+ * The adapter for the course platform Blackboard: its downloads and its gradebook. Blackboard translates its headers,
+ * so they are recognized by their shape.
+ */
+export const BLACKBOARD: Platform = {
+  name: "Blackboard",
+  names: { read: parseBlackboardNames, account: /^(.+)_\d{4}(?:-\d\d){5}/ },
+  publishingSteps: ({ gradebook, pages }) => [
+    ...(gradebook === undefined ? [] : [`In the gradebook, choose "Upload", and ${gradebook}.`]),
+    ...(pages === undefined ? [] : [`Attach each student's own page from ${pages} to her feedback.`]),
+  ],
+  gradebook: {
+    suffix: SUFFIX,
+    // Words such as "up to" stand before the maximum of a total.
+    calculated: /\[[^[\]:：]*[:：]\s*\p{L}[^[\]]*\d[^[\]]*\] ?\|\d+$/u,
+    open(table, { name }) {
+      if (!table.columns.some((each) => SUFFIX.test(each.name))) return undefined;
+      return {
+        maximum: maximumIn(name),
+        holdsNoPoints: NOT_POINTS.test(name) && !PERCENT_OF_100.test(name),
+        columnsBeside: columnsBeside(table),
+        pendingPointsIn: (text) => /^needs (?:grading|marking)[ (]*([^)]*)/i.exec(text)?.[1],
+      };
+    },
+  },
+};

@@ -1,11 +1,8 @@
-/**
- * Turns Classroom 50's exports of scores into a roster (its wiki, "Score exports"). The web page's has a row for each
- * repository, and that of `gh teacher download` has one for each attempt of each student.
- */
-import { normalizeHandle } from "../../roster/spellings";
-import { keyOf } from "../../roster/table/columns";
-import type { Cell, Row, TableSheet } from "../../roster/table/sheet";
-import type { PlatformTable } from "../platform";
+/** The adapter for Classroom 50's tables of scores. `formats/classroom50.ts` writes the results of its autograder. */
+import { normalizeHandle } from "../roster/spellings";
+import { keyOf, type Column } from "../roster/table/columns";
+import type { Cell, Row, TableSheet } from "../roster/table/sheet";
+import type { PlatformTable, Platform } from "./platform";
 
 const RENAMED: Partial<Record<string, string>> = {
   username: "GitHub username",
@@ -19,6 +16,10 @@ const COMMIT = /(?:\/commit\/|\.\.\.|Z-)([0-9a-f]{7,})(?=\s|$)/;
 
 const cellOf = (text: string): Cell => ({ text, quoted: false });
 
+/**
+ * Turns Classroom 50's exports of scores into a roster (its wiki, "Score exports"). The web page's has a row for each
+ * repository, and that of `gh teacher download` has one for each attempt of each student.
+ */
 export function isScoreExport({ columns }: PlatformTable): boolean {
   const has = (...requiredKeys: string[]): boolean =>
     requiredKeys.every((key) => columns.some(({ name }) => keyOf(name) === key));
@@ -75,3 +76,26 @@ export function scoresAsRoster(table: PlatformTable): TableSheet | undefined {
   const header = { ...table.header, cells: names.map(cellOf) };
   return { ...table.sheet, rows: [header, ...rows.sort((a, b) => a.number - b.number)] };
 }
+
+function flagColumns({ columns }: PlatformTable): Column[] {
+  const hasScores = columns.some(({ name }) => /^max.?score$/i.test(name));
+  return columns.filter(({ name }) => hasScores && /^late$/i.test(name));
+}
+
+/**
+ * The adapter for the course platform Classroom 50, which reads its tables of scores. `formats/classroom50.ts` writes
+ * the results of its autograder.
+ */
+export const CLASSROOM_50: Platform = {
+  name: "Classroom 50",
+  table: {
+    fits: (table) => isScoreExport(table) || flagColumns(table).length > 0,
+    asRoster: scoresAsRoster,
+    flagColumns,
+    statusIn(table, row) {
+      const [flag = ""] = flagColumns(table).map((column) => table.peek(row, column));
+      if (/^(yes|true)$/i.test(flag)) return { hasSubmitted: true, isLate: true };
+      return /^(no|false)$/i.test(flag) ? { hasSubmitted: true, isLate: false, days: 0 } : undefined;
+    },
+  },
+};

@@ -1,12 +1,12 @@
-/** Reads the metadata that Gradescope's "Export submissions" provides for its `submission_12345` folders. */
-
+/** The adapter for Gradescope's exports. `formats/gradescope.ts` writes the results of its autograder. */
 import { parseDocument } from "yaml";
 import * as z from "zod";
-import { FileError } from "../../../base/platform/text-file";
-import { withPlainLineEnds } from "../../../base/text/decode";
-import { parseMoment } from "../../time/parse-date";
-import { TEAM_SEPARATOR } from "../../submission-names";
-import type { ListedSubmission, Manifest } from "../platform";
+import { FileError } from "../../base/platform/text-file";
+import { withPlainLineEnds } from "../../base/text/decode";
+import { parseMoment } from "../time/parse-date";
+import { TEAM_SEPARATOR } from "../submission-names";
+import type { ListedSubmission, Manifest, Platform, PlatformTable } from "./platform";
+import type { Column } from "../roster/table/columns";
 
 /** The maximum number of lines, not counting results and history. A student needs about ten. */
 const LINES_MAX = 100_000;
@@ -100,3 +100,40 @@ function readExportEntry(folder: string, entry: unknown, place: string): ListedS
   const listed = submitters.map(({ name, sid, email }) => ({ name, id: sid, login: email }));
   return { owner: owner || folder, submitters: listed, submittedAtMs, writtenTime: time };
 }
+
+const METADATA_FILE = "submission_metadata.yml";
+
+function latenessColumns({ columns }: PlatformTable): Column[] {
+  return columns.filter(({ name }) => /^lateness \(h:m:s\)$/i.test(name));
+}
+
+/** Reads Gradescope's lateness, such as `26:10:05`. */
+function parseLateDays(text: string): number | undefined {
+  const [, hours, minutes, seconds] = (/^(\d+):(\d\d):(\d\d)$/.exec(text) ?? []).map(Number);
+  return hours === undefined ? undefined : Math.ceil((hours + minutes / 60 + seconds / 3_600) / 24);
+}
+
+/**
+ * The adapter for Gradescope's exports of submissions and grades. `formats/gradescope.ts` writes the results of its
+ * autograder.
+ */
+export const GRADESCOPE: Platform = {
+  name: "Gradescope",
+  manifest: {
+    // Another export's may have a name such as `submission_metadata (1).yml`.
+    isFile: (name) => /^submission_metadata.*\.yml$/s.test(name),
+    // The file has the results of every attempt of every student.
+    bytesMax: 256 * 2 ** 20,
+    read: readMetadata,
+    numbered: { folder: /^submission_\d+$/, listedIn: METADATA_FILE },
+    howToCombine: `rename its ${METADATA_FILE} to submission_metadata-2.yml`,
+  },
+  table: {
+    fits: (table) => latenessColumns(table).length > 0,
+    flagColumns: latenessColumns,
+    statusIn(table, row) {
+      const days = parseLateDays(table.peek(row, latenessColumns(table)[0]));
+      return days === undefined ? undefined : { hasSubmitted: true, isLate: days > 0, days };
+    },
+  },
+};

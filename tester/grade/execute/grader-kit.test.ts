@@ -1,7 +1,7 @@
 import { MachineError } from "../../base/fault";
 import { folderWith } from "../../build/course-sources/course.fixture";
 import { go } from "../../go/index";
-import { withCompilerVersions } from "./language-versions";
+import { withCompilerVersions } from "./grader-kit";
 
 const CLASS = [{ "raft.ts": "export class Raft {}" }, go.control].map((files) => ({
   name: "ada",
