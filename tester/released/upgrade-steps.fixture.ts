@@ -6,7 +6,7 @@ export function upgradeCourse(files: Readonly<Record<string, string>>): Record<s
 }
 
 /** A graded folder's provenance still says which rule for points its totals follow. */
-export const REMOVED_OPTIONS = ["credit", "safetyCap"];
+const REMOVED_OPTIONS = ["credit", "safetyCap"];
 
 export function withoutRemovedOptions(choices: object): object {
   return Object.fromEntries(Object.entries(choices).filter(([name]) => !REMOVED_OPTIONS.includes(name)));

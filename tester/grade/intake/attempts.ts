@@ -76,7 +76,7 @@ export function isLooseDocument({ isWhole, file }: DownloadEntry): boolean {
 }
 
 /** Returns the paths of a folder's files. */
-export function listFiles(folder: string): string[] {
+function listFiles(folder: string): string[] {
   return isFolder(folder) ? surveyFiles(new FolderTree(folder)).files.map((path) => path.join("/")) : [];
 }
 

@@ -60,7 +60,7 @@ function filterBlackboardNames(all: readonly BlackboardName[]): BlackboardName[]
 }
 
 /** Parses the names in a download from Blackboard, which dates each attempt. The dates have no time zone. */
-export function parseBlackboardNames(names: readonly string[]): [string, Upload][] {
+function parseBlackboardNames(names: readonly string[]): [string, Upload][] {
   const all = filterBlackboardNames(names.flatMap(parseName));
   // Both the assignment's name and a login may contain underscores.
   const assignmentPrefix = `${sharedPrefix(distinct(all, "owner"))}_`;

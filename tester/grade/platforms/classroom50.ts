@@ -20,14 +20,14 @@ const cellOf = (text: string): Cell => ({ text, quoted: false });
  * Turns Classroom 50's exports of scores into a roster (its wiki, "Score exports"). The web page's has a row for each
  * repository, and that of `gh teacher download` has one for each attempt of each student.
  */
-export function isScoreExport({ columns }: PlatformTable): boolean {
+function isScoreExport({ columns }: PlatformTable): boolean {
   const has = (...requiredKeys: string[]): boolean =>
     requiredKeys.every((key) => columns.some(({ name }) => keyOf(name) === key));
   return has("usernames", "submittedat") || has("username", "datetime", "submissiontag");
 }
 
 /** Returns undefined for any other table. Columns that an instructor has added stay. */
-export function scoresAsRoster(table: PlatformTable): TableSheet | undefined {
+function scoresAsRoster(table: PlatformTable): TableSheet | undefined {
   if (!isScoreExport(table)) return undefined;
   const keys = table.columns.map(({ name }) => keyOf(name));
   const textIn = (row: Row, ...columnKeys: string[]): string =>

@@ -79,7 +79,7 @@ function makeExportError(place: string, what: string): FileError {
 }
 
 /** @param file its name, for error messages @throws FileError */
-export function readMetadata(yaml: string, file: string): Manifest {
+function readMetadata(yaml: string, file: string): Manifest {
   const entries = parseEntries(yaml, file);
   return {
     submissions: new Map(entries.map(([name, entry]) => [name, readExportEntry(name, entry, `${file}, ${name}`)])),

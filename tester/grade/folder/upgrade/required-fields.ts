@@ -3,7 +3,6 @@
  * is validated, and leaves whatever it can't understand for the schemas to refuse.
  */
 import * as z from "zod";
-import { latestMatches } from "../../students/match/confirmed";
 
 const names = z.array(z.string());
 
@@ -57,7 +56,7 @@ const memoryFile = z
     if (stored.zoneSource !== undefined) sources.timeZone = stored.zoneSource;
     if (!isDueTyped && Date.parse(due ?? "") === dueMs) sources.due ??= "download";
     // Versions up to 0.8 kept a second list of matches for the gradebook.
-    const matches = gradebookMatch ? latestMatches([...gradebookMatch, ...(match ?? [])]) : match;
+    const matches = gradebookMatch ? [...gradebookMatch, ...(match ?? [])] : match;
     return { ...stored, sources, choices: { ...choices, due: due && (stored.writtenDue ?? due), match: matches } };
   });
 
