@@ -1,6 +1,6 @@
 /**
  * Reads the trace of a Multi-Paxos run event by event, and keeps what it reveals about each server and RPC. It passes
- * that to acceptor-checks.ts, leader-checks.ts and decisions.ts, which record the rules that a server certainly breaks.
+ * that to checks.ts and decisions.ts, which record the rules that a server certainly breaks.
  * A message whose format differs from the starter code's is only counted.
  */
 import type { EventOf, Naming, NodeId, TraceEvent } from "../../engine/trace/event";

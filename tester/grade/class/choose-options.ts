@@ -3,7 +3,7 @@
  * download, the course's settings, and the machine. A graded folder saves both, so a later command knows which values
  * to keep and which to ask for again.
  */
-import { mergeMatches, reusedChoices, type TypedOptions } from "../folder/saved-options";
+import { mergeMatches, reusedChoices, type TypedOptions, keptFromDownload } from "../folder/saved-options";
 import { CHOICES, choicesFrom, pickChoices, type Choices, type Source, type SourcedChoices } from "../options";
 import type { Assignment } from "../platforms/platform";
 import { withSettings } from "../rules";
@@ -27,8 +27,8 @@ export function chooseOptions(typed: TypedOptions, saved: SourcedChoices, assign
     }
   };
   const kept = { ...saved, choices: reusedChoices(saved, typed) };
-  const downloaded = choicesFrom(kept, "download");
   offer("command", { ...choicesFrom(kept, "command"), ...pickChoices(typed), ...mergeMatches([kept.choices, typed]) });
+  offer("download", keptFromDownload(kept, assignment));
 
   const { labs, late } = courseSettings(zoneNamed(choices.timeZone ?? kept.choices.timeZone)).grading;
   offer("settings", { timeZone: late.timeZone });
@@ -36,13 +36,12 @@ export function chooseOptions(typed: TypedOptions, saved: SourcedChoices, assign
   if (saved.choices.due !== undefined) offer(saved.sources.timeZone ?? "command", { timeZone: kept.choices.timeZone });
   offer("machine", { timeZone: machineZoneName() });
 
-  offer("download", { labs: downloaded.labs });
   if (assignment?.title !== undefined && choices.hunt === undefined)
     offer("download", { labs: labsForTitle(assignment.title, choices, Object.keys(labs)) });
   offer("first settings", { labs: Object.keys(labs), ...choicesFrom(kept, "first settings") });
 
   const settings = withSettings(pickChoices({ ...choices, due: undefined }));
-  offer("download", { due: assignment === undefined ? downloaded.due : deadlineIn(assignment, settings) });
+  if (assignment !== undefined) offer("download", { due: deadlineIn(assignment, settings) });
   offer("settings", withSettings(choices));
   // Only a new deadline is compared, because the settings may be those of a later term than a saved one.
   if (typed.due !== undefined && assignment?.dueMs === undefined) choices.due = laterOf(typed.due, settings);

@@ -60,6 +60,11 @@ function gradedFolder(options: Partial<GradeOptions>, files: Record<string, stri
 describe("a corrected option", () => {
   const corrected = (out: string, options: Partial<GradeOptions>) => resolve({ ...OPTIONS, out, ...options });
 
+  test("asks for a deadline again that was saved as a moment in the old time zone", () => {
+    const out = gradedFolder({ due: "2026-12-07T23:59:59-05:00", timeZone: "America/New_York" });
+    expect(() => corrected(out, { timeZone: "America/Los_Angeles" })).toThrow("pass --due again");
+  });
+
   test.each<[string, Partial<GradeOptions>, string]>([
     ["2026-12-07 23:59", { timeZone: "America/Los_Angeles" }, "2026-12-08T07:59:59Z"],
     ["2026-12-07T23:59Z", { timeZone: "America/Los_Angeles" }, "2026-12-07T23:59:59Z"],

@@ -32,6 +32,7 @@ import { zoneNamed } from "../time/zone";
 import { loadGradebook } from "./gradebook-file";
 import { collectNotices, type Noticed } from "../notices";
 import type { Assignment, ListedPerson } from "../platforms/platform";
+import { hasRejectedTitle } from "./other-assignment";
 
 /**
  * The options of `raftlab grade`. Omitted options default to those that the folder remembers, or to the course's
@@ -114,8 +115,9 @@ export function readTables(resolved: ResolvedOptions, people?: readonly ListedPe
 function completeOptions(typed: GradeOptions, listed: Assignment | undefined, listener: Listener): ResolvedOptions {
   const compared = typed.compare === undefined ? undefined : readGradesFile(typed.compare);
   const { past, earlier, saved } = loadSavedOptions(typed, listed, listener);
-  const chosen = chooseOptions(typed, saved.memory, listed);
-  const reused = announceReusedOptions(typed, saved, chosen, listener);
+  const forget = [...(typed.forget ?? []), ...(hasRejectedTitle(earlier.before) ? ["labs" as const] : [])];
+  const chosen = chooseOptions({ ...typed, forget }, saved.memory, listed);
+  const reused = announceReusedOptions({ ...typed, forget }, saved, chosen, listed, listener);
   const options = { ...typed, ...(chosen.choices as Choices & Defaults) };
   const hunt = options.hunt === undefined ? undefined : loadHunt(options.hunt);
   const salt = chooseSalt(options, { ...earlier, folder: saved.folder }, listener);

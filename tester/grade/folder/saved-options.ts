@@ -2,6 +2,7 @@
  * The options that a graded folder has saved from earlier commands: which of them a command reuses, and what it says
  * about them. It refuses a command that would lose a saved roster by accident.
  */
+import type { Assignment } from "../platforms/platform";
 import { existsSync } from "node:fs";
 import {
   CHOICES,
@@ -19,7 +20,7 @@ import type { RememberedOptions } from "./memory-file";
 import { ConfirmedMatches, latestMatches, matchableNames, filterMatches } from "../students/match/confirmed";
 import { withSettings } from "../rules";
 import { isSameDeadline } from "../time/deadline";
-import { parseDeadline } from "../time/parse-date";
+import { parseDeadline, parseZoned } from "../time/parse-date";
 import { zoneNamed } from "../time/zone";
 import { isFile } from "../../base/disk";
 import { UsageError } from "../../base/usage-error";
@@ -59,6 +60,12 @@ export function reusedChoices({ choices, sources }: SourcedChoices, typed: Omit<
   );
 }
 
+/** Returns what an earlier download has chosen. A new one replaces all of it but the lab parts. */
+export function keptFromDownload(kept: SourcedChoices, assignment: Assignment | undefined): Choices {
+  const choices = choicesFrom(kept, "download");
+  return assignment === undefined ? choices : pickChoices(choices, ["labs"]);
+}
+
 /**
  * Says which saved options apply although the command doesn't mention them, and returns those.
  *
@@ -68,11 +75,13 @@ export function announceReusedOptions(
   typed: TypedOptions,
   { folder, memory }: FolderOptions,
   chosen: SourcedChoices,
+  assignment: Assignment | undefined,
   listener: Listener,
 ): Choices {
   const kept = { ...memory, choices: reusedChoices(memory, typed) };
   const reused = choicesFrom(kept, "command");
   checkFiles(typed, { folder, memory: kept });
+  checkZone(reused, { folder, memory }, chosen.choices.timeZone);
   const words = argumentsOf(reused)
     .flat()
     .map((word) => (/\s/.test(word) ? `"${word}"` : word));
@@ -86,7 +95,18 @@ export function announceReusedOptions(
   const fromSettings = choicesFrom(chosen, "first settings");
   for (const option of CHOICES.filter((name) => name in fromSettings && hasChanged(name, chosen)).map(flagNameOf))
     warn(`The course's settings now give --${option} a different value. To use it, add --forget ${option}.`);
-  return { ...reused, ...choicesFrom(kept, "first settings") };
+  return { ...reused, ...choicesFrom(kept, "first settings"), ...keptFromDownload(kept, assignment) };
+}
+
+/**
+ * A deadline that was saved as an exact moment wouldn't move with the roster's times, and may have been typed without
+ * its offset. @throws UsageError
+ */
+function checkZone({ due = "" }: Choices, { folder, memory }: FolderOptions, timeZone: string | undefined): void {
+  const time = /T\d\d:\d\d:\d\d/.test(due) ? parseZoned(due) : undefined;
+  const [before, now] = [memory.choices.timeZone ?? timeZone, timeZone].map((name) => time?.setZone(name).offset);
+  if (before !== now && before === time?.offset)
+    throw new UsageError(`${folder} has saved its deadline in the old time zone, as ${due}: pass --due again.`);
 }
 
 /** Whether the settings now give the option another value. */

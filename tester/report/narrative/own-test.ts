@@ -57,7 +57,6 @@ export function renderOwnTest(scenario: Scenario, list: StepList, run: RunOutcom
   ];
   return `${comment.map((row) => `// ${row}`.trimEnd()).join("\n")}
 import { myCounterexample } from "raftlab/kit";
-import type { RunNarrative, RunNarrative, RunNarrative, RunNarrative, RunNarrative, RunNarrative, RunNarrative, RunNarrative } from "./run-narrative";
 
 export default myCounterexample(
   ${JSON.stringify(`counterexample: ${run.violation?.title ?? scenario.title}`)},

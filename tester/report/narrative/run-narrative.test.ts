@@ -68,7 +68,7 @@ test("a failure of progress follows the entry that was owed, and its page opens 
   run.wait(5_000).add({ kind: "unmet", demand: "agreement", servers: [0], expected: "", got: "" });
   const { texts, steps } = tell(run, { law: "agreement", debt: { sinceUs: 0, index: 52 } }, { n, isHint: true });
   expect(texts.filter((text) => text.includes("owed"))).toEqual([
-    expect.stringMatching(/index 52.* This entry is owed\.$/),
+    expect.stringMatching(/index 52.* The entry at index 52 is owed\.$/),
   ]);
   expect(findOpeningStep(steps)).toBe(steps.length - 1);
 });

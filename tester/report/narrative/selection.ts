@@ -191,7 +191,7 @@ export function findOwed(run: NarratedRun, { law, debt, servers, traffic }: Viol
         index === undefined
           ? accepted.findLast(({ atUs }) => atUs >= sinceUs)
           : accepted.findLast((each) => each.index === index);
-      return owed(entry, "This entry is owed.");
+      return owed(entry, `The entry at index ${entry?.index} is owed.`);
     }
     case "leader":
       return owed(

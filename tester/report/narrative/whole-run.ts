@@ -108,7 +108,7 @@ export function joinFollowUps(events: readonly TraceEvent[]): (Turn | TraceEvent
       continue;
     }
     items.push(item);
-    if (!isTurn(item)) last = item.kind === "step" ? undefined : last;
+    if (!isTurn(item)) last = item.kind === "step" || item.kind === "crash" ? undefined : last;
     else if (!isSpontaneous(item.trigger) || item.effects.some(isNarrated)) last = item;
   }
   return items;
