@@ -574,6 +574,7 @@ function addSubmitCheckCommand(raftlab: Command): void {
     .option("--impl <dir>", "the submission's folder or zip", DEFAULT_IMPL)
     .option("--protocol <name>", "the submission's protocol, if it differs from the lab's")
     .option("--json <file>", "write the result to a file")
+    .addOption(new Option("--push").hideHelp())
     .addHelpText(
       "after",
       "\nExit codes: 0 all of these lab parts can be graded; 1 some can't, or bad\nusage; 3 an error in raftlab or the machine.",

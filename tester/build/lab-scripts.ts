@@ -6,7 +6,7 @@ export type NpmScripts = Readonly<Record<string, string>>;
 /** The script that starts the command, relative to the kit. */
 export const LAUNCHER = "tester/build/raftlab.cjs";
 
-function withWholeLabs(parts: readonly string[]): string[] {
+export function withWholeLabs(parts: readonly string[]): string[] {
   return [...new Set([...parts, ...parts.map(wholeLabOf)])].sort();
 }
 

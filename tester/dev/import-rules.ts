@@ -45,7 +45,7 @@ export const MODULES: Readonly<Record<string, string>> = {
   "report/": "turns results into text, timelines and JSON",
   "history/": "`check-history`",
   "grade/": "grades a class: intake, rosters, the queue, formats and pages",
-  "lms/": "`download` and `upload`: the web services of Canvas and Moodle",
+  "lms/": "`download` and `upload`: git, and the web services of Canvas and Moodle",
   "live/": "runs the servers as real processes, in real time",
   "playground/": "runs the tests in a browser",
   "build/": "bundles, the kit's hashes, handouts and the site",

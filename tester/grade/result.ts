@@ -272,6 +272,21 @@ export type Doubt = z.infer<typeof doubtSchema>;
 const gradeSchema = z.strictObject({
   submission: z.string(),
   submissionHash: z.string(),
+  /** The commit that has these files, if they came from git. */
+  commit: z.string().optional(),
+  /**
+   * Set if the newest attempt is late, and the last one by the deadline was tested too: the one that doesn't count.
+   * `earned` is its total after any penalty, if it has one.
+   */
+  otherAttempt: z
+    .object({
+      isNewer: z.boolean(),
+      hash: z.string(),
+      commit: z.string().optional(),
+      submitted: z.string().optional(),
+      earned: z.number().optional(),
+    })
+    .optional(),
   /** Where the files are in the student's repository. Absent for starter/, and if that isn't known. */
   folder: z.string().optional(),
   /** Remarks about the submission, such as which files were ignored. */
@@ -289,8 +304,11 @@ const gradeSchema = z.strictObject({
   isForNobody: z.literal(true).optional(),
   /** Absent if the submission was on time. */
   lateness: latenessSchema.optional(),
-  /** When the submission was made and when it was due, after any extension, in ISO 8601 and the class's zone. */
-  times: z.object({ submitted: z.string(), due: z.string() }).optional(),
+  /**
+   * When the submission was made and when it was due, after any extension, in ISO 8601 and the class's zone. With
+   * `seen`, it was pushed between two fetches, and `submitted` is the earlier one.
+   */
+  times: z.object({ submitted: z.string(), due: z.string(), seen: z.string().optional() }).optional(),
   /** Set if these files have no time, and the instructor has vouched that they were punctual. */
   isOnTime: z.literal(true).optional(),
   /** Set if the download or the gradebook gives other late days than the time that counts. */

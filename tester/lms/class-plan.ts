@@ -6,23 +6,14 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { isFolder, listFolder } from "../base/disk";
 import { indexBy } from "../base/index-by";
-import { sha256 } from "../base/platform/sha256";
-import { EARLIER_FOLDER } from "../grade/platforms/downloaded/class-file";
 import type { ClassFile, StoredAttempt, StoredSubmission } from "../grade/platforms/downloaded/class-file";
 import { foldName, isDocument } from "../submission/file-name";
+import { earlierFolderOf, withinLimit } from "./class-folder";
 import { factsOf, isoTimeOf } from "./facts";
 import { pathsFor, takeFolderName } from "./file-names";
 import type { Session } from "./open-service";
 import type { Attempt, Cell, RemoteFile, Work } from "./service";
 import { withTeamsKept } from "../grade/platforms/downloaded/kept-teams";
-
-/** The same limit that the grader has for one tarball. */
-export const SUBMISSION_BYTES_MAX = 128 * 2 ** 20;
-
-/** Returns where an attempt goes once a newer one replaces it. A download that resumes finds it there. */
-export function earlierFolderOf(folder: string, version: string): string {
-  return `${EARLIER_FOLDER}/${folder}.${sha256([version]).slice(0, 8)}`;
-}
 
 export class ClassPlan {
   readonly contents: ClassFile;
@@ -112,7 +103,8 @@ export class ClassPlan {
       else if (attempts.every((each) => each.version !== version)) earlier.delete(version);
     for (const attempt of attempts.slice(0, -1)) {
       const { version, files } = attempt;
-      const code = { ...attempt, files: files.filter((file) => !isDocument(file.name) && fitsLimit(file, files)) };
+      const fitting = withinLimit(files);
+      const code = { ...attempt, files: files.filter((file) => !isDocument(file.name) && fitting.has(file)) };
       const planned = this.planAttempt(code, earlierFolderOf(folder, version), earlier.get(version));
       if (code.files.length > 0) earlier.set(version, planned);
       else earlier.delete(version);
@@ -135,20 +127,14 @@ export class ClassPlan {
     const paths = pathsFor(files.map(({ name }) => name));
     const isMissing = (path: string): boolean =>
       before === undefined || (before.missing.includes(path) && !existsSync(join(this.out, folder, path)));
-    for (const [i, path] of paths.entries())
-      if (fitsLimit(files[i], files)) this.sources.set(`${folder}/${path}`, files[i]);
+    const fitting = withinLimit(files);
+    for (const [i, path] of paths.entries()) if (fitting.has(files[i])) this.sources.set(`${folder}/${path}`, files[i]);
     const times = files.flatMap(({ changedAtMs = Infinity }, i) =>
       changedAtMs < submittedAtMs ? [[paths[i], isoTimeOf(changedAtMs)!] as const] : [],
     );
     const changed = times.length > 0 ? Object.fromEntries(times) : undefined;
     return { folder, version, submitted: isoTimeOf(submittedAtMs)!, changed, missing: paths.filter(isMissing) };
   }
-}
-
-/** The smaller files count toward the limit first, so that a video never keeps the code out. */
-function fitsLimit(file: RemoteFile, files: readonly RemoteFile[]): boolean {
-  const counted = files.filter(({ sizeBytes }) => sizeBytes <= file.sizeBytes);
-  return counted.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) <= SUBMISSION_BYTES_MAX;
 }
 
 /** @param folders by owner */

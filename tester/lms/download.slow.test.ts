@@ -5,9 +5,9 @@ import { DOWNLOADED } from "../grade/platforms/downloaded/downloaded";
 import type { Manifest } from "../grade/platforms/platform";
 import { clearLogs, enrollClass, LATE, ON_TIME } from "./canvas/class.fixture";
 import { CanvasStandIn } from "./canvas/stand-in.fixture";
-import { earlierFolderOf } from "./class-plan";
 import { NO_INTERFERENCE } from "./server.fixture";
 import { classIn, download, scratchFolders, TOKEN } from "./session.fixture";
+import { earlierFolderOf } from "./class-folder";
 
 const newFolder = scratchFolders();
 let canvas: CanvasStandIn;

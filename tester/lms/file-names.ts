@@ -28,7 +28,8 @@ function safeName(name: string): string {
   const plain = name.replace(/[<>:"|?*\\\p{C}\p{Zl}\p{Zp}\ufffd]|[. ]$/gu, "_");
   // The end of a name says what the file is.
   const short = [...plain].slice(-NAME_CHARS_MAX).join("");
-  return isPortable(short) ? short : `_${short}`;
+  // In a folder with a `.git`, the instructor's git would obey the student's configuration.
+  return isPortable(short) && foldName(short) !== ".git" ? short : `_${short}`;
 }
 
 /** Returns a relative path for each of a submission's files. */

@@ -50,7 +50,7 @@ export function markFor(grade: Grade, isPenalized: boolean, grading: Grading): M
     if (seenPoints === points) return page;
     const on = last?.on ?? todayIn(undefined);
     const change = { who: "", before: seenPoints, after: points, inputs: causesSince(seenPoints), notes: [], on };
-    return withNotice(page, `${changeNotice(change)}\n`);
+    return withNotice(page, `${changeNotice(change, { hasSeen: true })}\n`);
   };
   const explain = (old: number | undefined): string[] =>
     causesSince(old).length > 0 ? causesSince(old) : partsOf(grade);

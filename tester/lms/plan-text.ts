@@ -2,13 +2,13 @@
  * Formats what `raftlab upload` prints: its plan for each student's grade, the cautions before the instructor agrees,
  * and the outcome.
  */
-import { stringify } from "csv-stringify/sync";
 import { counted } from "../base/text/counted";
 import { formatChangeLines } from "../grade/changes/change-text";
 import { shellWord } from "../grade/students/match/match";
 import { handleOf } from "./consent";
 import { isAskable, isPenalizedTwice, standingPoints, type Decision, type Upload } from "./plan";
 import type { Assignment, Cell, Mark } from "./service";
+import { zeroRows } from "../grade/students/adjustments/zero-rows";
 
 type MarkedDecision = Extract<Decision, { mark: Mark }>;
 
@@ -85,7 +85,7 @@ function consentLines(plan: readonly Decision[], upload: Upload): string[] {
       ? []
       : [
           ...changeLines("Held, because a person has graded them", byHand),
-          `To keep her points, make them her "total" in adjustments.csv, as in "${points} of ${maximum}". To overwrite the cell, name the student, as in ${example(byHand)}`,
+          `If you do nothing, she keeps her points. To have them in your tables too, make them her "total" in adjustments.csv, as in "${points} of ${maximum}". To overwrite the cell, name the student, as in ${example(byHand)}`,
         ]),
     ...(askable.length === 0
       ? []
@@ -108,19 +108,18 @@ function earlierAttemptLines({ cell, mark, objection }: MarkedDecision, { result
 }
 
 /** Lists the students with neither work nor a grade. Each gets a row to paste once her team's time is up. */
-function missingWorkLines(plan: readonly Decision[], { results }: Upload, nowMs: number): string[] {
+function missingWorkLines(plan: readonly Decision[], { results, adjustmentsFile }: Upload, nowMs: number): string[] {
   const absent = plan.filter(({ kind, cell }) => kind === "no submission" && standingPoints(cell) === undefined);
   const hasTime = ({ cell }: Decision): boolean =>
     cell.isWaived === true || Math.max(cell.dueMs ?? 0, results.get(cell.user)?.dueMs ?? 0) > nowMs;
   const teams = new Set(plan.filter(hasTime).map(({ cell }) => cell.team || cell));
   const overdue = absent.filter(({ cell }) => !teams.has(cell.team || cell));
   const handles = overdue.flatMap(({ cell }) => results.get(cell.user)?.handle ?? []);
-  const rows = [["student", "add", "reason"], ...handles.map((handle) => [handle, "0", "Nothing handed in"])];
   const advice =
     "To give a 0, which later work replaces, paste that student's row into adjustments.csv, and grade again:";
   return [
     ...(absent.length > 0 ? [`No submission, and no grade: ${labelsOf(absent)}.`] : []),
-    ...(handles.length > 0 ? [advice, ...stringify(rows).trimEnd().split("\n")] : []),
+    ...(handles.length > 0 ? [advice, ...zeroRows(handles, adjustmentsFile)] : []),
   ];
 }
 

@@ -35,6 +35,8 @@ export interface Upload {
   /** By user. */
   results: ReadonlyMap<string, Result>;
   log: SentLog;
+  /** The graded folder's table of adjustments, if it has one. */
+  adjustmentsFile?: string | undefined;
   /** By user, the points that the instructor has agreed to replace. */
   consents?: ReadonlyMap<string, number | undefined>;
 }
@@ -103,6 +105,8 @@ function decideOnMark(cell: Cell, wanted: Mark, grader: Grader, upload: Upload):
   const isOthers = grader === "another folder" && cell.points === mark.points && !isAgreed;
   if (isOthers || isDelivered(cell, mark)) return { cell, kind: "same", mark };
   const objection = findObjection(cell, mark, grader, upload.log);
+  if (objection === "person" && !isAgreed && upload.log.isKept(cell, mark))
+    return { cell, kind: "left", why: `was graded by hand${keeping(cell)}. --replace would send ${mark.points}` };
   const obstacle = whyRefused(cell, mark, upload.assignment);
   if (obstacle !== undefined) return { cell, kind: "held", why: `doesn't get ${mark.points}: ${obstacle}` };
   return objection === undefined || isAgreed
@@ -170,10 +174,10 @@ export const ONE_GRADE =
   'Canvas gives the whole group one grade, so edit the assignment, and turn on "Assign Grades to Each Student Individually"';
 
 /**
- * Whether it is harmless that sending `mark` for `cell` also writes it for this teammate. The platform skips an excused
- * teammate, unless the write also waives the late policy, which would end her excuse.
+ * Whether it is harmless that sending `mark` for `cell` also writes it, with its page, for this teammate. The platform
+ * skips an excused teammate, unless the write also waives the late policy, which would end her excuse.
  */
 function mayShare(teammate: Decision, mark: Mark, cell: Cell): boolean {
   if (teammate.cell.isExcused) return !isPenalizedTwice(cell, mark);
-  return "mark" in teammate && teammate.mark.points === mark.points;
+  return "mark" in teammate && teammate.mark.page.name === mark.page.name;
 }

@@ -15,6 +15,8 @@ import { extendDeadline } from "../grade/time/deadline";
 import { markFor } from "./marks";
 import { recognizeAddress } from "./open-service";
 import type { Result } from "./plan";
+import { findAdjustmentsFile } from "../grade/students/adjustments/folder-adjustments";
+import { noListener } from "../grade/listener";
 
 export interface GradedClass {
   url: string;
@@ -24,6 +26,7 @@ export interface GradedClass {
   labs: string[];
   /** Whether a submission belongs to no known student, and wasn't declared to be nobody's. */
   hasUnmatched: boolean;
+  adjustmentsFile: string | undefined;
   /** By user. */
   results: Map<string, Result>;
 }
@@ -36,7 +39,7 @@ export function readGradedClass(out: string): GradedClass {
   const { data: origin } = originSchema.safeParse(memory?.assignment);
   if (origin === undefined)
     throw new UsageError(
-      `The submissions in ${out} didn't come from raftlab download, so there is nowhere to upload to.`,
+      `The submissions in ${out} weren't downloaded from Canvas or Moodle, so there is nowhere to upload to.`,
     );
   const unapplied = describeUnapplied(out, file, memory!);
   if (unapplied !== undefined) throw new UsageError(`Nothing was uploaded. ${unapplied}`);
@@ -68,6 +71,7 @@ export function readGradedClass(out: string): GradedClass {
     maximum,
     labs,
     hasUnmatched,
+    adjustmentsFile: findAdjustmentsFile(out, memory!.choices, noListener),
     results: new Map(origin.students.map((each) => [each.user, resultOf(each)])),
   };
 }

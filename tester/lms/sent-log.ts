@@ -15,8 +15,29 @@ export type Grader = "nobody" | "this folder" | "another folder" | "person";
 export class SentLog {
   private readonly byUser: Map<string, UploadEntry[]>;
 
+  /** The grades by hand that an upload has reported. */
+  private readonly reported: UploadEntry[];
+
   constructor(private readonly out: string) {
-    this.byUser = readUploads(out);
+    const all = [...readUploads(out).values()].flat();
+    const { sent = [], kept = [] } = Object.groupBy(all, (each) => (each.kept === undefined ? "sent" : "kept"));
+    this.byUser = Map.groupBy(sent, ({ user }) => user);
+    this.reported = kept;
+  }
+
+  /** Records that the instructor was told of a grade by hand that differs from her mark. */
+  addKept({ user, version, points }: Cell, mark: Mark): void {
+    appendUploads(this.out, [{ user, page: mark.page.name, version, kept: points ?? null }]);
+  }
+
+  /** Whether the instructor has left this grade by hand alone, and neither her work nor her points have changed since. */
+  isKept(cell: Cell, mark: Mark): boolean {
+    const last = this.reported.findLast(({ user }) => user === cell.user);
+    return (
+      last?.version === cell.version &&
+      last.kept === (cell.points ?? null) &&
+      parsePageName(last.page)?.points === mark.points
+    );
   }
 
   /** @throws UsageError if another upload is sending from this folder */
@@ -29,6 +50,13 @@ export class SentLog {
     const { user, version, pages, isPenalized, dueMs = 0 } = cell;
     const penalizedFromMs = isPenalized && !mark.isFinal ? dueMs : undefined;
     const entry = { user, page: mark.page.name, attached: pages.at(-1) ?? "", version, penalizedFromMs, ...outcome };
+    appendUploads(this.out, [entry]);
+    this.entriesOf(user).push(entry);
+  }
+
+  /** Records that her correction is over. */
+  addRestored(user: string): void {
+    const entry = { ...this.lastOf(user)!, frozenStage: undefined };
     appendUploads(this.out, [entry]);
     this.entriesOf(user).push(entry);
   }

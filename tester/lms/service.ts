@@ -78,6 +78,10 @@ export interface Cell {
   isExcused?: boolean;
   /** Set if the gradebook fixes her points, so that only her page can change. */
   isLocked?: boolean;
+  /** Set if her grade is at a stage of the platform's workflow, such as "released", that a correction must leave. */
+  frozenStage?: string | undefined;
+  /** Set if it is at the stage through which a correction passes. It is then out of the gradebook. */
+  isInReview?: boolean;
   /** Set if each write may open her next attempt, so that points and page must go up in one. */
   takesOneWrite?: boolean;
   /** Set if the platform can't take a grade for her for another reason, which this gives as a clause. */
@@ -136,6 +140,8 @@ export interface Service {
   fetchFile(file: RemoteFile): Promise<Uint8Array>;
   /** Writes only the points. It keeps what other graders have attached. */
   savePoints(user: string, points: number): Promise<void>;
+  /** Moves her grade, with these points, back to the `frozenStage` that it had. */
+  restoreStage?(user: string, points: number | undefined, stage: string): Promise<void>;
   /**
    * Writes what a cell lacks of a mark, judging by its last reading. After an error, some of that may have arrived, so
    * read the cell again before another try.

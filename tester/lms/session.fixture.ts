@@ -10,7 +10,7 @@ import { pageName } from "./page-name";
 import { isAskable, planUpload, type Result, type Decision } from "./plan";
 import { cautionLines, planLines } from "./plan-text";
 import { SentLog } from "./sent-log";
-import { uploadMarks } from "./upload";
+import { uploadMarks, readCells } from "./upload";
 
 export const TOKEN = "7~ThisTokenMustStaySecret";
 
@@ -74,8 +74,9 @@ export function upload(
 ): Promise<{ plan: Decision[]; lines: string[]; outcomes: Decision[]; cautions: string[] }> {
   return withService(url, QUICK, async (session) => {
     const { assignment } = session.service;
-    const cells = await session.service.listCells(() => undefined);
-    const unasked = { assignment, results, log: new SentLog(out) };
+    const log = new SentLog(out);
+    const cells = await readCells(session, log, () => undefined);
+    const unasked = { assignment, results, log };
     const typed = withConsent(
       unasked,
       replace.flatMap((name) => cellsNamed(name, cells, unasked)),

@@ -8,6 +8,15 @@ import type { Session } from "./open-service";
 import { pointsOnPage } from "./page-name";
 import { decide, isPenalizedTwice, planUpload, type Decision, type Upload } from "./plan";
 import type { Cell, Mark, OnProgress, Service } from "./service";
+import { SentLog } from "./sent-log";
+
+/** Returns the students' cells, after it has completed any correction that an earlier upload left halfway. */
+export async function readCells({ service }: Session, log: SentLog, onProgress: OnProgress): Promise<Cell[]> {
+  const cells = await service.listCells(onProgress);
+  if (!cells.some(({ user }) => log.lastOf(user)?.frozenStage)) return cells;
+  const lock = log.lock();
+  return mapInParallel(cells, (cell) => withStageRestored(service, cell, log)).finally(() => lock.release());
+}
 
 /**
  * Sends the planned grades, and returns a new `Decision` for each of those students. Its kind is `same` only if a fresh
@@ -28,6 +37,22 @@ export async function uploadMarks(
   } finally {
     lock.release();
   }
+}
+
+/**
+ * A correction takes a released grade out of the gradebook for a moment. If an upload stopped then, this puts the grade
+ * back, whatever else is decided for her.
+ *
+ * @returns her cell as it is then
+ */
+async function withStageRestored(service: Service, cell: Cell, log: SentLog): Promise<Cell> {
+  const { user, isInReview } = cell;
+  const stage = log.lastOf(user)?.frozenStage;
+  if (stage === undefined) return cell;
+  if (isInReview) await service.restoreStage!(user, log.complete(cell).points, stage);
+  const restored = isInReview ? await service.readCell(user) : cell;
+  if (!restored.isInReview) log.addRestored(user);
+  return restored;
 }
 
 async function sendAll(
@@ -68,7 +93,7 @@ async function checkGroup({ service }: Session, group: readonly Cell[], upload: 
 /** Every try starts by reading, so a write whose answer was lost isn't repeated. */
 function deliver({ service, retry }: Session, planned: Cell, upload: Upload): Promise<Decision> {
   return retry(async () => {
-    let decision = decide(await service.readCell(planned.user), upload);
+    let decision = decide(await withStageRestored(service, await service.readCell(planned.user), upload.log), upload);
     if (decision.kind !== "send") return decision;
     const { points, keepsFeedback } = decision.mark;
     const mark = withHistory(decision.mark, planned, upload);
@@ -93,7 +118,8 @@ async function write(
   const { user, pages } = before;
   let attached = pages.at(-1);
   let cell: Cell;
-  upload.log.add(before, mark);
+  const frozenStage = mark.sendsPage ? undefined : before.frozenStage;
+  upload.log.add(before, mark, { frozenStage });
   try {
     await (mark.sendsPage ? service.save(user, mark) : service.savePoints(user, mark.points));
     if (mark.sendsPage) attached = mark.page.name;
@@ -103,6 +129,7 @@ async function write(
       attached: (cell.unseen ? attached : cell.pages.at(-1)) ?? "",
       stamp: mark.keepsFeedback ? undefined : cell.unseen?.stamp,
       hasArrived: cell.points === mark.points,
+      frozenStage: cell.isInReview ? frozenStage : undefined,
     });
   }
   return decide(cell, upload);

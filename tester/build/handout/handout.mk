@@ -8,6 +8,11 @@ FROM :=
 
 .PHONY: update test check
 
+HELP_END = echo 'If your course collects git repositories, make submit-$(EXAMPLE) hands in your commit.'
+
+$(PARTS:%=submit-%): submit-%: packages
+	@$(RAFTLAB) submit-check $* --push
+
 update: ## get new labs; in a fork or a copy, add FROM=URL once
 	@node tester/package/update.cjs "$(FROM)"
 

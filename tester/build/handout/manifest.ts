@@ -7,7 +7,7 @@ import { builtPath } from "../../base/outputs";
 import { formatJsonFile } from "../../base/text/json";
 import { labNames } from "../../course/registry";
 import type { Release } from "../course-sources/release";
-import { labScripts, LAUNCHER } from "../lab-scripts";
+import { labScripts, LAUNCHER, withWholeLabs } from "../lab-scripts";
 import { deriveLock } from "../lock-part";
 import { kitLock, kitManifest, versionsOf, type KitManifest } from "../runtime-lock";
 import type { HandoutForm } from "./earlier";
@@ -43,6 +43,9 @@ export function scriptsOf(kit: KitManifest): HandoutScripts {
     watch: `${RAFTLAB} test --watch`,
     update: `node ${HANDOUT_PACKAGE}/update.cjs`,
     ...labScripts(labNames(), RAFTLAB),
+    ...Object.fromEntries(
+      withWholeLabs(labNames()).map((lab) => [`submit-${lab}`, `${RAFTLAB} submit-check ${lab} --push`]),
+    ),
     preexplorer: `node ${HANDOUT_PACKAGE}/install.cjs`,
     explorer: kit.scripts.explorer,
     ...Object.fromEntries(commands.map((name) => [name, `${RAFTLAB} ${name}`])),

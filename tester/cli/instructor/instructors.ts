@@ -56,13 +56,13 @@ total) and reason, and run raftlab grade --out OUT. Without the submissions, it
 changes no other grade. Replaced grades and pages are saved in OUT/earlier.`;
 
 const LMS_NOTES = `
-Set ${ACCESS_TOKEN} to a teacher's access token. After an interruption,
-the same command resumes. It was tested on a real Moodle, and on a stand-in
-for Canvas, but has never met a real Canvas.
+For Canvas or Moodle, set ${ACCESS_TOKEN} to a teacher's access
+token. After an interruption, the same command resumes. It was tested on a
+real Moodle, and on a stand-in for Canvas, but has never met a real Canvas.
 
 Exit codes: 0 done; 1 bad usage, or the platform refuses; 2 something is left
 to do; 3 an error in raftlab, the machine or the platform.
-See docs/instructors/canvas-and-moodle.md.`;
+See canvas-and-moodle.md and git.md in docs/instructors.`;
 
 const HUNT_NOTES = `
 The programs are almost complete solutions to Lab 2, so hand them out after its
@@ -179,9 +179,10 @@ function addGradeCommand(raftlab: Command): void {
 function addDownloadCommand(raftlab: Command): void {
   raftlab
     .command("download")
-    .description("fetch an assignment's submissions from Canvas or Moodle")
-    .argument("<url>", "the assignment's address, copied from your browser")
+    .description("fetch an assignment's submissions from Canvas, Moodle or git")
+    .argument("<source>", 'the assignment\'s address, copied from your browser, or a roster with a column "repository"')
     .argument("<class>", "a new folder, or one with an earlier download to update")
+    .option("--branch <name>", "the branch to fetch from the roster's repositories, such as submit/2a")
     .addHelpText("after", LMS_NOTES)
     .action(exitsWith(() => load.lms().download));
 }
@@ -338,7 +339,7 @@ function addJplagExportCommand(raftlab: Command): void {
   raftlab
     .command("jplag-export")
     .description("export submissions for JPlag, a plagiarism detector")
-    .argument("<submissions>", "a platform's download, zipped or unpacked, or a folder of submissions")
+    .argument("<submissions>", "a platform's download, zipped or unpacked, a folder of submissions, or a graded folder")
     .argument("<out>", "an empty or new folder")
     .option("--force", "overwrite this command's earlier output; keep other files")
     .action(exitsWith(() => load.jplagExport().jplagExport));

@@ -1,5 +1,5 @@
 /** `raftlab jplag-export`: copies each submission's graded files into the layout that JPlag 6 reads. */
-import { join } from "node:path";
+import { join, dirname, resolve } from "node:path";
 import { languageOfFiles, studentsFiles } from "../../submission/languages";
 import { showName } from "../../submission/file-name";
 import { collectSubmission, type SubmittedFile } from "../../grade/candidate/submission";
@@ -14,6 +14,12 @@ import { EXIT } from "../../run/outcome";
 import { say, sayToStderr } from "../say";
 import { printer } from "./grade/printer";
 import { quoteArgument } from "../../report/run-commands";
+import { isFolder, listFolder } from "../../base/disk";
+import { listDownload } from "../../grade/intake/download";
+import { hasGrades, readGradesFile } from "../../grade/folder/grades-file";
+import { readMemoryFile } from "../../grade/folder/memory-file";
+import { COPIES_FOLDER } from "../../grade/folder/graded-folder";
+import { folderName } from "../../grade/candidate/folder-name";
 
 /** The folder that JPlag compares. It must hold one folder per submission and nothing else. */
 const ROOT = "submissions";
@@ -32,11 +38,35 @@ function addFiles(contents: Map<string, Buffer>, folder: string, files: readonly
   for (const { name, text } of files) contents.set(`${folder}/${name}`, Buffer.from(text));
 }
 
-function collectReadableSubmissions(submissions: string, scratch: string): JplagSubmission[] {
+/**
+ * Only a grading knows which of two attempts counts. Returns the copies of the earlier attempts that do, by submission,
+ * from the graded folder of this download. That is beside it, or in the current folder.
+ */
+function findCountingCopies(download: string): Map<string, string> {
+  const url = isFolder(download) ? listDownload(download).manifest.assignment?.url : undefined;
+  const places = new Set([dirname(resolve(download)), resolve()]);
+  const nearby = [...places].flatMap((place) => listFolder(place).map((name) => join(place, name)));
+  const graded = nearby.filter((each) => url && hasGrades(each) && readMemoryFile(each)?.assignment?.url === url);
+  if (url && graded.length === 0)
+    sayToStderr(
+      line`No grades of this download are nearby, so these are the newest attempts. You can also name a graded folder.`,
+    );
+  const copies = graded.flatMap((folder) =>
+    readGradesFile(folder)
+      .grades.filter(({ otherAttempt }) => otherAttempt?.isNewer)
+      .map(({ submission }) => [submission, join(folder, COPIES_FOLDER, folderName(submission))] as const),
+  );
+  return new Map(copies);
+}
+
+function collectReadableSubmissions(source: string, scratch: string): JplagSubmission[] {
   const all: JplagSubmission[] = [];
-  for (const { name, path, open } of listSubmissions(submissions, scratch, printer).submissions) {
+  const submissions = hasGrades(source) ? join(source, COPIES_FOLDER) : source;
+  const listed = listSubmissions(submissions, scratch, printer).submissions;
+  const copies = findCountingCopies(submissions);
+  for (const { name, path, open } of listed) {
     // `open` is set if the instructor must settle something about this submission first. It gives the reason.
-    const { files, problem = open } = collectSubmission(path);
+    const { files, problem = open } = collectSubmission(copies.get(name) ?? path);
     if (problem !== undefined) {
       sayToStderr(line`Left out: ${showName(name)}: ${shown(problem)}`);
       continue;

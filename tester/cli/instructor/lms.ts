@@ -1,6 +1,6 @@
 /**
- * `raftlab download` and `upload`, which fetch submissions from Canvas or Moodle and send grades back. These commands
- * only print and prompt; tester/lms/ does the work.
+ * `raftlab download` and `upload`, which fetch submissions from Canvas, Moodle or git, and send grades back. These
+ * commands only print and prompt; tester/lms/ does the work.
  */
 import { join } from "node:path";
 import { ACCESS_TOKEN } from "../../base/access-token";
@@ -10,7 +10,7 @@ import { line, shownLine } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import { EARLIER_FOLDER } from "../../grade/platforms/downloaded/class-file";
 import { timeInWords } from "../../grade/time/deadline";
-import { downloadClass, readClassFolder, type DownloadResult } from "../../lms/download";
+import { downloadClass, type DownloadResult } from "../../lms/download";
 import { recognizeAddress, withService, type Session, type SessionOptions } from "../../lms/open-service";
 import { cellsNamed, withConsent } from "../../lms/consent";
 import { isAskable, isHeld, planUpload, type Decision, type Upload } from "../../lms/plan";
@@ -18,12 +18,17 @@ import { cautionLines, outcomeLines, planLines } from "../../lms/plan-text";
 import { readGradedClass, type GradedClass } from "../../lms/results";
 import { SentLog } from "../../lms/sent-log";
 import type { Assignment, OnProgress } from "../../lms/service";
-import { uploadMarks } from "../../lms/upload";
+import { uploadMarks, readCells } from "../../lms/upload";
 import { createProgress } from "../../report/terminal/progress";
 import { EXIT } from "../../run/outcome";
 import { countYeses } from "../confirm";
 import { sayToStderr } from "../say";
 import { printer } from "./grade/printer";
+import { readClassFolder } from "../../lms/class-folder";
+import { isFile } from "../../base/disk";
+import { type GitSource, downloadRepositories } from "../../lms/git/download";
+import { interruptSignal } from "../interrupt";
+import { fullLabelOf } from "../../grade/students/match/match";
 
 const NAMED_MAX = 10;
 const ITEMS_PER_LINE = 25;
@@ -49,7 +54,10 @@ function printAssignment({ platform, service: { assignment } }: Session): void {
   printer.result(`${platform}: "${title}"${maximum > 0 ? `, ${counted(maximum, "point")}` : ""}${due}`);
 }
 
-export function download(url: string, out: string): Promise<number> {
+export function download(url: string, out: string, { branch }: { branch?: string }): Promise<number> {
+  if (branch !== undefined) return downloadBranch({ roster: url, branch }, out);
+  if (isFile(url))
+    throw new UsageError("To fetch a roster's repositories, name their branch, as in --branch submit/2a");
   readClassFolder(out, recognizeAddress(url).address.href);
   return withService(url, sessionOptions(), async (session) => {
     printAssignment(session);
@@ -58,6 +66,40 @@ export function download(url: string, out: string): Promise<number> {
     for (const each of session.service.assignment.obstacles) printer.result(`Before you upload: ${each}`);
     return result.problems.size > 0 ? EXIT.unknown : EXIT.pass;
   });
+}
+
+async function downloadBranch(source: GitSource, out: string): Promise<number> {
+  const onProgress = createProgressReporter("repositories");
+  const { contents, fetched } = await downloadRepositories(source, out, onProgress, interruptSignal());
+  const { students, submissions, git } = contents;
+  const troubled = git!.repositories.filter(({ failure, problem }) => failure ?? problem);
+  const known = new Set<string | undefined>([...submissions, ...troubled].map(({ folder }) => folder));
+  const teams = new Set(students.filter(({ folder }) => known.has(folder)).map(({ team }) => team || undefined));
+  const absent = students.filter(({ folder, team }) => !known.has(folder) && !teams.has(team));
+  const namesWhere = (hasFolder: boolean): string[] =>
+    absent.filter(({ folder }) => !!folder === hasFolder).map(fullLabelOf);
+  const failed = Map.groupBy(
+    troubled.filter(({ failure }) => failure),
+    ({ failure }) => failure!,
+  );
+  const sentences = [
+    `${counted(students.length, "student")}, ${counted(submissions.length, "submission")}, ${fetched.length} fetched: ${out}`,
+    ...formatList(`No branch ${source.branch}`, namesWhere(true)),
+    ...formatList("No repository in the roster", namesWhere(false)),
+    ...troubled.flatMap(({ problem }) => problem ?? []),
+    ...[...failed].flatMap(([why, all]) =>
+      formatList(
+        `Not fetched, because ${why}`,
+        all.map(({ folder }) => folder),
+      ),
+    ),
+  ];
+  for (const sentence of sentences) printer.result(sentence);
+  return troubled.length > 0 ? EXIT.unknown : EXIT.pass;
+}
+
+function formatList(heading: string, names: readonly string[]): string[] {
+  return names.length === 0 ? [] : [`${heading}: ${few(names, NAMED_MAX).join(", ")}.`];
 }
 
 function describeDownload(
@@ -76,8 +118,6 @@ function describeDownload(
     teamless.map(({ name, login, id }) => `${name} (${login || id})`),
     NAMED_MAX,
   ).join(", ");
-  const formatList = (heading: string, names: readonly string[]): string[] =>
-    names.length === 0 ? [] : [`${heading}: ${few(names, NAMED_MAX).join(", ")}.`];
   return [
     `${counted(students.length, "student")}, ${counted(submissions.length, "submission")}, ${fetched.length} fetched: ${out}`,
     ...formatList("No submission", absent),
@@ -106,8 +146,9 @@ export function upload(out: string, { yes = false, replace = [] }: UploadOptions
     const { assignment } = session.service;
     printAssignment(session);
     checkAssignment(assignment, graded);
-    const cells = await session.service.listCells(createProgressReporter("read"));
-    const unasked: Upload = { assignment, results: graded.results, log: new SentLog(out) };
+    const log = new SentLog(out);
+    const cells = await readCells(session, log, createProgressReporter("read"));
+    const unasked: Upload = { assignment, results: graded.results, adjustmentsFile: graded.adjustmentsFile, log };
     const typed = withConsent(
       unasked,
       replace.flatMap((name) => cellsNamed(name, cells, unasked)),
@@ -115,6 +156,7 @@ export function upload(out: string, { yes = false, replace = [] }: UploadOptions
     const plan = planUpload(cells, typed);
     // oxlint-disable-next-line raftlab/deterministic -- a deadline passes in real time
     for (const sentence of planLines(plan, typed, Date.now())) printer.result(sentence);
+    for (const each of plan) if (each.kind === "needs consent" && !isAskable(each)) log.addKept(each.cell, each.mark);
     if (graded.hasUnmatched) printer.result("A submission has no student, so check whose it is before you give a 0.");
     const asked = yes ? [] : plan.filter(isAskable).map(({ cell }) => cell);
     const count = plan.filter(({ kind }) => kind === "send").length;

@@ -25,12 +25,15 @@ import { rehearsalOffer } from "../rehearsal-offer";
 import { paintOfOutput, print, say, widthOfOutput } from "../say";
 import { checkAcceptance, type AcceptanceReport, type PartAcceptance } from "./submit-check/acceptance";
 import { hashOf, shortHash, type Submission } from "../../grade/candidate/submission";
+import { pushCommit } from "./submit-check/push";
 
 /** The raw command-line options of `raftlab submit-check`. */
 interface SubmitCheckOptions {
   impl: string;
   protocol?: string;
   json?: string;
+  /** Set by `make submit-2a`, which names one lab or lab part. */
+  push?: boolean;
 }
 
 /** The maximum number of lines per section. A file in another language can have thousands of errors. */
@@ -137,5 +140,8 @@ export async function submitCheck(names: readonly string[], options: SubmitCheck
     .map(({ lab }) => lab);
   if (written.length > 0) say(line`\nThis check runs no tests.\n${rehearsalOffer(written, impl, protocol)}`);
   writeJson(options.json, toJson(acceptance));
-  return acceptance.parts.every(({ isGradable }) => isGradable) ? EXIT.pass : EXIT.fail;
+  if (acceptance.parts.every(({ isGradable }) => isGradable))
+    return options.push ? pushCommit(names[0], impl) : EXIT.pass;
+  if (options.push) say(line`\nNothing was submitted. Correct that, commit, and submit again.`);
+  return EXIT.fail;
 }

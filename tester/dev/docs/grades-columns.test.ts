@@ -13,6 +13,8 @@ const LABS = [labWith([testWith()], { lab: "2a" }), labWith([testWith()], { lab:
 const GRADE: Required<Omit<Grade, "member">> = {
   submission: "ada",
   submissionHash: "c0ffee",
+  commit: "decade",
+  otherAttempt: { isNewer: false, hash: "beef" },
   folder: "src",
   notes: ["A note."],
   labs: LABS,

@@ -40,7 +40,7 @@ const NESTING_MAX = 2;
 export const REPOSITORY_MARKER = /^(\.git.*|makefile|package\.json|starter)$/i;
 
 /** Matches the tester's own npm package, which every copy of the handout has. */
-const TESTER_PACKAGE = /^raftlab-\d+\.\d+\.\d+(-[\w.]+)?\.tgz$/;
+export const TESTER_PACKAGE = /^raftlab-\d+\.\d+\.\d+(-[\w.]+)?\.tgz$/;
 
 /** Returns the submission's hash: the SHA-256 of its files' names and contents, in hex. */
 export function hashOf(files: readonly SubmittedFile[]): string {

@@ -41,7 +41,9 @@ export function chooseOptions(typed: TypedOptions, saved: SourcedChoices, assign
   offer("first settings", { labs: Object.keys(labs), ...choicesFrom(kept, "first settings") });
 
   const settings = withSettings(pickChoices({ ...choices, due: undefined }));
-  if (assignment !== undefined) offer("download", { due: deadlineIn(assignment, settings) });
+  if (assignment !== undefined) offer("download", { due: deadlineIn(assignment, settings), roster: assignment.roster });
+  // A bug hunt has no deadline unless one is typed. Any other class must have one for the course's penalty.
+  if (choices.hunt === undefined) offer("settings", { latePenalty: late.percentADay });
   offer("settings", withSettings(choices));
   // Only a new deadline is compared, because the settings may be those of a later term than a saved one.
   if (typed.due !== undefined && assignment?.dueMs === undefined) choices.due = laterOf(typed.due, settings);

@@ -237,6 +237,7 @@ export class Publication {
     return listPublishingSteps(graded, out, {
       gradebook: gradebook && { platform: gradebook.platform, file: GRADEBOOK_FILE },
       feedback,
+      assignment: this.memory.assignment,
     });
   }
 

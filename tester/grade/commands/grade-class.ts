@@ -33,6 +33,7 @@ import { readMemoryFile } from "../folder/memory-file";
 import type { LastGrading } from "../intake/reopened";
 import type { Person } from "../roster/table/person";
 import { Directory } from "../students/match/directory";
+import { withRivals } from "../stages/better-attempt";
 
 interface GradedClass {
   /** The contents of grades.json, or undefined if the grading was stopped before all submissions were tested. */
@@ -99,7 +100,7 @@ function planClass(
     { ...grading.options, book: grading.book, parts: grading.labs },
     log.about("class"),
   );
-  const plan = planGrading(withTitleChecked({ ...ledger, zoneDependent }, grading), grading);
+  const plan = planGrading(withRivals(withTitleChecked({ ...ledger, zoneDependent }, grading), grading), grading);
   return { plan, grading: log.accept(readAdjustments(plan, grading)) };
 }
 
@@ -114,7 +115,7 @@ async function runPlan(
   const context = { options, confinement: options.confined.confinement, signal, listener: log.about("grading") };
   const prepared = log.accept(await prepareSubmissions(plan, grading, copies.path));
   saveFirstOptions(options.out, memory);
-  const results = await runSubmissions(prepared, plan, context);
+  const results = await runSubmissions(prepared, plan, grading, context);
   if (results === undefined) return { graded: undefined, exitCode: EXIT.unknown };
   const grades = log.accept(computeGrades(results, grading, adjustments));
   const codes = await writeOutputs(grades, grading, copies, { ...context, log });

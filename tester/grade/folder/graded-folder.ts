@@ -133,7 +133,7 @@ export class LockedFolder {
   }
 }
 
-const COPIES_FOLDER = "submissions";
+export const COPIES_FOLDER = "submissions";
 
 /** The grader's copies of the submissions. The old copies are set aside until the new grades are written. */
 export class SubmissionCopies {

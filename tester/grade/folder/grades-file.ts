@@ -28,6 +28,7 @@ import { warning, warnOf, type Listener } from "../listener";
 import { fullLabelsOf } from "../students/match/match";
 import { recipientsOf, splitByMember } from "../students/own-grade";
 import { hasAllPoints } from "../sheet";
+import { few } from "../../base/text/few";
 
 /** Returns whether a grading has finished in the folder. */
 export function hasGrades(folder: string): boolean {
@@ -62,8 +63,30 @@ export function reportGrades(stored: readonly Grade[], out: string, listener: Li
     for (const { text } of rowProblemsOf(grade))
       warning(listener).result(`${ownerLabelOf(grade)} has no grade yet. ${text}`);
   reportUnknownLateness(grades, listener);
+  reportUnpassedTests(stored, listener);
   return exitCodeOf(grades);
 }
+
+/** A test that everybody fails may be wrong, unless they also fail most others. */
+function reportUnpassedTests(grades: readonly Grade[], listener: Listener): void {
+  const results = grades.flatMap(({ labs }) =>
+    labs.flatMap(({ lab, tests }) => tests.map((test) => ({ lab, ...test }))),
+  );
+  const byTest = Map.groupBy(results, ({ lab, scenario }) => `${lab}/${scenario}`);
+  const unpassed = [...byTest].filter(
+    ([, all]) =>
+      !all.some(({ verdict }) => verdict === "pass") && all.filter(({ verdict }) => verdict === "fail").length > 1,
+  );
+  if (unpassed.length > 0 && 2 * unpassed.length <= byTest.size)
+    warning(listener).result(
+      `Nobody passes ${few(
+        unpassed.map(([name]) => name),
+        NAMED_MAX,
+      ).join(", ")}. If a test is your own, try it on a correct solution before you publish these grades.`,
+    );
+}
+
+const NAMED_MAX = 5;
 
 function ownerLabelOf(grade: Grade): string {
   const students = recipientsOf(grade);
@@ -73,9 +96,11 @@ function ownerLabelOf(grade: Grade): string {
 function reportUnknownLateness(grades: readonly Grade[], listener: Listener): void {
   for (const [words, waiting] of Map.groupBy(grades, unknownLatenessOf)) {
     if (words === undefined) continue;
-    const names = waiting.map((grade) =>
-      grade.students ? `${fullLabelsOf(recipientsOf(grade)!)}, submission ${grade.submission}` : grade.submission,
-    );
+    const names = waiting.map((grade) => {
+      const { students, submission, times } = grade;
+      const pushed = times?.seen ? `, pushed between ${times.submitted} and ${times.seen}` : "";
+      return (students ? `${fullLabelsOf(recipientsOf(grade)!)}, submission ${submission}` : submission) + pushed;
+    });
     warnOf([`These students have no grade yet, because ${words.heading}:`, ...names], listener);
     warning(listener).result(words.advice);
   }

@@ -22,6 +22,10 @@ const entrySchema = z.object({
   penalizedFromMs: z.number().optional(),
   /** Set if her feedback is unseen, and nobody else has saved any: the cell's stamp after the write. */
   stamp: z.string().optional(),
+  /** Set until a correction is over: the stage of Moodle's marking workflow that it leaves, and must return to. */
+  frozenStage: z.string().optional(),
+  /** Set if nothing was sent, because a person had graded her: those points, or null if they were cleared. */
+  kept: z.number().nullish(),
   /** Set once its points were read back. They have then replaced those of all earlier entries. */
   hasArrived: z.boolean().optional(),
 });

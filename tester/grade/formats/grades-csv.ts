@@ -10,7 +10,6 @@ import {
   isGraded,
   isOneOfSeveral,
   isWithheld,
-  rowProblemsOf,
   untaken,
   whyOpen,
   type Absent,
@@ -56,7 +55,7 @@ function reasonsIn({ labs, doubts }: Grade): string {
     ...(problem === undefined ? [] : [problemLine(problem)]),
     ...tests.flatMap(({ reason }) => reason ?? []),
   ]);
-  const rows = rowProblemsOf({ doubts }).map(({ text }) => text);
+  const rows = (doubts ?? []).filter(({ isSettled }) => !isSettled).map(({ text }) => text);
   return [...new Set([...rows, ...reasons, ...labs.flatMap(deductionsInWords)])].map(shownLine).join(" ");
 }
 
@@ -99,6 +98,7 @@ export function gradesCsv(stored: readonly Grade[], absent: readonly Absent[] = 
   const hasStudents = absent.length > 0 || grades.some(({ students }) => students !== undefined);
   const isLate = grades.some(({ lateness }) => lateness !== undefined);
   const isAdjusted = grades.some(({ adjustments }) => adjustments !== undefined);
+  const hasCommits = grades.some(({ commit }) => commit !== undefined);
   const rowOf = (
     submission: string,
     students: readonly Student[] | undefined,
@@ -114,6 +114,7 @@ export function gradesCsv(stored: readonly Grade[], absent: readonly Absent[] = 
     "unknown",
     "reason",
     "hash",
+    ...(hasCommits ? ["commit"] : []),
     ...(isAdjusted ? ADJUSTMENT_COLUMNS : []),
   ];
   const rows = grades.map((grade) => {
@@ -127,6 +128,7 @@ export function gradesCsv(stored: readonly Grade[], absent: readonly Absent[] = 
       grade.labs.flatMap(unknownTestNames).join(" "),
       reasonsIn(grade),
       shortHash(grade.submissionHash),
+      ...(hasCommits ? [grade.commit ?? ""] : []),
       ...(isAdjusted ? adjustmentCells(grade) : []),
     ]);
   });

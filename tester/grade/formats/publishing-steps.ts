@@ -3,7 +3,7 @@
  * platform. Each platform supplies its own.
  */
 import { join } from "node:path";
-import type { Platform } from "../platforms/platform";
+import type { Assignment, Platform } from "../platforms/platform";
 import { platformOfManifest } from "../platforms/platforms";
 import type { GradesFile } from "../result";
 import type { Feedback } from "./feedback-zip";
@@ -11,6 +11,7 @@ import type { Feedback } from "./feedback-zip";
 interface WrittenFiles {
   gradebook: { platform: Platform | undefined; file: string } | undefined;
   feedback: Feedback | undefined;
+  assignment?: Assignment | undefined;
 }
 
 /**
@@ -21,7 +22,7 @@ interface WrittenFiles {
 export function listPublishingSteps(
   { ledger = [], provenance }: GradesFile,
   out: string,
-  { gradebook, feedback }: WrittenFiles,
+  { gradebook, feedback, assignment }: WrittenFiles,
 ): string[] {
   if (provenance?.shard !== undefined) return [];
   const listing = ledger.map(({ entry }) => platformOfManifest(entry));
@@ -29,6 +30,7 @@ export function listPublishingSteps(
     (platform) =>
       platform?.publishingSteps?.({
         out,
+        assignment,
         gradebook: gradebook?.platform === platform ? join(out, gradebook.file) : undefined,
         feedback: feedback?.platform === platform ? join(out, feedback.zip) : undefined,
         pages: feedback === undefined ? join(out, "students") : undefined,

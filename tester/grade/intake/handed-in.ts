@@ -24,7 +24,8 @@ import { type Listener, reportList, warnOfAll, warning } from "../listener";
 import { readHeadCommit } from "./head-commit";
 
 /** One student's or team's submission, as the download has it. */
-export interface HandedIn extends AuthorInfo, Pick<DownloadEntry, "datesMs" | "assignment"> {
+export interface HandedIn
+  extends AuthorInfo, Pick<DownloadEntry, "datesMs" | "assignment" | "seenAtMs" | "isUnreachable"> {
   /** The submission's name, without an archive's extension. */
   name: string;
   path: Attempt["path"];
@@ -38,8 +39,16 @@ export interface HandedIn extends AuthorInfo, Pick<DownloadEntry, "datesMs" | "a
   isLate: boolean;
   /** The submission time in milliseconds since 1970, if the platform provides it. */
   submittedAtMs?: number | undefined;
-  /** The commit that its folder has checked out, if it is a clone. */
+  /** The commit that was pushed, or that its folder has checked out. */
   commit?: string | undefined;
+  /** The owner's attempts with a time, up to the first one with these files. Oldest first. */
+  dated?: readonly DownloadEntry[] | undefined;
+  /** Set if a fetch saw other files at this time. A time on the roster up to it is then that of an earlier attempt. */
+  earlierUntilMs?: number | undefined;
+  /** Set unless this is the newest attempt. A time on the roster after it is that of a newer one. */
+  newerAfterMs?: number | undefined;
+  /** Set if it is late, and it is unknown which attempt was the last one by the deadline. */
+  hasUndatedRival?: boolean | undefined;
   /** The names of the same owner's attempts that the instructor has discarded. */
   discarded?: readonly string[] | undefined;
 }
@@ -86,15 +95,14 @@ export function buildInventory(
   const lastByName = indexBy(last?.graded?.grades ?? [], "submission");
   for (const ownEntries of entriesByOwner.values()) {
     const discarded = findDiscarded(ownEntries, isForNobody);
-    const choice = chooseAttempt(
-      ownEntries.filter((entry) => !discarded.includes(entry)),
-      labs,
-    );
-    const submission = buildSubmission(choice, namePrefix, lastByName);
+    const kept = ownEntries.filter((entry) => !discarded.includes(entry));
+    const choice = chooseAttempt(kept, labs);
+    const submission = buildSubmission(choice, kept, namePrefix, lastByName);
     submissions.push({
       ...submission,
       ...earlierNamesIn(ownEntries, submission),
       discarded: discarded.flatMap(namesOfAttempt),
+      isUnreachable: ownEntries.some(({ isUnreachable }) => isUnreachable),
     });
     const ownRows = [...choice.rows, ...discarded.map(({ name }) => ({ entry: name, ...DISCARDED }))];
     rows.push(...ownRows.map(({ entry, state, reason }) => ({ entry, state, submission: submission.name, reason })));
@@ -111,6 +119,24 @@ export function buildInventory(
     rows: rows.sort(byEntry),
     warnings: warningsAbout(download.unpacked),
   };
+}
+
+export interface EarlierAttempt {
+  attempt: HandedIn;
+  /** The ledger's rows for it and the attempts before it. */
+  rows: LedgerRow[];
+}
+
+/** Returns the submission as it was before it got these files, if there was one. */
+export function earlierAttemptOf(submission: HandedIn, labs: readonly string[]): EarlierAttempt | undefined {
+  const { name, start = "", dated = [] } = submission;
+  const entries = dated.slice(0, -1);
+  if (entries.length === 0) return undefined;
+  const choice = chooseAttempt(entries, labs);
+  const earlier = buildSubmission(choice, entries, start, new Map());
+  const newerAfterMs = earlier.seenAtMs ?? -Infinity;
+  const rows = choice.rows.map(({ entry, state, reason }) => ({ entry, state, submission: name, reason }));
+  return { attempt: { ...submission, ...earlier, name, newerAfterMs }, rows };
 }
 
 /**
@@ -148,17 +174,22 @@ function buildSubmission(
     open,
     openKind,
   }: ChosenAttempt,
+  all: readonly DownloadEntry[],
   start: string,
   lastGrades: ReadonlyMap<string, Grade>,
 ): HandedIn {
   const { owner } = entries.at(-1)!;
-  const [{ name: entry, attempt, isWhole, changedAtMs, submitters, platform, author, assignment }] = entries;
+  const [{ name: entry, attempt, isWhole, changedAtMs, submitters, platform, author, assignment, commit }] = entries;
   // A dated folder or archive keeps its own name, which saved matches and adjustments may use.
   const name = attempt !== undefined && isWhole ? withoutArchiveEnding(entry) : (attempt ?? owner);
   const isLate = first.entries.some((each) => each.isLate && !isLooseDocument(each));
   const submittedAtMs = timeOfFiles(first, lastGrades.get(name));
   const place = changedAtMs ? submittedAtMs : order;
   const isUndated = open === undefined && place === undefined;
+  const { seenAtMs, datesMs } = first.entries[0];
+  const dated = all
+    .filter((each) => (each.seenAtMs ?? each.submittedAtMs) !== undefined && each.order <= first.order)
+    .sort((a, b) => a.order - b.order);
   return {
     name,
     path,
@@ -168,8 +199,11 @@ function buildSubmission(
     openKind: isUndated ? "attempts" : openKind,
     isLate,
     submittedAtMs,
-    commit: typeof path === "string" ? readHeadCommit(path) : undefined,
-    datesMs: first.entries[0].datesMs,
+    seenAtMs,
+    commit: commit ?? (typeof path === "string" ? readHeadCommit(path) : undefined),
+    dated,
+    earlierUntilMs: seenAtMs !== undefined && dated.length > 1 ? (submittedAtMs ?? dated.at(-2)!.seenAtMs) : undefined,
+    datesMs,
     submitters,
     platform,
     author,

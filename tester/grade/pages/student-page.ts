@@ -56,6 +56,7 @@ export function renderStudentPage(grade: Grade, options: StudentPageOptions): st
     `<p class="faint">${scaleOf(grade, sheet, maximum)}${summaryOf(grade, cards.length)}</p></div>`,
     ...(change && hasTotal(grade) ? [changeNotice(scaleChange(change, sheet, maximum))] : []),
     ...noGradeSection(grade, { isInstructor }),
+    ...(hasTotal(grade) ? attemptsLine(grade, sheet) : []),
     ...otherNotes(grade, sheet).map((note) => `<p>${isolate(note)}</p>`),
     ...(isInstructor ? instructorLines(grade) : []),
     ...cards,
@@ -83,6 +84,7 @@ function footerOf(grade: Grade, hasFailures: boolean, { impl, version }: Student
   const hasPaths = hasFailures && impl === undefined && ![undefined, "."].includes(grade.folder);
   return [
     ...timesLine(grade),
+    ...(grade.commit === undefined ? [] : [`<p>The graded commit is <code>${escape(grade.commit)}</code>.</p>`]),
     ...(hasFailures ? [COSTS_LINE] : []),
     ...(submissionHash === "" || !hasResults(grade) ? [] : [hashLine(submissionHash, impl ? undefined : folder)]),
     ...(impl === undefined ? [`<p>${escape(WHERE_TO_RUN)}</p>`] : []),
@@ -142,7 +144,24 @@ function otherNotes(grade: Grade, sheet: GradeSheet): string[] {
 function timesLine({ times }: Grade): string[] {
   if (times === undefined) return [];
   const [submitted, due] = [times.submitted, times.due].map((time) => escape(timeInWords(time)));
-  return [`<p>The submission counts as made on ${submitted}. It was due on ${due}.</p>`];
+  const push = times.seen && `, the last time that the course fetched your repository without finding it`;
+  const seen = times.seen && ` It was found on ${escape(timeInWords(times.seen))}.`;
+  return [`<p>The submission counts as made on ${submitted}${push ?? ""}.${seen ?? ""} It was due on ${due}.</p>`];
+}
+
+/** "Your newest attempt (commit 3f2a1c9, …) is late. So your last one by the deadline (…) was graded too, and …" */
+function attemptsLine({ otherAttempt: other, commit, submissionHash, times }: Grade, { points }: GradeSheet): string[] {
+  if (other === undefined) return [];
+  const own = { commit, hash: submissionHash, submitted: times?.submitted };
+  const [newest, punctual] = (other.isNewer ? [other, own] : [own, other]).map((each) => {
+    const name = each.commit ? `commit ${each.commit.slice(0, 7)}` : `hash ${shortHash(each.hash)}`;
+    return escape(each.submitted ? `${name}, from ${timeInWords(each.submitted)}` : name);
+  });
+  const [winner, loser] = other.isNewer ? ["punctual", "late"] : ["late", "punctual"];
+  const result = other.earned === undefined ? "can’t earn more" : `would earn ${other.earned} of ${points} points`;
+  return [
+    `<p class="card">Your newest attempt is late: ${newest}. So your last one by the deadline was tested too: ${punctual}. <b>The ${winner} one counts,</b> and this page is about it. The ${loser} one ${result}.</p>`,
+  ];
 }
 
 /** Turns `2026-12-07T23:59:59.999-08:00` into `2026-12-07 at 23:59:59 (UTC-08:00)`. */

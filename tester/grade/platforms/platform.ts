@@ -78,6 +78,11 @@ export interface ListedSubmission {
   owner: string;
   submitters: Submitter[];
   submittedAtMs?: number | undefined;
+  /** Set if the time is only known to lie between `submittedAtMs`, which may be absent, and this. */
+  seenAtMs?: number | undefined;
+  commit?: string | undefined;
+  /** Set if its repository couldn't be fetched, so that there may be a newer attempt. */
+  isUnreachable?: boolean | undefined;
   /** That time as it is written, if its offset may be the course's. */
   writtenTime?: string | undefined;
   /** Greater for a newer attempt of this owner. By default, it is the time. */
@@ -115,6 +120,8 @@ export interface Assignment {
   /** The deadline that most students have, if the assignment itself has none. */
   commonestDueMs?: number | undefined;
   maximum?: number | undefined;
+  /** For git, the path of the roster that lists the repositories. */
+  roster?: string | undefined;
   [own: string]: unknown;
 }
 
@@ -270,4 +277,5 @@ interface FilesToPublish {
   feedback?: string | undefined;
   /** The folder of the students' pages, unless a zip has them. */
   pages?: string | undefined;
+  assignment?: Assignment | undefined;
 }

@@ -83,7 +83,9 @@ export function rosterFromDownload(
     section,
     team === "" || teams.get(teamKey(team))!.every((each) => each.folder === folder) ? team : `${team} (${folder})`,
   ]);
-  const csv = stringify([["name", "id", "login", "section", "team"], ...rows], { quoted: true });
+  // A table's first cell marks a comment or a summary, such as "Total". Here, every row is a student.
+  const cells = [["name", "id", "login", "section", "team"], ...rows].map((row) => ["", ...row]);
+  const csv = stringify(cells, { quoted: true });
   return withTableErrors("The download's list of students", "roster", () => new Roster(csv, options));
 }
 

@@ -9,7 +9,7 @@ import { matchSubmission } from "../students/match/owners";
 import { normalizeHandle } from "./spellings";
 
 import { LabNames } from "./table/lab-columns";
-import { PERSONAL, parsePerson, teamColumns, type Person } from "./table/person";
+import { PERSONAL, parsePerson, teamColumns, type Person, isNoTeam } from "./table/person";
 import {
   checkMostRowsAreReadable,
   inQuotes,
@@ -30,6 +30,8 @@ export interface Enrolled extends Person, Times {
   dialect: string;
   /** The commit whose time the row has, or its first digits. */
   commit?: string;
+  /** The address of her git repository. */
+  repository?: string;
   hasNamesake?: true | undefined;
   /** The student's key in the table of students. */
   key?: string;
@@ -112,9 +114,8 @@ export class Roster {
     this.grouping = options.isIndividual ? "none" : groupingOf(table);
     this.isLegacy = options.isLegacy;
     this.directory = new Directory(this.students);
-    const used = [...PERSONAL, "role" as const, "dialect" as const, "status" as const, "commit" as const].flatMap(
-      (meaning) => table.columnsOf(meaning),
-    );
+    const meanings = [...PERSONAL, "role", "dialect", "status", "commit", "repository"] as const;
+    const used = meanings.flatMap((meaning) => table.columnsOf(meaning));
     const staff = table.rows.filter(isStaff).flatMap((row) => parsePerson(table, row) ?? []);
     this.summary = [
       ...table.summary([...used, ...times.columns, ...(table.platform.table?.flagColumns?.(table) ?? [])]),
@@ -193,6 +194,10 @@ function parseStudentRow(table: Table, row: Row, times: RosterTimes): RosterRow[
   );
   if (merged !== undefined) throw table.errorAt(row, merged, "spans several rows: look for a missing quotation mark");
   const commit = /^[0-9a-f]{7,}$/.exec(table.value(row, "commit").toLowerCase())?.[0];
+  const repository = table
+    .columnsOf("repository")
+    .map((column) => table.peek(row, column))
+    .find((text) => text !== "" && !isNoTeam(text));
   return [
     {
       row,
@@ -200,6 +205,7 @@ function parseStudentRow(table: Table, row: Row, times: RosterTimes): RosterRow[
         ...person,
         ...readTimesAndDialect(table, row, times),
         ...(commit && { commit }),
+        ...(repository && { repository }),
         ...(problem && { problem }),
       },
     },
@@ -243,7 +249,7 @@ function withoutRepeats(studentRows: readonly RosterRow[]): RosterRow[] {
 
 /** Only the section may differ between a student's rows. @throws RowError if they may be two students' */
 function checkRepeat(first: RosterRow, next: RosterRow, shared: string): void {
-  const fields = ["id", "login", "name", "team", "dialect", "extension", "submittedAtMs"] as const;
+  const fields = ["id", "login", "name", "team", "dialect", "repository", "extension", "submittedAtMs"] as const;
   const valueOf = ({ student }: RosterRow, field: (typeof fields)[number]): string =>
     normalizeHandle(String(student[field]));
   const field = fields.find((each) => valueOf(first, each) !== valueOf(next, each));

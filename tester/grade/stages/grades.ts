@@ -44,7 +44,8 @@ export function computeGrades(
   adjustments: Adjustments,
 ): Noticed<ClassGrades> {
   const { hunt, worth, late } = grading;
-  const { submissions, table: roster, zoneDependent } = ledger;
+  const { submissions, table: roster, zoneDependent, counted } = ledger;
+  const gradedHashes = tested.map(({ submission, submissionHash }) => [submission, submissionHash] as const);
   const hashes = new Map(provenance.submissions.map(({ name, hash }) => [name, hash]));
   const attributed = attributeGrades(
     hunt?.judged(tested, stagedSubmissions, submissions, roster) ?? tested,
@@ -55,7 +56,8 @@ export function computeGrades(
       worth,
       hashes,
       zoneDependent,
-      vouched: findVouched(hashes, grading),
+      counted,
+      vouched: findVouched(new Map([...hashes, ...gradedHashes]), grading),
     },
   );
   const graded = withAdjustments(

@@ -6,7 +6,7 @@ import { UsageError } from "../../base/usage-error";
 import { readGradebookAsRoster, readGradebookTimes } from "../class/gradebook-file";
 import type { Grading } from "../class/resolve-options";
 import { hasLegacyNames, type Download } from "../intake/download";
-import { buildInventory, type HandedIn, reportLeftOut } from "../intake/handed-in";
+import { buildInventory, type HandedIn, reportLeftOut, type EarlierAttempt } from "../intake/handed-in";
 import { findInnerDownloads } from "../intake/inner-downloads";
 import { reopenRows } from "../intake/ledger";
 import { withReopened, type LastGrading } from "../intake/reopened";
@@ -26,6 +26,7 @@ import { inferLinks } from "../students/join/links";
 import type { StudentRow } from "../students/row";
 import { collectNotices, type Noticed } from "../notices";
 import { withRestOfClass, withListedFacts } from "../students/listed-facts";
+import type { Timing } from "../students/timing";
 
 export interface Ledger {
   /** The whole class, even if only one shard is graded. */
@@ -38,6 +39,15 @@ export interface Ledger {
   /** The submissions whose penalty depends on a time zone that nobody has stated. */
   zoneDependent?: ReadonlySet<string>;
   hasLegacyNames?: GradesFile["hasLegacyNames"];
+  /** By submission, the last attempt by the deadline, if the newest one is late. */
+  rivals?: ReadonlyMap<string, Rival>;
+  /** Once both are tested, the one that counts. */
+  counted?: ReadonlyMap<string, HandedIn>;
+}
+
+export interface Rival extends EarlierAttempt {
+  timing: Timing;
+  newest: { attempt: HandedIn; timing: Timing };
 }
 
 interface LedgerOptions extends Partial<Pick<Grading, "labs" | "book" | "newMatches" | "memory" | "typedDueMs">> {

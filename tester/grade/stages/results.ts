@@ -1,4 +1,6 @@
 /** The fourth stage of grading a class: copies the submissions and tests them. */
+import { rmSync } from "node:fs";
+import { join, dirname } from "node:path";
 import { testClass, type ExecutorContext } from "../class/class-tests";
 import { withDialects } from "../class/dialects";
 import { noteEditions, noteCompilerMismatches, noteOwnReplicas } from "../class/language-notes";
@@ -27,11 +29,18 @@ import { withLossesSettled } from "../students/published";
 import { labelOfRow } from "../students/table";
 import { deadlineOf, type LateRule, type OwnDeadline } from "../time/deadline";
 import { formatIsoTime } from "../time/parse-date";
+import type { HandedIn } from "../intake/handed-in";
+import { chooseBetter } from "./better-attempt";
+
+/** No submission's copy has a name with a dot at its start. */
+const RIVALS_FOLDER = ".punctual";
 
 export interface PreparedClass {
   ledger: Ledger;
   /** The submissions of this shard. */
   stagedSubmissions: readonly StagedSubmission[];
+  /** Their last attempts by the deadline, where the newest ones are late. */
+  stagedRivals?: readonly StagedSubmission[];
   provenance: Provenance;
   students?: StudentRow[] | undefined;
 }
@@ -50,8 +59,12 @@ export async function prepareSubmissions(
   const { options, substitute, past, late, hunt, labs } = grading;
   const { before } = past;
   const { submissions, table } = ledger;
-  const all = withDialects(stageSubmissions(submissions, staging, labs, substitute), table, submissions);
+  const stage = (some: readonly HandedIn[], folder: string): readonly StagedSubmission[] =>
+    withDialects(stageSubmissions(some, folder, labs, substitute), table, submissions);
+  const all = stage(submissions, staging);
   const stagedSubmissions = await withCompilerVersions(shardOf(all, shard), before?.provenance?.kit);
+  const rivals = stagedSubmissions.flatMap(({ name }) => ledger.rivals?.get(name)?.attempt ?? []);
+  const stagedRivals = await withCompilerVersions(stage(rivals, join(staging, RIVALS_FOLDER)), before?.provenance?.kit);
   const shardText = shard?.of === 1 ? undefined : choicesToTexts(pickChoices({ shard })).shard;
   const circumstances = { late, shard: shardText, settings: courseSettings(), hunt: hunt?.id };
   const provenance = buildProvenance(all, tests, graderKit(stagedSubmissions), circumstances);
@@ -66,7 +79,7 @@ export async function prepareSubmissions(
     noteEditions(all, labsIn(tests.labs), warning(listener));
     noteCompilerMismatches(provenance.kit, warning(listener));
     noteOwnReplicas(all, warning(listener));
-    return { ledger: { ...ledger, waiting }, stagedSubmissions, provenance, students };
+    return { ledger: { ...ledger, waiting }, stagedSubmissions, stagedRivals, provenance, students };
   });
 }
 
@@ -74,10 +87,19 @@ export async function prepareSubmissions(
 export async function runSubmissions(
   prepared: PreparedClass,
   { tests, again }: ClassPlan,
+  grading: Pick<Grading, "late" | "worth">,
   context: ExecutorContext,
 ): Promise<ClassResults | undefined> {
-  const tested = await testClass(prepared.stagedSubmissions, tests, again, context);
-  return tested && { ...prepared, tested };
+  const { stagedSubmissions, stagedRivals = [] } = prepared;
+  const attempts = [...stagedSubmissions, ...stagedRivals];
+  const grades = await testClass(attempts, tests, again, context);
+  if (grades === undefined) return undefined;
+  const all = attempts.map((staged, i) => ({ staged, grade: grades[i] }));
+  const { length } = stagedSubmissions;
+  const { ledger, counting } = chooseBetter(prepared.ledger, [all.slice(0, length), all.slice(length)], grading);
+  if (stagedRivals.length > 0) rmSync(dirname(stagedRivals[0].impl), { recursive: true });
+  const tested = counting.map(({ grade }) => grade);
+  return { ...prepared, ledger, stagedSubmissions: counting.map(({ staged }) => staged), tested };
 }
 
 type StudentsOptions = Pick<Grading, "late" | "typedMatches" | "students">;

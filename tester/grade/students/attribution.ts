@@ -18,7 +18,7 @@ import type { Enrolled, Enrollment } from "../roster/roster";
 import { type Student, studentKey, severalSubmissionsInWords } from "../student";
 import { Teams, type Ownership } from "./teams";
 import { timesOf, resolveTiming, type Timing } from "./timing";
-import { withLatenessAndWeights } from "../sheet";
+import { withLatenessAndWeights, hasAllPoints } from "../sheet";
 import { indexBy } from "../../base/index-by";
 import { studentOf as listed } from "./table";
 import type { Attempt } from "./row";
@@ -53,6 +53,8 @@ export interface Attributed {
   untimed: string[];
   /** The percentage that each submission loses for lateness. */
   penalties: Map<string, number>;
+  /** Returns the time and the lateness of any attempt of a submission. */
+  timingOf: (attempt: HandedIn) => Timing;
 }
 
 /** The inputs to a grade that don't come from the tests. */
@@ -67,6 +69,8 @@ interface CourseRecords {
   zoneDependent?: ReadonlySet<string> | undefined;
   /** The submissions whose files the instructor has vouched for as punctual. */
   vouched?: ReadonlySet<string>;
+  /** By submission, the attempt that counts, if two were tested. */
+  counted?: ReadonlyMap<string, HandedIn> | undefined;
 }
 
 type OwnedSubmission = HandedIn & Ownership;
@@ -76,24 +80,33 @@ type TimedSubmission = OwnedSubmission & { timing: Timing };
 /** Returns the doubts that withhold a grade because its time is unusable or missing, or what ends them. */
 function findTimeDoubts(
   each: TimedSubmission,
+  { labs }: Grade,
   records: CourseRecords,
   hasAnyTimes: boolean,
 ): Pick<Grade, "doubts" | "isOnTime"> {
   const { problems } = each.timing;
   if (problems.length > 0) return { doubts: problems.map((text) => ({ about: "row", text })) };
-  const unknown = whyLatenessIsUnknown(each, records, hasAnyTimes);
+  // Newer work can't be better than full points.
+  const mayHaveBetter = each.isUnreachable && each.open === undefined && !hasAllPoints({ labs });
+  const unknown = mayHaveBetter ? "repository" : whyLatenessIsUnknown(each, records, hasAnyTimes);
   if (unknown !== undefined) return { doubts: [latenessDoubt(unknown)] };
-  return records.vouched?.has(each.name) && isUntimed(each) ? { isOnTime: true } : {};
+  return records.vouched?.has(each.name) && (isUntimed(each) || isInGap(each)) ? { isOnTime: true } : {};
+}
+
+function isInGap({ timing, hasUndatedRival = false }: TimedSubmission): boolean {
+  return timing.isInGap || hasUndatedRival;
 }
 
 function whyLatenessIsUnknown(
-  { name, owners, timing }: TimedSubmission,
+  each: TimedSubmission,
   { late, roster, zoneDependent, vouched }: CourseRecords,
   hasAnyTimes: boolean,
 ): UnknownLateness | undefined {
+  const { name, owners, timing } = each;
   const isInClass = roster === undefined || owners.some(({ isOffRoster }) => !isOffRoster);
   if (!isInClass || late.percentADay === 0) return undefined;
   if (timing.isFlagged && timing.submittedAtMs === undefined) return "flag";
+  if (isInGap(each) && !vouched?.has(name)) return "gap";
   if (zoneDependent?.has(name)) return "zone";
   return hasAnyTimes || vouched?.has(name) ? undefined : "no times";
 }
@@ -104,8 +117,8 @@ function hasTimeOrStatus({ submittedAtMs, status }: Enrolled): boolean {
 }
 
 /** Whether an input has a time, a date or a flag for this submission, or would have a flag if it were late. */
-function showsLateness({ platform, datesMs, timing }: TimedSubmission): boolean {
-  const { submittedAtMs, isFlagged, problems } = timing;
+function showsLateness({ platform, datesMs, seenAtMs, timing }: TimedSubmission): boolean {
+  const { submittedAtMs = seenAtMs, isFlagged, problems } = timing;
   return (
     submittedAtMs !== undefined ||
     isFlagged ||
@@ -137,9 +150,13 @@ export function attributeGrades(
     const students = each.owners.filter((owner) => countedFor.get(owner)!.includes(each));
     // The time of a teammate who could get any of several submissions must not make one of their authors late.
     const timed = students.filter((student) => each.authors.includes(student) || byOwner.get(student)!.length === 1);
-    return { ...each, students, timing: resolveTiming(each, timed, late) };
+    return { ...each, students, timed, timing: resolveTiming(each, timed, late) };
   });
   const byName = indexBy(attributed, "name");
+  const asAttempt = (attempt: HandedIn): (typeof attributed)[number] => {
+    const each = { ...byName.get(attempt.name)!, ...attempt };
+    return { ...each, timing: resolveTiming(each, each.timed, late) };
+  };
   const submissionsOf = (student: Enrolled): typeof attributed =>
     countedFor.get(student)?.map(({ name }) => byName.get(name)!) ?? [];
   const studentOf = (enrolled: Enrolled): Student => listed(enrolled, submissionsOf(enrolled).length);
@@ -162,8 +179,10 @@ export function attributeGrades(
   const teammates = attributed.flatMap(({ students, authors }) => students.filter((owner) => !authors.includes(owner)));
   return {
     grades: grades.map((grade) => {
-      const each = byName.get(grade.submission)!;
-      const timed = { ...withSubmissionFacts(grade, each, late, worth), ...findTimeDoubts(each, records, hasAnyTimes) };
+      const counted = records.counted?.get(grade.submission);
+      const each = counted ? asAttempt(counted) : byName.get(grade.submission)!;
+      const doubts = findTimeDoubts(each, grade, records, hasAnyTimes);
+      const timed = { ...withSubmissionFacts(grade, each, late, worth), ...doubts };
       return withStudents(timed, each.students.map(studentOf));
     }),
     absent: roster?.students.filter((student) => !countedFor.has(student) && !student.isOffRoster).map(studentOf),
@@ -178,12 +197,13 @@ export function attributeGrades(
     doubles: findSeveralSubmissions(countedFor, studentOf),
     untimed: late.dueMs === undefined || (late.percentADay > 0 && !hasAnyTimes) ? [] : namesOf(needsTime),
     penalties: new Map(attributed.map(({ name, timing }) => [name, timing.lateness?.percent ?? 0])),
+    timingOf: (attempt) => asAttempt(attempt).timing,
   };
 }
 
 /** Whether nothing says when the submission was made. If a platform flags each late upload, the others need no time. */
 function isUntimed({ platform, timing, open }: TimedSubmission): boolean {
-  if (open !== undefined) return false;
+  if (open !== undefined || timing.isInGap) return false;
   const { submittedAtMs, isFlagged, dispute, problems } = timing;
   return (
     submittedAtMs === undefined && !platform?.names?.flagsLateWork && !isFlagged && !dispute && problems.length === 0
@@ -202,13 +222,14 @@ function findUndecidedMatches(all: readonly OwnedSubmission[], { directory }: En
 
 function withSubmissionFacts(
   grade: Grade,
-  { timing, submitters, confirmed, uploadOrder }: HandedIn & { timing: Timing },
+  { timing, submitters, confirmed, uploadOrder, commit }: HandedIn & { timing: Timing },
   late: LateRule,
   worth: Readonly<Record<string, number>>,
 ): Grade {
   return {
     ...withLatenessAndWeights(grade, timing.lateness, worth),
     ...timesOf(timing, late),
+    ...(commit && { commit }),
     ...(submitters && { submitters: [...submitters] }),
     ...(uploadOrder && { uploadOrder }),
     ...(confirmed === "" && { isForNobody: true }),

@@ -2,6 +2,7 @@
 import { isWithheld, rowProblemsOf, type Doubt, type Grade } from "../result";
 import { hasSetTotal } from "../hand-graded";
 import { sheetOf } from "../sheet";
+import { UNREACHABLE_ADVICE } from "../platforms/downloaded/downloaded";
 
 const WAIVER_ADVICE = "To charge a student no penalty, add 0 points with a reason in adjustments.csv.";
 
@@ -20,6 +21,19 @@ const UNKNOWN_LATENESS = {
     advice:
       'Enter the time of each late submission in the roster\'s column "submitted", and grade the class again. If all these files came on time, add --on-time. A clone has no time of its own: see docs/instructors/rosters.md.',
   },
+  gap: {
+    why: "The course didn’t fetch your repository for a while, so it doesn’t know whether this push was late, or how late.",
+    clause: "pushed between two distant fetches",
+    heading: "they pushed between two fetches that are too far apart to give their late days",
+    advice:
+      'Look up each push on your git server, enter its time in the roster\'s column "submitted", and grade the class again. To charge only the late days that are certain, add --on-time.',
+  },
+  repository: {
+    why: "The course couldn’t fetch your repository, which may have newer work.",
+    clause: "the repository can't be fetched",
+    heading: "the last fetch of their repository failed, and it may have newer work",
+    advice: UNREACHABLE_ADVICE,
+  },
   zone: {
     why: "Whether this submission is late depends on the course’s time zone, which the grader doesn’t know.",
     clause: "the late days depend on the time zone",
@@ -29,6 +43,9 @@ const UNKNOWN_LATENESS = {
   },
 };
 
+/** The doubts that a grade may have although it has a time. */
+const LASTING = ["repository", "gap", "zone"] as const;
+
 export type UnknownLateness = keyof typeof UNKNOWN_LATENESS;
 
 export function latenessDoubt(source: UnknownLateness): Doubt {
@@ -37,7 +54,8 @@ export function latenessDoubt(source: UnknownLateness): Doubt {
 
 function sourceIn({ doubts = [], times }: Grade): UnknownLateness | undefined {
   const sources = doubts.map(({ source }) => source);
-  if (sources.includes("zone")) return "zone";
+  const lasting = LASTING.find((each) => sources.includes(each));
+  if (lasting !== undefined) return lasting;
   return times === undefined ? (["flag", "no times"] as const).find((each) => sources.includes(each)) : undefined;
 }
 
@@ -45,10 +63,11 @@ function sourceIn({ doubts = [], times }: Grade): UnknownLateness | undefined {
 export function withWaiver(withDoubts: Grade): Grade {
   const { doubts = [], ...grade } = withDoubts;
   const source = sourceIn(withDoubts);
-  // Work with a time is charged for it, so only a total makes its zone irrelevant.
-  const isExempt = (source === "zone" ? hasSetTotal : hasWaiver)(grade);
-  // In a class without times, a 0 may be that of a late push over punctual work.
-  const isSettled = isExempt || (source !== "no times" && sheetOf({ labs: grade.labs }).earned === 0);
+  // Work with a time is charged for it, so only a total ends the doubts about it.
+  const isExempt = (source === "flag" || source === "no times" ? hasWaiver : hasSetTotal)(grade);
+  // Under the other doubts, a 0 may be that of a late push over punctual work.
+  const isZero = (source === "flag" || source === "zone") && sheetOf({ labs: grade.labs }).earned === 0;
+  const isSettled = isExempt || isZero;
   const late = source === undefined ? [] : [{ ...latenessDoubt(source), ...(isSettled && { isSettled }) }];
   const all = [...late, ...rowProblemsOf({ doubts })];
   return all.length === 0 ? grade : { ...grade, doubts: all };
@@ -58,9 +77,8 @@ export function withWaiver(withDoubts: Grade): Grade {
 export function unknownLatenessOf({ doubts = [] }: Grade): (typeof UNKNOWN_LATENESS)[UnknownLateness] | undefined {
   const others = doubts.filter((each) => rowProblemsOf({ doubts: [each] }).length === 0);
   if (!isWithheld({ doubts: others })) return undefined;
-  return UNKNOWN_LATENESS[
-    others.map(({ source }) => source).find((each) => each === "zone" || each === "no times") ?? "flag"
-  ];
+  const sources = others.map(({ source }) => source);
+  return UNKNOWN_LATENESS[([...LASTING, "no times"] as const).find((each) => sources.includes(each)) ?? "flag"];
 }
 
 export function hasWaiver({ adjustments = [] }: Grade): boolean {

@@ -10,12 +10,22 @@ import type { SubmissionStatus } from "../platforms/platform";
 import type { Times } from "../roster/table/times";
 import type { Lateness } from "../../score/corrections";
 
-type Dated = Pick<HandedIn, "platform" | "isLate" | "submittedAtMs" | "datesMs" | "commit">;
+type Dated = Pick<
+  HandedIn,
+  "platform" | "isLate" | "submittedAtMs" | "seenAtMs" | "earlierUntilMs" | "newerAfterMs" | "datesMs" | "commit"
+>;
+
+/** If two fetches are at most this far apart, the earlier one counts whatever the later one would cost. */
+const GAP_MAX_MS = 2 * 3_600_000;
 
 export interface Timing extends Times {
   lateness: Lateness | undefined;
   /** Whether the download's flag or date, or an author's status, says that the work is late. */
   isFlagged: boolean;
+  /** When a fetch first saw the files, if the time that counts is that of the fetch before it. */
+  seenAtMs?: number | undefined;
+  /** Whether those fetches are far apart, and give different penalties. */
+  isInGap: boolean;
   /** A clause, if the download or a platform's table gives other late days than the time that counts. */
   dispute: string | undefined;
   /** A sentence for each unreadable row that the grade depends on. */
@@ -32,16 +42,44 @@ export function daysInWords(days: number | undefined): string {
 
 /** Returns the two times that the late days were counted from, so that a student can check them. */
 export function timesOf(timing: Timing, { dueMs, zone }: LateRule): Pick<Grade, "times"> {
-  const { submittedAtMs } = timing;
+  const { submittedAtMs, seenAtMs } = timing;
   if (submittedAtMs === undefined || dueMs === undefined) return {};
   const due = formatIsoTime(deadlineOf(timing, { dueMs, zone }), zone);
-  return { times: { submitted: formatIsoTime(submittedAtMs, zone), due } };
+  const seen = seenAtMs !== undefined && { seen: formatIsoTime(seenAtMs, zone) };
+  return { times: { submitted: formatIsoTime(submittedAtMs, zone), due, ...seen } };
 }
 
 /** A team takes its members' latest deadline. */
 function latestDeadline(team: readonly OwnDeadline[], rule: Partial<LateRule>): OwnDeadline {
   const { extension = "", ownDueMs } = team.toSorted((a, b) => deadlineOf(b, rule) - deadlineOf(a, rule)).at(0) ?? {};
   return { extension, ownDueMs };
+}
+
+/**
+ * A push lies between two fetches, and the earlier one counts. If there was none, only a later one by the deadline says
+ * anything. A time on the roster replaces them, unless it is that of another attempt.
+ */
+function resolvePushTiming(submission: Dated & Ownership, timed: readonly Enrolled[], rule: LateRule): Timing {
+  const { submittedAtMs: afterMs, seenAtMs, earlierUntilMs = -Infinity, newerAfterMs = Infinity, owners } = submission;
+  const deadline = latestDeadline(owners, rule);
+  const at = (submittedAtMs: number | undefined): Lateness | undefined =>
+    latenessOf({ submittedAtMs, ...deadline }, rule);
+  const rosterMs = latestOf(
+    timed.flatMap(({ submittedAtMs }) => submittedAtMs ?? []).filter((ms) => ms > earlierUntilMs && ms <= newerAfterMs),
+  );
+  const submittedAtMs = rosterMs ?? afterMs ?? (at(seenAtMs) ? undefined : seenAtMs);
+  const isFetched = rosterMs === undefined && seenAtMs !== undefined;
+  const isFarApart = isFetched && seenAtMs - (afterMs ?? -Infinity) > GAP_MAX_MS;
+  return {
+    ...deadline,
+    submittedAtMs,
+    seenAtMs: isFetched && afterMs !== undefined ? seenAtMs : undefined,
+    isInGap: isFarApart && (at(seenAtMs)?.percent ?? 0) !== (at(afterMs)?.percent ?? 0),
+    lateness: at(submittedAtMs),
+    isFlagged: false,
+    dispute: undefined,
+    problems: [...new Set(owners.flatMap(({ problem }) => problem ?? []))],
+  };
 }
 
 /**
@@ -53,6 +91,8 @@ function latestDeadline(team: readonly OwnDeadline[], rule: Partial<LateRule>): 
  * @param timed the students whose times count
  */
 export function resolveTiming(submission: Dated & Ownership, timed: readonly Enrolled[], rule: LateRule): Timing {
+  // The tables' times and flags are those of the newest upload, so an earlier one has only its own time too.
+  if ((submission.seenAtMs ?? submission.newerAfterMs) !== undefined) return resolvePushTiming(submission, timed, rule);
   const { submittedAtMs: platformMs, datesMs = [], authors, owners } = submission;
   const deadline = latestDeadline(owners, rule);
   const daysAt = (submittedAtMs: number): number | undefined => daysLate({ submittedAtMs, ...deadline }, rule);
@@ -79,7 +119,7 @@ export function resolveTiming(submission: Dated & Ownership, timed: readonly Enr
     ),
     ...(rule.percentADay > 0 ? findCommitMismatch(submission, timed) : []),
   ];
-  return { ...times, isFlagged, dispute, lateness, problems: [...new Set(problems)] };
+  return { ...times, isFlagged, isInGap: false, dispute, lateness, problems: [...new Set(problems)] };
 }
 
 /** Returns a sentence if the roster's time is that of other files. A student may have pushed again since. */

@@ -160,7 +160,9 @@ class CanvasService implements Service {
   async save(user: string, mark: Mark): Promise<void> {
     const { points, page, comment } = mark;
     const path = this.pathOf(user);
-    const { attempt } = this.submissions.get(user)!;
+    const group = this.gradedGroupOf(user);
+    // A group's comment goes to each member, so it can only be for an attempt that all have.
+    const attempts = (group?.members ?? [user]).flatMap((each) => this.submissions.get(each)?.attempt || []);
     const cell = this.cells.get(user)!;
     const pages = this.pagesOf(user);
     const fields: [string, string][] = [["submission[posted_grade]", String(points)]];
@@ -174,7 +176,9 @@ class CanvasService implements Service {
       const id = await this.api.upload(`${path}/comments/files`, { name, content: page.read() });
       fields.push(["comment[text_comment]", comment], ["comment[file_ids][]", id]);
       // Without an attempt, Canvas shows the comment under the first one.
-      if (attempt) fields.push(["comment[attempt]", String(attempt)]);
+      if (attempts.length > 0) fields.push(["comment[attempt]", String(Math.min(...attempts))]);
+      // If a group gets one grade, its submission's page lists no other comments.
+      if (group) fields.push(["comment[group_comment]", "true"]);
     }
     await this.api.write("PUT", path, fields);
     for (const { id } of spare) await this.api.write("DELETE", `${path}/comments/${id}`);

@@ -270,7 +270,9 @@ export class CanvasStandIn {
     const files = asked.form.getAll("comment[file_ids][]").flatMap((id) => this.files.get(Number(id)) ?? []);
     const comment = text("comment[text_comment]") ?? (files.length > 0 ? "Please see attached files." : undefined);
     const attempt = Number(text("comment[attempt]")) || undefined;
-    if (comment) student.comments.push({ id: ++this.lastId, author: TEACHER, text: comment, attempt, files });
+    const readers = text("comment[group_comment]") === "true" ? this.teamOf(student) : [student];
+    for (const each of comment ? readers : [])
+      each.comments.push({ id: ++this.lastId, author: TEACHER, text: comment!, attempt, files });
   }
 
   private async answerAsStore({ method, url, form }: Asked): Promise<Answer> {

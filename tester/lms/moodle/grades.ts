@@ -7,6 +7,7 @@ import { isMade, parseAttempts, pointsSchema, type MoodleAttempt, type Status } 
 import { GRANT_MANUALLY, isBlind, reopensAttempts, type Settings } from "./settings";
 
 export const RELEASED = "released";
+export const IN_REVIEW = "inreview";
 const NAMES_REVEALED = 'you choose "Reveal student identities"';
 
 const itemSchema = z.object({
@@ -68,6 +69,8 @@ export function gradeOf(settings: Settings, reading: GradeReading): CellGrade {
     counted,
     pages: pages.filter((name) => parsePageName(name)).slice(-1),
     isLocked,
+    frozenStage: isFrozen(settings, status) ? status.lastattempt!.gradingstatus : undefined,
+    isInReview: status.lastattempt?.gradingstatus === IN_REVIEW,
     takesOneWrite: reopensAttempts(settings) && !isFrozen(settings, status),
     closed: unseen?.hasPoints
       ? "Moodle doesn't show the grade that it would replace"

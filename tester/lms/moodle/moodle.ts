@@ -10,7 +10,7 @@ import { parsePageName } from "../page-name";
 import type { Assignment, Cell, Mark, OnProgress, RemoteFile, Service, WebPlatform } from "../service";
 import { MoodleApi, MoodleError, type Arguments } from "./api";
 import { parseAttempts, statusSchema, workOf, type Status } from "./attempts";
-import { gradebookSchema, gradeOf, gradesSchema, isFrozen, isUnreleased, RELEASED } from "./grades";
+import { gradebookSchema, gradeOf, gradesSchema, isFrozen, isUnreleased, RELEASED, IN_REVIEW } from "./grades";
 import type { GradeReading, SavedGrade } from "./grades";
 import { describeAssignment, isBlind, plainName, readSettings, type Settings } from "./settings";
 import { Teams } from "./teams";
@@ -104,10 +104,14 @@ class MoodleService implements Service {
     await this.api.write(GRADING_FORM, form);
     if (!mayBeKept || (await this.readCell(user)).points === points) return;
     try {
-      await this.api.write(GRADING_FORM, this.formOf(user, points, { workflowstate: "inreview" }));
+      await this.api.write(GRADING_FORM, this.formOf(user, points, { workflowstate: IN_REVIEW }));
     } finally {
       await this.api.read(GRADING_FORM, form, z.unknown());
     }
+  }
+
+  async restoreStage(user: string, points: number | undefined, workflowstate: string): Promise<void> {
+    await this.api.read(GRADING_FORM, this.formOf(user, points, { workflowstate }), z.unknown());
   }
 
   save(user: string, { points, page }: Mark): Promise<void> {
@@ -146,11 +150,11 @@ class MoodleService implements Service {
    * Fills in the grading form, which keeps the feedback that it isn't given. Nothing is released: a grade that nobody
    * has begun to mark becomes "Marking completed".
    */
-  private formOf(user: string, points: number, fields: Record<string, string> = {}): Arguments {
+  private formOf(user: string, points: number | undefined, fields: Record<string, string> = {}): Arguments {
     const status = this.statuses.get(user)!;
     const { gradingstatus = "notmarked" } = status.lastattempt ?? {};
     const form = new URLSearchParams({
-      grade: String(points),
+      grade: String(points ?? ""),
       attemptnumber: String(parseAttempts(status, this.isTeam).at(-1)!.number),
       addattempt: "0",
       applytoall: "0",

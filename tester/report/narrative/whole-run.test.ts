@@ -41,7 +41,7 @@ test("a counterexample of 30 steps is told whole, and a longer one like any othe
 test("what a timer does after a crash is told after it", () => {
   const trace = new TraceBuilder();
   askOutOfTerm(trace, 1);
-  trace.record({ kind: "crash", server: 2, incarnation: 1 });
+  trace.record({ kind: "crash", server: 2, incarnation: 1, kept: 0, cut: 0 });
   trace.fire(0);
   trace.apply(0, 1);
   expect(tellWhole(trace.events).join(" ")).toMatch(/S2 crashes.*applies/);

@@ -3,7 +3,7 @@ import { indexBy } from "../../../base/index-by";
 import type { ClassFile, Origin } from "../../platforms/downloaded/class-file";
 
 /** Version 0.12 saved no folders or teams. A student's saved version still shows which submission was hers. */
-export function withFolders(before: Origin, now: ClassFile): Origin {
+export function withFolders(before: Omit<Origin, "maximum">, now: ClassFile): typeof before {
   if (before.students.some(({ team }) => team !== undefined)) return before;
   const saved = indexBy(before.students, "version");
   const submissions = [...Map.groupBy(now.submissions, ({ version }) => version)].flatMap(([version, same]) =>

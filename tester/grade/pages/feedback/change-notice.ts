@@ -13,7 +13,11 @@ function publicClause(clause: string): string[] {
   return PUBLIC_CLAUSE.test(clause) ? [clause] : [];
 }
 
-export function changeNotice({ before, after, inputs, on }: DatedChange): string {
+/** @param hasSeen whether she is known to have been sent the earlier total */
+export function changeNotice({ before, after, inputs, on }: DatedChange, { hasSeen = false } = {}): string {
   const why = isolate(inputs.flatMap(publicClause).join("; ") || "your work was graded again");
-  return `<p id="change" class="card"><b>Your grade changed from ${before} to ${after}</b> on ${escape(on)} (${why}).</p>`;
+  const change = hasSeen
+    ? `<b>Your grade changed from ${before} to ${after}</b>`
+    : `If you were sent a grade of ${before}, <b>${after} replaced it</b>`;
+  return `<p id="change" class="card">${change} on ${escape(on)} (${why}).</p>`;
 }

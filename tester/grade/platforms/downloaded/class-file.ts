@@ -46,7 +46,11 @@ const attemptSchema = z.object({
   folder: z.string().regex(/^\.earlier\/[\p{L}\p{N}][\p{L}\p{N}_.-]*$/u),
   /** It tells the next download whether the folder is up to date. */
   version: z.string(),
+  /** For git, when a fetch first saw it. */
   submitted: time.optional(),
+  /** For git, when the last fetch that didn't see it began. Absent if there was none. */
+  after: time.optional(),
+  commit: z.string().optional(),
   /** When each file last changed, if that was before the attempt. */
   changed: z.record(z.string(), time).optional(),
   /** The files that the download hasn't fetched. */
@@ -63,11 +67,27 @@ const submissionSchema = attemptSchema.extend({
   earlier: z.array(attemptSchema).optional(),
 });
 
+const repositorySchema = z.object({
+  /** Its address, without the protocol and the user. */
+  place: z.string(),
+  folder: submissionSchema.shape.folder,
+  /** When its last successful fetch began. */
+  fetched: time.optional(),
+  /** Why its last fetch failed, as a clause. */
+  failure: z.string().optional(),
+  /** Why its work can't be graded, and how to settle that. */
+  problem: z.string().optional(),
+});
+
 const classFileSchema = z.object({
   format: z.literal("raftlab/download/1"),
+  /** For git, the branch. */
   url: z.string(),
   title: z.string(),
-  maximum: z.number(),
+  /** Absent for git. */
+  maximum: z.number().optional(),
+  /** The roster's path starts at the class folder. */
+  git: z.object({ roster: z.string(), repositories: z.array(repositorySchema) }).optional(),
   due: time.optional(),
   students: z.array(studentSchema),
   submissions: z.array(submissionSchema),
@@ -76,6 +96,7 @@ const classFileSchema = z.object({
 });
 
 export type Facts = z.infer<typeof factsSchema>;
+export type Repository = z.infer<typeof repositorySchema>;
 export type StoredAttempt = z.infer<typeof attemptSchema>;
 export type StoredSubmission = z.infer<typeof submissionSchema> & { earlier: StoredAttempt[] };
 export type ClassFile = Omit<z.infer<typeof classFileSchema>, "submissions"> & { submissions: StoredSubmission[] };

@@ -7,12 +7,15 @@ import { dirname, join } from "node:path";
 import { isFolder, listFolder } from "../../../base/disk";
 import { isDocument } from "../../../submission/file-name";
 import { VERSION_SUFFIX } from "../canvas/names";
-import type { Assignment, ListedSubmission, Manifest, Platform } from "../platform";
+import type { Assignment, ListedSubmission, Manifest, Platform, Submitter } from "../platform";
 import { attemptName, CLASS_FILE, CLASS_FILE_BYTES_MAX, deadlineAt, originSchema, parseClassFile } from "./class-file";
 import { withTeamsKept } from "./kept-teams";
 import type { ClassFile, StoredAttempt, StoredSubmission } from "./class-file";
 
 const DAY_MS = 86_400_000;
+
+export const UNREACHABLE_ADVICE =
+  "Correct its address or your access, and run raftlab download again. If it is gone for good, first empty its cell in the roster: the attempts so far then count.";
 
 type Student = ClassFile["students"][number];
 
@@ -24,7 +27,10 @@ export const DOWNLOADED: Platform = {
     read: readClassFile,
     versionSuffix: VERSION_SUFFIX,
   },
-  publishingSteps: ({ out }) => [`Run npx raftlab upload ${out === "." ? "on this folder" : out}`],
+  publishingSteps: ({ out, pages, assignment }) =>
+    assignment?.roster === undefined
+      ? [`Run npx raftlab upload ${out === "." ? "on this folder" : out}`]
+      : [`Send each folder in ${pages} to the students whom its index.html names.`],
 };
 
 function readClassFile(text: string, file: string, last?: Assignment): Manifest {
@@ -34,6 +40,7 @@ function readClassFile(text: string, file: string, last?: Assignment): Manifest 
   const submissions = new Map(
     contents.submissions.flatMap((each) => listAttempts(each, authors.get(each.folder) ?? [], dirname(file))),
   );
+  if (contents.git) return readRepositories(contents, submissions, dirname(file));
   const people = students.map(({ user, name, id, login, section, team, due, isWaived, folder = "" }) => {
     const times = {
       dueMs: due === undefined ? undefined : deadlineAt(due),
@@ -47,6 +54,28 @@ function readClassFile(text: string, file: string, last?: Assignment): Manifest 
       ? { commonestDueMs: commonest(people.flatMap(({ dueMs }) => dueMs ?? [])) }
       : { dueMs: deadlineAt(contents.due) };
   return { submissions, people, assignment: { ...originSchema.parse(contents), title, ...deadlines } };
+}
+
+/** The roster that `download` has read lists the class, so that a later extension needs no new download. */
+function readRepositories(
+  { url, title, students, git }: ClassFile,
+  submissions: Map<string, ListedSubmission>,
+  root: string,
+): Manifest {
+  const authors = Map.groupBy(students, ({ folder }) => folder);
+  for (const { folder, failure, problem } of git!.repositories) {
+    const listed = submissions.get(folder);
+    if (listed) submissions.set(folder, { ...listed, problem: problem ?? listed.problem, isUnreachable: !!failure });
+    else if (problem ?? failure) {
+      const why = problem ?? `Its repository can't be fetched: ${failure}. ${UNREACHABLE_ADVICE}`;
+      submissions.set(folder, { owner: folder, submitters: submittersOf(authors.get(folder)!), problem: why });
+    }
+  }
+  return { submissions, assignment: { url, title, roster: join(root, git!.roster) } };
+}
+
+function submittersOf(authors: readonly Student[]): Submitter[] {
+  return authors.map(({ name, id, login }) => ({ name, id, login }));
 }
 
 /** Of equally common times, it returns the earliest. */
@@ -64,15 +93,17 @@ function listAttempts(
   root: string,
 ): [string, ListedSubmission][] {
   const { folder: owner, earlier } = submission;
-  const submitters = authors.map(({ name, id, login }) => ({ name, id, login }));
+  const submitters = submittersOf(authors);
   const attempts: StoredAttempt[] = [...earlier, submission];
   const problem = attempts.flatMap((each) => whyIncomplete(root, each) ?? []).at(-1) ?? whyEmpty(join(root, owner));
   const typedMs = typedTimeOf(authors);
-  return attempts.flatMap(({ folder, submitted, changed = {} }, i): [string, ListedSubmission][] => {
+  return attempts.flatMap(({ folder, submitted, changed = {}, commit, after }, i): [string, ListedSubmission][] => {
     if (folder !== owner && !isFolder(join(root, folder))) return [];
     const ownMs = submitted === undefined ? undefined : Date.parse(submitted);
     const changedAtMs = new Map(Object.entries(changed).map(([path, time]) => [path, Date.parse(time)]));
-    const times = typedMs === undefined ? { submittedAtMs: ownMs, changedAtMs } : { submittedAtMs: typedMs };
+    const uploaded = typedMs === undefined ? { submittedAtMs: ownMs, changedAtMs } : { submittedAtMs: typedMs };
+    const pushed = { commit, submittedAtMs: after === undefined ? undefined : Date.parse(after), seenAtMs: ownMs };
+    const times = commit === undefined ? uploaded : pushed;
     // The attempts without a time are the oldest.
     const listed = { owner, alias: attemptName(owner, i), submitters, order: ownMs ?? i - attempts.length, ...times };
     return [[folder, folder === owner ? { ...listed, problem } : listed]];

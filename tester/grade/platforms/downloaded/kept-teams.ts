@@ -7,7 +7,7 @@ import type { ClassFile, Origin } from "./class-file";
  * A team is the people who submitted together. So work that hasn't changed since an earlier download keeps the students
  * that it had then, whichever groups they are in now.
  */
-export function withTeamsKept(now: ClassFile, saved: Origin | undefined): ClassFile {
+export function withTeamsKept(now: ClassFile, saved: Omit<Origin, "maximum"> | undefined): ClassFile {
   if (saved === undefined) return now;
   const before = withFolders(saved, now);
   const students = indexBy(before.students, "user");

@@ -73,9 +73,9 @@ export class LabNames {
     });
   }
 
-  /** Makes a table read the teams, submissions and dialects of the graded lab parts. @throws TableError */
+  /** Makes a table read the teams, submissions, repositories and dialects of the graded lab parts. @throws TableError */
   selectColumnsForGradedLabs(table: Table): void {
-    for (const meaning of ["team", "submission", "dialect"] as const) {
+    for (const meaning of ["team", "submission", "repository", "dialect"] as const) {
       const [first, ...others] = this.labs.graded.map((lab) => this.preferredColumns(table, meaning, lab));
       for (const other of others) checkSame(table, first, other, "grade these lab parts separately");
       if (first !== undefined) table.useColumns(meaning, first);
