@@ -176,6 +176,7 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
     "execute/local",
     "execute/queue/redis",
     "execute/queue/worker",
+    "folder/graded-folder",
     "folder/grades-file",
     "folder/memory-file",
     "folder/saved-options",

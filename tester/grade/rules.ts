@@ -6,7 +6,6 @@ import type { Zone } from "luxon";
 import { type Choices, OptionError, pickChoices, type Rules } from "./options";
 import { lateInWords, type LateRule } from "./time/deadline";
 import { machineZoneName, zoneNamed } from "./time/zone";
-import type { Assignment } from "./platforms/platform";
 import { parseDeadline, formatIsoTime, parseMoment } from "./time/parse-date";
 import { courseSettings } from "./settings";
 import { chooseScenarios } from "../course/choose-tests";
@@ -50,7 +49,7 @@ export function lateRuleFrom({ due, latePenalty = 0, graceMinutes, dateOrder }: 
 }
 
 /** Returns the rule with the assignment's deadline, if that is later. */
-export function notBeforeAssignment(rule: LateRule, assignment: Assignment | undefined): LateRule {
+export function notBeforeAssignment(rule: LateRule, assignment: { dueMs?: number | undefined } | undefined): LateRule {
   return assignment?.dueMs === undefined ? rule : { ...rule, dueMs: Math.max(rule.dueMs ?? 0, assignment.dueMs) };
 }
 

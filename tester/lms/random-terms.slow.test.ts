@@ -6,6 +6,7 @@ import * as fc from "fast-check";
 import { shareOf } from "../dev/sample.fixture";
 import { courseWith, RAFT } from "../grade/students/course.fixture";
 import { LOGINS, openPlatform, timeOf, type Platform, type Settings } from "./platform.fixture";
+import { readGradesFile } from "../grade/folder/grades-file";
 import { readGradedClass } from "./results";
 import { download, upload } from "./session.fixture";
 
@@ -50,7 +51,7 @@ class Copy {
   ) {}
 
   /** Downloads and grades, and returns each student's points. */
-  async grade(): Promise<(number | undefined)[]> {
+  async grade(): Promise<{ points: number | undefined; hasRival: boolean }[]> {
     const { course, latePenalty } = this;
     const roster = LOGINS.map((login, i) => `${login},${this.extensions[i] || ""}\n`);
     const rows = [...this.adjustments].map(([login, points]) => `${login},${points},Decided\n`);
@@ -59,7 +60,11 @@ class Copy {
     await download(this.url, course.at("class"));
     await course.grade({ gradebook: undefined as never, roster: course.at("roster.csv"), latePenalty, seeds: 5 });
     this.isGraded = true;
-    return [...readGradedClass(course.at("out")).results.values()].map(({ mark }) => mark?.points);
+    const { grades } = readGradesFile(course.at("out"));
+    return [...readGradedClass(course.at("out")).results.values()].map(({ mark, submission }) => ({
+      points: mark?.points,
+      hasRival: grades.some((each) => each.submission === submission && each.otherAttempt),
+    }));
   }
 
   async upload(): Promise<void> {
@@ -116,8 +121,10 @@ class Term {
     if (isOnRoster) this.copies[copy].extensions[student] += days;
     else this.platform.extend(student, days);
     const after = await this.copies[copy].grade();
+    // An extension may make another attempt her last one by the deadline.
     for (const [i, login] of LOGINS.entries())
-      if ((after[i] ?? -1) < (before[i] ?? -1)) this.breaches.push(`an extension lowers a grade: ${login}`);
+      if ((after[i].points ?? -1) < (before[i].points ?? -1) && !before[i].hasRival)
+        this.breaches.push(`an extension lowers a grade: ${login}`);
   }
 
   private async upload(copy: Copy): Promise<void> {

@@ -30,7 +30,7 @@ export class SentLog {
     appendUploads(this.out, [{ user, page: mark.page.name, version, kept: points ?? null }]);
   }
 
-  /** Whether the instructor has left this grade by hand alone, and neither her work nor her points have changed since. */
+  /** Whether the instructor has left this grade by hand alone, and nothing about it has changed since. */
   isKept(cell: Cell, mark: Mark): boolean {
     const last = this.reported.findLast(({ user }) => user === cell.user);
     return (

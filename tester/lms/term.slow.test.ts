@@ -278,7 +278,9 @@ test("her page tells only of changes from a grade that she was sent", async () =
   await download(canvas.url, course.at("class"));
   await course.grade(PENALTY);
   await adjust(-0.3);
-  expect(readFileSync(join(course.at("out"), "students/bob/index.html"), "utf8")).toContain("changed from 16 to 14");
+  expect(readFileSync(join(course.at("out"), "students/bob/index.html"), "utf8")).toContain(
+    "If you were sent a grade of 16",
+  );
   await send();
   await adjust(-0.6);
   await adjust(-0.9);
@@ -376,11 +378,12 @@ describe("another graded folder", () => {
 test("the plan shows how to keep an earlier attempt with more points", async () => {
   await threeCommands();
   for (const share of [0.4, 0.2]) canvas.submit(bob, earning(share), share === 0.4 ? "2026-12-08T05:30:00Z" : LATE);
+  // His last attempt by the deadline is better than the late one, but worse than the one that was sent.
   await download(canvas.url, course.at("class"));
   await course.grade(PENALTY);
   const { lines } = await send(canvas.url, course.at("out"), false);
   expect(lines.slice(-3, -1)).toEqual([
-    "  Bob B (bob)  16 → 3.6  new files; time: now 1 day late",
+    "  Bob B (bob)  16 → 8  new files",
     "To keep the earlier attempt of bob, grade again with --match bob@2= --match bob@3=",
   ]);
   const { plan } = await threeCommands({ match: ["bob@2=", "bob@3="] });

@@ -8,7 +8,7 @@ import type { Session } from "./open-service";
 import { pointsOnPage } from "./page-name";
 import { decide, isPenalizedTwice, planUpload, type Decision, type Upload } from "./plan";
 import type { Cell, Mark, OnProgress, Service } from "./service";
-import { SentLog } from "./sent-log";
+import type { SentLog } from "./sent-log";
 
 /** Returns the students' cells, after it has completed any correction that an earlier upload left halfway. */
 export async function readCells({ service }: Session, log: SentLog, onProgress: OnProgress): Promise<Cell[]> {

@@ -12,10 +12,10 @@ const mockRun = jest.fn(async (..._: unknown[]) => ({ scenarios: [{ shown: FAILE
 const mockCompile = jest.fn(async () => ({ ok: true, program: {} }));
 beforeEach(() => jest.clearAllMocks());
 
-jest.mock("../../run/gate/compile-in-child", () => ({ compileIn: mockCompile }));
+jest.mock("../../run/gate/compile-in-child", () => ({ compileIn: (...args: []) => mockCompile(...args) }));
 jest.mock("../../run/suite-in-children", () => ({
   ...jest.requireActual("../../run/suite-in-children"),
-  runSuite: mockRun,
+  runSuite: (...args: unknown[]) => mockRun(...args),
 }));
 
 const GRADES = [gradeWith([labWith([FAILED_TEST])])];

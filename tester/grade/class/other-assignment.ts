@@ -16,7 +16,6 @@ import type { Grading } from "./resolve-options";
 import { reopenRows } from "../intake/ledger";
 import { shellWord } from "../students/match/match";
 import type { Ledger } from "../stages/ledger";
-import type { GradesFile } from "../result";
 
 interface Assignment {
   parts: readonly string[];
@@ -70,11 +69,6 @@ export function checkAssignment(submissions: readonly HandedIn[], graded: Assign
         shownLine(`${problem} Correct the download or --labs, or confirm the column with --gradebook-column.`),
       );
   }
-}
-
-/** Whether {@link withTitleChecked} has withheld these grades, so that the title is read again. */
-export function hasRejectedTitle(file: GradesFile | undefined): boolean {
-  return file?.grades.some(({ labs }) => labs.some(({ openKind }) => openKind === "lab parts")) === true;
 }
 
 /**

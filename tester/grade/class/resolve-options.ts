@@ -11,7 +11,12 @@ import { chooseSalt } from "../folder/folder-salt";
 import { readGradesFile } from "../folder/grades-file";
 import { refreshInheritedAdjustments, inheritOptions } from "../folder/inheritance";
 import { AssignmentCheck, checkSameAssignment, isOtherAssignment, partsOf } from "../folder/one-assignment";
-import { announceReusedOptions, type FolderOptions, type TypedOptions } from "../folder/saved-options";
+import {
+  announceReusedOptions,
+  type FolderOptions,
+  type TypedOptions,
+  withoutRejectedLabs,
+} from "../folder/saved-options";
 import type { Listener } from "../listener";
 import type { GradingPlan } from "../plan";
 import type { LateRule } from "../time/deadline";
@@ -32,7 +37,6 @@ import { zoneNamed } from "../time/zone";
 import { loadGradebook } from "./gradebook-file";
 import { collectNotices, type Noticed } from "../notices";
 import type { Assignment, ListedPerson } from "../platforms/platform";
-import { hasRejectedTitle } from "./other-assignment";
 
 /**
  * The options of `raftlab grade`. Omitted options default to those that the folder remembers, or to the course's
@@ -115,9 +119,9 @@ export function readTables(resolved: ResolvedOptions, people?: readonly ListedPe
 function completeOptions(typed: GradeOptions, listed: Assignment | undefined, listener: Listener): ResolvedOptions {
   const compared = typed.compare === undefined ? undefined : readGradesFile(typed.compare);
   const { past, earlier, saved } = loadSavedOptions(typed, listed, listener);
-  const forget = [...(typed.forget ?? []), ...(hasRejectedTitle(earlier.before) ? ["labs" as const] : [])];
-  const chosen = chooseOptions({ ...typed, forget }, saved.memory, listed);
-  const reused = announceReusedOptions({ ...typed, forget }, saved, chosen, listed, listener);
+  const given = withoutRejectedLabs(typed, earlier.before);
+  const chosen = chooseOptions(given, saved.memory, listed);
+  const reused = announceReusedOptions(given, saved, chosen, listed, listener);
   const options = { ...typed, ...(chosen.choices as Choices & Defaults) };
   const hunt = options.hunt === undefined ? undefined : loadHunt(options.hunt);
   const salt = chooseSalt(options, { ...earlier, folder: saved.folder }, listener);

@@ -26,6 +26,7 @@ import { isFile } from "../../base/disk";
 import { UsageError } from "../../base/usage-error";
 import { type Listener, warning } from "../listener";
 import type { RegradeOptions } from "./regrading";
+import type { GradesFile } from "../result";
 
 /** The things that `--forget` can drop. */
 export type Forgettable = ChoiceName | "salt" | "adjustments";
@@ -58,6 +59,12 @@ export function reusedChoices({ choices, sources }: SourcedChoices, typed: Omit<
     { ...choices, match: match.length === 0 ? undefined : match },
     CHOICES.filter((name) => !isDropped(name)),
   );
+}
+
+/** If the last grading withheld all grades because the title's lab parts fit no submission, they are chosen again. */
+export function withoutRejectedLabs(typed: TypedOptions, before: GradesFile | undefined): TypedOptions {
+  const isRejected = before?.grades.some(({ labs }) => labs.some(({ openKind }) => openKind === "lab parts"));
+  return isRejected ? { ...typed, forget: [...(typed.forget ?? []), "labs"] } : typed;
 }
 
 /** Returns what an earlier download has chosen. A new one replaces all of it but the lab parts. */

@@ -47,7 +47,7 @@ export interface HandedIn
   earlierUntilMs?: number | undefined;
   /** Set unless this is the newest attempt. A time on the roster after it is that of a newer one. */
   newerAfterMs?: number | undefined;
-  /** Set if it is late, and it is unknown which attempt was the last one by the deadline. */
+  /** Set if it counts only in case a newer attempt, whose time is unknown, was late. */
   hasUndatedRival?: boolean | undefined;
   /** The names of the same owner's attempts that the instructor has discarded. */
   discarded?: readonly string[] | undefined;
@@ -186,10 +186,6 @@ function buildSubmission(
   const submittedAtMs = timeOfFiles(first, lastGrades.get(name));
   const place = changedAtMs ? submittedAtMs : order;
   const isUndated = open === undefined && place === undefined;
-  const { seenAtMs, datesMs } = first.entries[0];
-  const dated = all
-    .filter((each) => (each.seenAtMs ?? each.submittedAtMs) !== undefined && each.order <= first.order)
-    .sort((a, b) => a.order - b.order);
   return {
     name,
     path,
@@ -199,17 +195,24 @@ function buildSubmission(
     openKind: isUndated ? "attempts" : openKind,
     isLate,
     submittedAtMs,
-    seenAtMs,
     commit: commit ?? (typeof path === "string" ? readHeadCommit(path) : undefined),
-    dated,
-    earlierUntilMs: seenAtMs !== undefined && dated.length > 1 ? (submittedAtMs ?? dated.at(-2)!.seenAtMs) : undefined,
-    datesMs,
+    ...historyOf(first, all),
+    datesMs: first.entries[0].datesMs,
     submitters,
     platform,
     author,
     assignment,
     start,
   };
+}
+
+function historyOf(
+  { entries: [{ seenAtMs, submittedAtMs }], order }: Attempt,
+  all: readonly DownloadEntry[],
+): Pick<HandedIn, "seenAtMs" | "dated" | "earlierUntilMs"> {
+  const dated = all.filter((each) => (each.seenAtMs ?? each.submittedAtMs) !== undefined && each.order <= order);
+  const lastSeenMs = dated.sort((a, b) => a.order - b.order).at(-2)?.seenAtMs;
+  return { seenAtMs, dated, earlierUntilMs: lastSeenMs && (submittedAtMs ?? lastSeenMs) };
 }
 
 const NAMES_SHOWN = 5;

@@ -229,10 +229,10 @@ describe("a changed grade", () => {
     on: "4 May",
   };
   const noticeOf = (changes: (typeof change)[]) =>
-    visibleLines(renderStudentPage(FULL_GRADE, { ...OPTIONS, changes })).find((line) => line.includes("changed"));
+    visibleLines(renderStudentPage(FULL_GRADE, { ...OPTIONS, changes })).find((line) => line.includes("replaced it"));
 
   test("is explained, without the instructor's notes or the names of tests", () => {
-    expect(noticeOf([change])).toBe("Your grade changed from 23 to 20 on 4 May (new files).");
+    expect(noticeOf([change])).toBe("If you were sent a grade of 23, 20 replaced it on 4 May (new files).");
     const inputs = ["tests: 2a/secret changed (2a/secret/77)", 'adjustment removed: -3, "a secret"', "a new secret"];
     expect(noticeOf([{ ...change, inputs }])).not.toContain("secret");
   });

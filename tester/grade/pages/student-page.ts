@@ -149,7 +149,7 @@ function timesLine({ times }: Grade): string[] {
   return [`<p>The submission counts as made on ${submitted}${push ?? ""}.${seen ?? ""} It was due on ${due}.</p>`];
 }
 
-/** "Your newest attempt (commit 3f2a1c9, …) is late. So your last one by the deadline (…) was graded too, and …" */
+/** "Your newest attempt reached the course after your deadline: commit 3f2a1c9, from …. So your last one …" */
 function attemptsLine({ otherAttempt: other, commit, submissionHash, times }: Grade, { points }: GradeSheet): string[] {
   if (other === undefined) return [];
   const own = { commit, hash: submissionHash, submitted: times?.submitted };
@@ -157,10 +157,10 @@ function attemptsLine({ otherAttempt: other, commit, submissionHash, times }: Gr
     const name = each.commit ? `commit ${each.commit.slice(0, 7)}` : `hash ${shortHash(each.hash)}`;
     return escape(each.submitted ? `${name}, from ${timeInWords(each.submitted)}` : name);
   });
-  const [winner, loser] = other.isNewer ? ["punctual", "late"] : ["late", "punctual"];
+  const [winner, loser] = other.isNewer ? ["earlier", "newest"] : ["newest", "earlier"];
   const result = other.earned === undefined ? "can’t earn more" : `would earn ${other.earned} of ${points} points`;
   return [
-    `<p class="card">Your newest attempt is late: ${newest}. So your last one by the deadline was tested too: ${punctual}. <b>The ${winner} one counts,</b> and this page is about it. The ${loser} one ${result}.</p>`,
+    `<p class="card">Your newest attempt reached the course after your deadline: ${newest}. So your last one by the deadline was tested too: ${punctual}. <b>The ${winner} one counts,</b> and this page is about it. The ${loser} one ${result}.</p>`,
   ];
 }
 

@@ -39,16 +39,13 @@ export interface Ledger {
   /** The submissions whose penalty depends on a time zone that nobody has stated. */
   zoneDependent?: ReadonlySet<string>;
   hasLegacyNames?: GradesFile["hasLegacyNames"];
-  /** By submission, the last attempt by the deadline, if the newest one is late. */
-  rivals?: ReadonlyMap<string, Rival>;
-  /** Once both are tested, the one that counts. */
+  /** By submission, the attempts that may count, newest first, if there are several. */
+  rivals?: ReadonlyMap<string, readonly Rival[]>;
+  /** Once they are tested, the one that counts. */
   counted?: ReadonlyMap<string, HandedIn>;
 }
 
-export interface Rival extends EarlierAttempt {
-  timing: Timing;
-  newest: { attempt: HandedIn; timing: Timing };
-}
+export type Rival = EarlierAttempt & { timing: Timing };
 
 interface LedgerOptions extends Partial<Pick<Grading, "labs" | "book" | "newMatches" | "memory" | "typedDueMs">> {
   roster: RosterFacts | undefined;

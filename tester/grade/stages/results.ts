@@ -1,6 +1,6 @@
 /** The fourth stage of grading a class: copies the submissions and tests them. */
 import { rmSync } from "node:fs";
-import { join, dirname } from "node:path";
+import { join } from "node:path";
 import { testClass, type ExecutorContext } from "../class/class-tests";
 import { withDialects } from "../class/dialects";
 import { noteEditions, noteCompilerMismatches, noteOwnReplicas } from "../class/language-notes";
@@ -39,7 +39,7 @@ export interface PreparedClass {
   ledger: Ledger;
   /** The submissions of this shard. */
   stagedSubmissions: readonly StagedSubmission[];
-  /** Their last attempts by the deadline, where the newest ones are late. */
+  /** Their earlier attempts that may count, newest first. */
   stagedRivals?: readonly StagedSubmission[];
   provenance: Provenance;
   students?: StudentRow[] | undefined;
@@ -63,8 +63,10 @@ export async function prepareSubmissions(
     withDialects(stageSubmissions(some, folder, labs, substitute), table, submissions);
   const all = stage(submissions, staging);
   const stagedSubmissions = await withCompilerVersions(shardOf(all, shard), before?.provenance?.kit);
-  const rivals = stagedSubmissions.flatMap(({ name }) => ledger.rivals?.get(name)?.attempt ?? []);
-  const stagedRivals = await withCompilerVersions(stage(rivals, join(staging, RIVALS_FOLDER)), before?.provenance?.kit);
+  const rivals = stagedSubmissions
+    .flatMap(({ name }) => ledger.rivals?.get(name)?.slice(1) ?? [])
+    .flatMap(({ attempt }, i) => stage([attempt], join(staging, RIVALS_FOLDER, String(i))));
+  const stagedRivals = await withCompilerVersions(rivals, before?.provenance?.kit);
   const shardText = shard?.of === 1 ? undefined : choicesToTexts(pickChoices({ shard })).shard;
   const circumstances = { late, shard: shardText, settings: courseSettings(), hunt: hunt?.id };
   const provenance = buildProvenance(all, tests, graderKit(stagedSubmissions), circumstances);
@@ -95,9 +97,9 @@ export async function runSubmissions(
   const grades = await testClass(attempts, tests, again, context);
   if (grades === undefined) return undefined;
   const all = attempts.map((staged, i) => ({ staged, grade: grades[i] }));
-  const { length } = stagedSubmissions;
-  const { ledger, counting } = chooseBetter(prepared.ledger, [all.slice(0, length), all.slice(length)], grading);
-  if (stagedRivals.length > 0) rmSync(dirname(stagedRivals[0].impl), { recursive: true });
+  const bySubmission = Map.groupBy(all, ({ staged }) => staged.name);
+  const { ledger, counting } = chooseBetter(prepared.ledger, [...bySubmission.values()], grading);
+  if (stagedRivals.length > 0) rmSync(join(stagedRivals[0].impl, "../.."), { recursive: true });
   const tested = counting.map(({ grade }) => grade);
   return { ...prepared, ledger, stagedSubmissions: counting.map(({ staged }) => staged), tested };
 }

@@ -160,17 +160,10 @@ export function attributeGrades(
   const submissionsOf = (student: Enrolled): typeof attributed =>
     countedFor.get(student)?.map(({ name }) => byName.get(name)!) ?? [];
   const studentOf = (enrolled: Enrolled): Student => listed(enrolled, submissionsOf(enrolled).length);
-  const attemptsOf = (student: Enrolled): Attempt[] =>
-    submissionsOf(student).map((each) => {
-      const others = byOwner.get(student)!.filter((other) => !countedFor.get(student)!.includes(other));
-      return {
-        name: each.name,
-        hash: hashes.get(each.name) ?? "",
-        time: timesOf(each.timing, late).times?.submitted,
-        ...describeMatch(student, each, roster!.directory),
-        ...(others.length > 0 && { copies: others.map(({ name }) => name) }),
-      };
-    });
+  const attemptsOf = (student: Enrolled): Attempt[] => {
+    const copies = byOwner.get(student)!.filter((other) => !countedFor.get(student)!.includes(other));
+    return submissionsOf(student).map((each) => describeAttempt(student, each, copies, records));
+  };
   const attempts = new Map([...countedFor.keys()].map((student) => [studentKey(student), attemptsOf(student)]));
   const namesOf = (matches: (each: (typeof attributed)[number]) => boolean): string[] =>
     attributed.filter(matches).map(({ name }) => name);
@@ -198,6 +191,21 @@ export function attributeGrades(
     untimed: late.dueMs === undefined || (late.percentADay > 0 && !hasAnyTimes) ? [] : namesOf(needsTime),
     penalties: new Map(attributed.map(({ name, timing }) => [name, timing.lateness?.percent ?? 0])),
     timingOf: (attempt) => asAttempt(attempt).timing,
+  };
+}
+
+function describeAttempt(
+  student: Enrolled,
+  submission: TimedSubmission,
+  copies: readonly OwnedSubmission[],
+  { hashes, late, roster }: CourseRecords,
+): Attempt {
+  return {
+    name: submission.name,
+    hash: hashes?.get(submission.name) ?? "",
+    time: timesOf(submission.timing, late).times?.submitted,
+    ...describeMatch(student, submission, roster!.directory),
+    ...(copies.length > 0 && { copies: copies.map(({ name }) => name) }),
   };
 }
 

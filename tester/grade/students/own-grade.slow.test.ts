@@ -95,5 +95,5 @@ test("the page and a grade by hand are in the gradebook's points", async () => {
   write(table("ann,12.33 of 20,Regraded", TOTALS));
   adjust();
   expect(cellsIn(imported())).toBe("ann 12.33");
-  expect(pageIn(at("out"), "ann")).toMatch(/changed from 10 to 12.33.*set the total to 12.33 of 20 points/s);
+  expect(pageIn(at("out"), "ann")).toMatch(/a grade of 10, 12.33 replaced it.*set the total to 12.33 of 20 points/s);
 });

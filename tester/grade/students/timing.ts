@@ -26,6 +26,8 @@ export interface Timing extends Times {
   seenAtMs?: number | undefined;
   /** Whether those fetches are far apart, and give different penalties. */
   isInGap: boolean;
+  /** Whether it is late, or would be by the later fetch. */
+  mayBeLate: boolean;
   /** A clause, if the download or a platform's table gives other late days than the time that counts. */
   dispute: string | undefined;
   /** A sentence for each unreadable row that the grade depends on. */
@@ -67,14 +69,15 @@ function resolvePushTiming(submission: Dated & Ownership, timed: readonly Enroll
   const rosterMs = latestOf(
     timed.flatMap(({ submittedAtMs }) => submittedAtMs ?? []).filter((ms) => ms > earlierUntilMs && ms <= newerAfterMs),
   );
-  const submittedAtMs = rosterMs ?? afterMs ?? (at(seenAtMs) ? undefined : seenAtMs);
-  const isFetched = rosterMs === undefined && seenAtMs !== undefined;
-  const isFarApart = isFetched && seenAtMs - (afterMs ?? -Infinity) > GAP_MAX_MS;
+  const [earliestMs, latestMs] = rosterMs === undefined ? [afterMs, seenAtMs ?? afterMs] : [rosterMs, rosterMs];
+  const submittedAtMs = earliestMs ?? (at(latestMs) ? undefined : latestMs);
+  const isFarApart = latestMs! - (earliestMs ?? -Infinity) > GAP_MAX_MS;
   return {
     ...deadline,
     submittedAtMs,
-    seenAtMs: isFetched && afterMs !== undefined ? seenAtMs : undefined,
-    isInGap: isFarApart && (at(seenAtMs)?.percent ?? 0) !== (at(afterMs)?.percent ?? 0),
+    seenAtMs: submittedAtMs === latestMs ? undefined : latestMs,
+    isInGap: isFarApart && at(latestMs)?.percent !== at(earliestMs)?.percent,
+    mayBeLate: at(latestMs) !== undefined,
     lateness: at(submittedAtMs),
     isFlagged: false,
     dispute: undefined,
@@ -119,7 +122,15 @@ export function resolveTiming(submission: Dated & Ownership, timed: readonly Enr
     ),
     ...(rule.percentADay > 0 ? findCommitMismatch(submission, timed) : []),
   ];
-  return { ...times, isFlagged, isInGap: false, dispute, lateness, problems: [...new Set(problems)] };
+  return {
+    ...times,
+    isFlagged,
+    isInGap: false,
+    mayBeLate: !!lateness?.days,
+    dispute,
+    lateness,
+    problems: [...new Set(problems)],
+  };
 }
 
 /** Returns a sentence if the roster's time is that of other files. A student may have pushed again since. */

@@ -92,7 +92,7 @@ export class Remote {
       group.kill();
     };
     const timer = setTimeout(stop, limitMs, `git gave no answer within ${limitMs / 1_000} s`);
-    using _ = addAbortListener(this.signal, () => stop("the download was stopped"));
+    const listener = addAbortListener(this.signal, () => stop("the download was stopped"));
     group
       .pipe<Duplex>(0)
       .on("error", () => undefined)
@@ -102,6 +102,7 @@ export class Remote {
     );
     const { code } = await group.ended;
     clearTimeout(timer);
+    listener[Symbol.dispose]();
     if (code !== 0 || objection) throw new Refusal(objection ?? gitsReason(String(Buffer.concat(errors))));
     return Buffer.concat(output);
   }

@@ -69,8 +69,7 @@ export function gradeOf(settings: Settings, reading: GradeReading): CellGrade {
     counted,
     pages: pages.filter((name) => parsePageName(name)).slice(-1),
     isLocked,
-    frozenStage: isFrozen(settings, status) ? status.lastattempt!.gradingstatus : undefined,
-    isInReview: status.lastattempt?.gradingstatus === IN_REVIEW,
+    ...stageOf(settings, status),
     takesOneWrite: reopensAttempts(settings) && !isFrozen(settings, status),
     closed: unseen?.hasPoints
       ? "Moodle doesn't show the grade that it would replace"
@@ -81,6 +80,11 @@ export function gradeOf(settings: Settings, reading: GradeReading): CellGrade {
     isPenalized: isPenalized && !isLocked,
     hasOldPenalty: !isPenalized && showsPenalty(status),
   };
+}
+
+function stageOf(settings: Settings, status: Status): Pick<Cell, "frozenStage" | "isInReview"> {
+  const stage = status.lastattempt?.gradingstatus;
+  return isFrozen(settings, status) ? { frozenStage: stage } : { isInReview: stage === IN_REVIEW };
 }
 
 function showsPenalty({ feedback }: Status): boolean {

@@ -73,7 +73,7 @@ export class LabNames {
     });
   }
 
-  /** Makes a table read the teams, submissions, repositories and dialects of the graded lab parts. @throws TableError */
+  /** Makes a table read the graded lab parts' teams, submissions, repositories and dialects. @throws TableError */
   selectColumnsForGradedLabs(table: Table): void {
     for (const meaning of ["team", "submission", "repository", "dialect"] as const) {
       const [first, ...others] = this.labs.graded.map((lab) => this.preferredColumns(table, meaning, lab));
