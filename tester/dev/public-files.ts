@@ -182,7 +182,6 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
     "folder/saved-options",
     "folder/uploads-file",
     "formats/gradebook-targets",
-    "intake/download",
     "intake/handed-in",
     "pages/feedback/change-notice",
     "pages/standalone-page",

@@ -269,24 +269,17 @@ const doubtSchema = z.looseObject({
 
 export type Doubt = z.infer<typeof doubtSchema>;
 
+/** Of two tested attempts, the one that doesn't count. `earned` is its total after any penalty, if it has one. */
+const otherAttemptSchema = z
+  .object({ isNewer: z.boolean(), hash: z.string(), commit: z.string(), submitted: z.string(), earned: z.number() })
+  .partial({ commit: true, submitted: true, earned: true });
+
 const gradeSchema = z.strictObject({
   submission: z.string(),
   submissionHash: z.string(),
   /** The commit that has these files, if they came from git. */
   commit: z.string().optional(),
-  /**
-   * Set if the newest attempt is late, and the last one by the deadline was tested too: the one that doesn't count.
-   * `earned` is its total after any penalty, if it has one.
-   */
-  otherAttempt: z
-    .object({
-      isNewer: z.boolean(),
-      hash: z.string(),
-      commit: z.string().optional(),
-      submitted: z.string().optional(),
-      earned: z.number().optional(),
-    })
-    .optional(),
+  otherAttempt: otherAttemptSchema.optional(),
   /** Where the files are in the student's repository. Absent for starter/, and if that isn't known. */
   folder: z.string().optional(),
   /** Remarks about the submission, such as which files were ignored. */

@@ -78,8 +78,7 @@ export function move(out: string, from: string, to: string): void {
 }
 
 /** Moves a submission's folder to the earlier attempts. It replaces nothing there. */
-export function setAside(out: string, { folder, version }: { folder: string; version: string }): void {
-  const target = earlierFolderOf(folder, version);
+export function setAside(out: string, folder: string, target: string): void {
   move(out, folder, existsSync(join(out, target)) ? `${target}-${randomUUID()}` : target);
 }
 

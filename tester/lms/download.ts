@@ -11,7 +11,7 @@ import { join } from "node:path";
 import { makeFolder } from "../base/make-folder";
 import { formatJsonFile } from "../base/text/json";
 import { CLASS_FILE, type ClassFile, type StoredAttempt } from "../grade/platforms/downloaded/class-file";
-import { put, setAside, TOO_LARGE, withClassFolder } from "./class-folder";
+import { put, setAside, TOO_LARGE, withClassFolder, earlierFolderOf } from "./class-folder";
 import { ClassPlan } from "./class-plan";
 import { Failures, mapInParallel } from "./in-parallel";
 import type { Session } from "./open-service";
@@ -52,7 +52,7 @@ async function updateFolder(
   const outdated = (previous?.submissions ?? []).filter(
     ({ folder, version }) => !current.has(`${folder}/${version}`) && existsSync(join(out, folder)),
   );
-  for (const each of outdated) setAside(out, each);
+  for (const { folder, version } of outdated) setAside(out, folder, earlierFolderOf(folder, version));
   put(out, CLASS_FILE, formatJsonFile(contents));
   for (const { folder } of contents.submissions) makeFolder(join(out, folder));
   const pending = contents.submissions.filter(({ missing }) => missing.length > 0);

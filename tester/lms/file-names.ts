@@ -7,7 +7,9 @@ const DEPTH_MAX = 8;
 /** Returns a name that no other has taken, even where case is ignored, and takes it. */
 function takeName(preferred: string, taken: Set<string>): string {
   let name = preferred;
-  for (let n = 2; taken.has(foldName(name)); n++) name = preferred.replace(/(?=(\.[^./]*)?$)/, `-${n}`);
+  // Counting up would take minutes for thousands of equal names.
+  for (let n = 2; taken.has(foldName(name)); n += n < 20 ? 1 : taken.size)
+    name = preferred.replace(/(?=(\.[^./]*)?$)/, `-${n}`);
   taken.add(foldName(name));
   return name;
 }

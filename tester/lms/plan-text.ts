@@ -91,20 +91,9 @@ function consentLines(plan: readonly Decision[], upload: Upload): string[] {
       ? []
       : [
           ...changeLines("Held for a second answer, which --yes doesn't give", askable),
-          ...new Set(askable.flatMap((each) => earlierAttemptLines(each, upload))),
           `To agree for one student, name her, as in ${example(askable)}`,
         ]),
   ];
-}
-
-/** Says how to discard the attempts since the one that she was graded on, or else the newest. */
-function earlierAttemptLines({ cell, mark, objection }: MarkedDecision, { results, log }: Upload): string[] {
-  const { attempts = [], submission } = results.get(cell.user)!;
-  const sentAt = attempts.findIndex(({ version }) => version === log.lastOf(cell.user)?.version);
-  const newer = attempts.slice(sentAt < 0 ? Math.max(1, attempts.length - 1) : sentAt + 1);
-  if (newer.length === 0 || (objection !== "penalty" && mark.points >= standingPoints(cell)!)) return [];
-  const matches = newer.map(({ name }) => `--match ${shellWord(`${name}=`)}`).join(" ");
-  return [`To keep the earlier attempt of ${submission}, grade again with ${matches}`];
 }
 
 /** Lists the students with neither work nor a grade. Each gets a row to paste once her team's time is up. */

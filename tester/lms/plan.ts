@@ -25,8 +25,6 @@ export interface Result {
   handle?: string | undefined;
   /** Her deadline in this grading. */
   dueMs?: number | undefined;
-  /** Her submission's attempts, oldest first, with their names for `--match`. */
-  attempts?: readonly { version: string; name: string }[];
 }
 
 /** What the decisions need, beside a cell. */

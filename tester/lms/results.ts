@@ -5,7 +5,7 @@
 import { UsageError } from "../base/usage-error";
 import { readGradesFile } from "../grade/folder/grades-file";
 import { readMemoryFile } from "../grade/folder/memory-file";
-import { attemptName, originSchema, type Origin } from "../grade/platforms/downloaded/class-file";
+import { originSchema, type Origin } from "../grade/platforms/downloaded/class-file";
 import { hasTotal } from "../grade/result";
 import { describeUnapplied } from "../grade/students/adjustments/unapplied";
 import { gradeFinder, hasLostSubmission } from "../grade/students/published";
@@ -56,9 +56,7 @@ export function readGradedClass(out: string): GradedClass {
     const grade = row && gradeOf(row);
     const known = { facts, handle: row && handleIn(row) };
     if (grade && hasTotal(grade)) {
-      const { submission } = grade;
-      const mark = markFor(grade, facts.isPenalized === true, grading);
-      return { ...known, submission, mark, attempts: attemptsOf(origin, submission) };
+      return { ...known, submission: grade.submission, mark: markFor(grade, facts.isPenalized === true, grading) };
     }
     // A submission without a student may be hers.
     const isUnaccounted = (row === undefined || hasUnmatched) && facts.version !== "";
@@ -83,10 +81,4 @@ function handleIn(row: StudentRow): string {
 
 function awaitsGrade(row: StudentRow): boolean {
   return row.submissions.length > 0 || row.isWaiting || row.isMissing || hasLostSubmission(row);
-}
-
-function attemptsOf({ submissions }: Origin, name: string): NonNullable<Result["attempts"]> {
-  const own = submissions.find(({ folder }) => folder === name);
-  const all = own === undefined ? [] : [...(own.earlier ?? []), own];
-  return all.map(({ version }, i) => ({ version, name: attemptName(name, i) }));
 }

@@ -12,32 +12,32 @@ import type { Cell, Mark } from "./service";
 /** `nobody` has never graded her, whereas a `person` may also have cleared her grade. */
 export type Grader = "nobody" | "this folder" | "another folder" | "person";
 
+function disagreementOf({ user, version, points }: Cell, mark: Mark): string {
+  return JSON.stringify([user, version, points, mark.points]);
+}
+
 export class SentLog {
   private readonly byUser: Map<string, UploadEntry[]>;
 
   /** The grades by hand that an upload has reported. */
-  private readonly reported: UploadEntry[];
+  private readonly kept: ReadonlySet<string | undefined>;
 
   constructor(private readonly out: string) {
     const all = [...readUploads(out).values()].flat();
-    const { sent = [], kept = [] } = Object.groupBy(all, (each) => (each.kept === undefined ? "sent" : "kept"));
-    this.byUser = Map.groupBy(sent, ({ user }) => user);
-    this.reported = kept;
-  }
-
-  /** Records that the instructor was told of a grade by hand that differs from her mark. */
-  addKept({ user, version, points }: Cell, mark: Mark): void {
-    appendUploads(this.out, [{ user, page: mark.page.name, version, kept: points ?? null }]);
-  }
-
-  /** Whether the instructor has left this grade by hand alone, and nothing about it has changed since. */
-  isKept(cell: Cell, mark: Mark): boolean {
-    const last = this.reported.findLast(({ user }) => user === cell.user);
-    return (
-      last?.version === cell.version &&
-      last.kept === (cell.points ?? null) &&
-      parsePageName(last.page)?.points === mark.points
+    this.byUser = Map.groupBy(
+      all.filter(({ kept }) => !kept),
+      ({ user }) => user,
     );
+    this.kept = new Set(all.map(({ kept }) => kept));
+  }
+
+  addKept(cell: Cell, mark: Mark): void {
+    appendUploads(this.out, [{ user: cell.user, page: mark.page.name, kept: disagreementOf(cell, mark) }]);
+  }
+
+  /** Whether the instructor was told of this grade by hand, and has left it alone. */
+  isKept(cell: Cell, mark: Mark): boolean {
+    return this.kept.has(disagreementOf(cell, mark));
   }
 
   /** @throws UsageError if another upload is sending from this folder */

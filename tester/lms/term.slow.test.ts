@@ -11,6 +11,9 @@ import { ADJUSTMENTS, courseWith, RAFT } from "../grade/students/course.fixture"
 import { LATE, ON_TIME, pagesOf } from "./canvas/class.fixture";
 import { CanvasStandIn, type Student } from "./canvas/stand-in.fixture";
 import { MoodleStandIn } from "./moodle/stand-in.fixture";
+import { appendUploads, readUploads } from "../grade/folder/uploads-file";
+import { zeroRows } from "../grade/students/adjustments/zero-rows";
+import { SentLog } from "./sent-log";
 import { readGradedClass } from "./results";
 import { classIn, download, inWords, TOKEN, upload } from "./session.fixture";
 import { SALT } from "../grade/salt.fixture";
@@ -375,17 +378,12 @@ describe("another graded folder", () => {
   });
 });
 
-test("the plan shows how to keep an earlier attempt with more points", async () => {
+test("a late attempt erases nothing, and --match restores one that a punctual attempt has replaced", async () => {
   await threeCommands();
-  for (const share of [0.4, 0.2]) canvas.submit(bob, earning(share), share === 0.4 ? "2026-12-08T05:30:00Z" : LATE);
-  // His last attempt by the deadline is better than the late one, but worse than the one that was sent.
+  for (const share of [0.4, 0.2]) canvas.submit(bob, earning(share), share === 0.4 ? "2026-12-08T04:30:00Z" : LATE);
   await download(canvas.url, course.at("class"));
   await course.grade(PENALTY);
-  const { lines } = await send(canvas.url, course.at("out"), false);
-  expect(lines.slice(-3, -1)).toEqual([
-    "  Bob B (bob)  16 → 8  new files",
-    "To keep the earlier attempt of bob, grade again with --match bob@2= --match bob@3=",
-  ]);
+  expect((await send(canvas.url, course.at("out"), false)).lines).toContain("  Bob B (bob)  16 → 8  new files");
   const { plan } = await threeCommands({ match: ["bob@2=", "bob@3="] });
   expect([bob.entered, inWords(plan).bob]).toEqual([16, expect.stringMatching(/same|send/)]);
 });
@@ -470,4 +468,55 @@ test("a lab part that the title chose has no grades while nobody has its files",
   }
   await threeCommands({ gradebookColumn: canvas.assignment.name });
   expect(bob.entered).toBe(16);
+});
+
+test("a title that was rejected is read again, and another lab doesn't get a download's deadline", async () => {
+  const untitled = { ...PENALTY, labs: undefined as never };
+  canvas.assignment.name = "Lab 3A";
+  await download(canvas.url, course.at("class"));
+  await course.grade(untitled);
+  canvas.assignment.name = "Lab 2A";
+  await download(canvas.url, course.at("class"));
+  await course.grade(untitled);
+  expect(readGradedClass(course.at("out")).labs).toEqual(["2a"]);
+  rmSync(course.at(`class/${CLASS_FILE}`));
+  await expect(course.grade({ ...PENALTY, labs: ["2b/lone-server"] })).rejects.toThrow("its --due may not be meant");
+});
+
+test("a student whose name reads like a summary row is graded", async () => {
+  canvas.submit(canvas.enroll("Total", "total"), earning(1), ON_TIME);
+  const { outcomes } = await threeCommands();
+  expect(inWords(outcomes).total).toBe("same");
+});
+
+test("a grade by hand is held once, and again when her work changes", async () => {
+  await threeCommands();
+  bob.entered = 15;
+  const [held] = (await send()).plan.filter((each) => each.kind === "needs consent");
+  new SentLog(course.at("out")).addKept(held.cell, held.mark);
+  expect(inWords((await send()).plan).bob).toBe("was graded by hand, and keeps 15. --replace would send 16");
+  canvas.submit(bob, earning(1), ON_TIME.replace(/T\d\d/, "T23"));
+  expect(inWords((await threeCommands()).plan).bob).toBe("needs consent: person");
+});
+
+test("the row for a 0 fits the folder's own table", () => {
+  course.write({ "own.csv": "reason;total (points);login\nBy hand;3;bob\n" });
+  expect(zeroRows(["ann"], course.at("own.csv"))).toEqual(["reason;total (points);login", "Nothing handed in;0;ann"]);
+});
+
+test("a correction that stopped in review is released again", async () => {
+  const moodle = await new MoodleStandIn().start();
+  moodle.settings.markingworkflow = 1;
+  const mira = moodle.enroll("mira");
+  moodle.submit(mira, earning(0.4), -1);
+  await threeCommands({}, moodle.url);
+  const [{ user, ...sent }] = [...readUploads(course.at("out")).values()].map((all) => all.at(-1)!);
+  appendUploads(course.at("out"), [{ user, ...sent, frozenStage: "released" }]);
+  for (const expected of ["released", "inreview"]) {
+    // The second time, a teacher has put it there.
+    mira.state = "inreview";
+    await send(moodle.url);
+    expect(mira.state).toBe(expected);
+  }
+  moodle.server.close();
 });

@@ -13,7 +13,6 @@ import type { SentLog } from "./sent-log";
 /** Returns the students' cells, after it has completed any correction that an earlier upload left halfway. */
 export async function readCells({ service }: Session, log: SentLog, onProgress: OnProgress): Promise<Cell[]> {
   const cells = await service.listCells(onProgress);
-  if (!cells.some(({ user }) => log.lastOf(user)?.frozenStage)) return cells;
   const lock = log.lock();
   return mapInParallel(cells, (cell) => withStageRestored(service, cell, log)).finally(() => lock.release());
 }
@@ -41,9 +40,7 @@ export async function uploadMarks(
 
 /**
  * A correction takes a released grade out of the gradebook for a moment. If an upload stopped then, this puts the grade
- * back, whatever else is decided for her.
- *
- * @returns her cell as it is then
+ * back, whatever else is decided for her, and returns her cell as it is then.
  */
 async function withStageRestored(service: Service, cell: Cell, log: SentLog): Promise<Cell> {
   const { user, isInReview } = cell;

@@ -2,15 +2,11 @@
 import { spawnSync } from "node:child_process";
 
 /** A hook of git sets these, and they would lead to its repository from any folder. */
-const HOOK_VARIABLES = { GIT_DIR: undefined, GIT_WORK_TREE: undefined, GIT_INDEX_FILE: undefined };
-
-export function gitEnvironment(): NodeJS.ProcessEnv {
-  return { ...process.env, ...HOOK_VARIABLES };
-}
+export const HOOK_VARIABLES = { GIT_DIR: undefined, GIT_WORK_TREE: undefined, GIT_INDEX_FILE: undefined };
 
 /** Returns the exit code, which is null without git, and the output without its last newline. */
 export function git(cwd: string, ...args: string[]): { code: number | null; output: string; errors: string } {
-  const options = { cwd, env: gitEnvironment(), encoding: "utf8", maxBuffer: Infinity } as const;
+  const options = { cwd, env: { ...process.env, ...HOOK_VARIABLES }, encoding: "utf8", maxBuffer: Infinity } as const;
   const { status, stdout, stderr } = spawnSync("git", args, options);
   if (status === null) return { code: null, output: "", errors: "" };
   return { code: status, output: stdout.replace(/\n$/, ""), errors: stderr };
@@ -18,15 +14,9 @@ export function git(cwd: string, ...args: string[]): { code: number | null; outp
 
 /** Quotes the first paragraph of git's error as a clause, without a password that an address may have. */
 export function gitsReason(errors: string): string {
-  const words = errors
-    .trim()
-    .split(/\n\s*\n/)[0]
-    .replace(/\b(fatal|error|remote): /g, "")
-    .replace(/\s+/g, " ");
-  return `git says "${words
-    .replace(/\/\/[^/ ]*@/g, "//")
-    .replace(/\.$/, "")
-    .slice(0, 300)}"`;
+  const [paragraph] = errors.trim().split(/\n\s*\n/);
+  const words = paragraph.replace(/^(fatal|error|remote): |(?<=\/\/)[^/ ]*@|\.?\s*$/gm, "").replaceAll("\n", "; ");
+  return `git says "${words.slice(0, 300)}"`;
 }
 
 /** Returns the untracked files that git would take from a folder, or with `--ignored` the other ones. */

@@ -1,8 +1,8 @@
 /** `raftlab jplag-export`: copies each submission's graded files into the layout that JPlag 6 reads. */
-import { join, dirname, resolve } from "node:path";
+import { join, dirname } from "node:path";
 import { languageOfFiles, studentsFiles } from "../../submission/languages";
 import { showName } from "../../submission/file-name";
-import { collectSubmission, type SubmittedFile } from "../../grade/candidate/submission";
+import { collectSubmission, hashOf, type SubmittedFile } from "../../grade/candidate/submission";
 import { listSubmissions } from "../../grade/intake/handed-in";
 import { kitRoot } from "../../base/kit-root";
 import { inScratchFolder } from "../../base/platform/scratch-folder";
@@ -14,10 +14,8 @@ import { EXIT } from "../../run/outcome";
 import { say, sayToStderr } from "../say";
 import { printer } from "./grade/printer";
 import { quoteArgument } from "../../report/run-commands";
-import { isFolder, listFolder } from "../../base/disk";
-import { listDownload } from "../../grade/intake/download";
+import { listFolder } from "../../base/disk";
 import { hasGrades, readGradesFile } from "../../grade/folder/grades-file";
-import { readMemoryFile } from "../../grade/folder/memory-file";
 import { COPIES_FOLDER } from "../../grade/folder/graded-folder";
 import { folderName } from "../../grade/candidate/folder-name";
 
@@ -39,34 +37,28 @@ function addFiles(contents: Map<string, Buffer>, folder: string, files: readonly
 }
 
 /**
- * Only a grading knows which of two attempts counts. Returns the copies of the earlier attempts that do, by submission,
- * from the graded folder of this download. That is beside it, or in the current folder.
+ * Only a grading knows which of two attempts counts. Returns the copies of the earlier attempts that do, from the
+ * graded folders beside the download or in the current folder. The key is the name and the hash of the newest attempt.
  */
 function findCountingCopies(download: string): Map<string, string> {
-  const url = isFolder(download) ? listDownload(download).manifest.assignment?.url : undefined;
-  const places = new Set([dirname(resolve(download)), resolve()]);
-  const nearby = [...places].flatMap((place) => listFolder(place).map((name) => join(place, name)));
-  const graded = nearby.filter((each) => url && hasGrades(each) && readMemoryFile(each)?.assignment?.url === url);
-  if (url && graded.length === 0)
-    sayToStderr(
-      line`No grades of this download are nearby, so these are the newest attempts. You can also name a graded folder.`,
-    );
-  const copies = graded.flatMap((folder) =>
-    readGradesFile(folder)
-      .grades.filter(({ otherAttempt }) => otherAttempt?.isNewer)
-      .map(({ submission }) => [submission, join(folder, COPIES_FOLDER, folderName(submission))] as const),
-  );
-  return new Map(copies);
+  const nearby = [dirname(download), "."].flatMap((place) => listFolder(place).map((name) => join(place, name)));
+  const copies = new Map<string, string>();
+  for (const folder of nearby.filter(hasGrades))
+    for (const { submission: name, otherAttempt: other } of readGradesFile(folder).grades)
+      if (other?.isNewer) copies.set(`${name} ${other.hash}`, join(folder, COPIES_FOLDER, folderName(name)));
+  return copies;
 }
 
 function collectReadableSubmissions(source: string, scratch: string): JplagSubmission[] {
   const all: JplagSubmission[] = [];
   const submissions = hasGrades(source) ? join(source, COPIES_FOLDER) : source;
   const listed = listSubmissions(submissions, scratch, printer).submissions;
-  const copies = findCountingCopies(submissions);
+  const copies = listed.some(({ dated = [] }) => dated.length > 1) ? findCountingCopies(source) : undefined;
   for (const { name, path, open } of listed) {
     // `open` is set if the instructor must settle something about this submission first. It gives the reason.
-    const { files, problem = open } = collectSubmission(copies.get(name) ?? path);
+    const newest = collectSubmission(path);
+    const copy = copies?.get(`${name} ${hashOf(newest.files)}`);
+    const { files, problem = open } = copy === undefined ? newest : collectSubmission(copy);
     if (problem !== undefined) {
       sayToStderr(line`Left out: ${showName(name)}: ${shown(problem)}`);
       continue;

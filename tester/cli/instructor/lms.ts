@@ -8,7 +8,7 @@ import { counted } from "../../base/text/counted";
 import { few } from "../../base/text/few";
 import { line, shownLine } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
-import { EARLIER_FOLDER } from "../../grade/platforms/downloaded/class-file";
+import { EARLIER_FOLDER, type ClassFile } from "../../grade/platforms/downloaded/class-file";
 import { timeInWords } from "../../grade/time/deadline";
 import { downloadClass, type DownloadResult } from "../../lms/download";
 import { recognizeAddress, withService, type Session, type SessionOptions } from "../../lms/open-service";
@@ -26,9 +26,10 @@ import { sayToStderr } from "../say";
 import { printer } from "./grade/printer";
 import { readClassFolder } from "../../lms/class-folder";
 import { isFile } from "../../base/disk";
-import { type GitSource, downloadRepositories } from "../../lms/git/download";
+import { downloadRepositories } from "../../lms/git/download";
 import { interruptSignal } from "../interrupt";
 import { fullLabelOf } from "../../grade/students/match/match";
+import { teamKey } from "../../grade/roster/table/person";
 
 const NAMED_MAX = 10;
 const ITEMS_PER_LINE = 25;
@@ -55,7 +56,7 @@ function printAssignment({ platform, service: { assignment } }: Session): void {
 }
 
 export function download(url: string, out: string, { branch }: { branch?: string }): Promise<number> {
-  if (branch !== undefined) return downloadBranch({ roster: url, branch }, out);
+  if (branch !== undefined) return downloadBranch(url, branch, out);
   if (isFile(url))
     throw new UsageError("To fetch a roster's repositories, name their branch, as in --branch submit/2a");
   readClassFolder(out, recognizeAddress(url).address.href);
@@ -68,34 +69,29 @@ export function download(url: string, out: string, { branch }: { branch?: string
   });
 }
 
-async function downloadBranch(source: GitSource, out: string): Promise<number> {
+async function downloadBranch(roster: string, branch: string, out: string): Promise<number> {
   const onProgress = createProgressReporter("repositories");
-  const { contents, fetched } = await downloadRepositories(source, out, onProgress, interruptSignal());
-  const { students, submissions, git } = contents;
+  const signal = interruptSignal();
+  const { contents, fetched } = await downloadRepositories({ roster, branch }, out, onProgress, signal);
+  const { students, submissions, removed = [], git } = contents;
   const troubled = git!.repositories.filter(({ failure, problem }) => failure ?? problem);
   const known = new Set<string | undefined>([...submissions, ...troubled].map(({ folder }) => folder));
-  const teams = new Set(students.filter(({ folder }) => known.has(folder)).map(({ team }) => team || undefined));
-  const absent = students.filter(({ folder, team }) => !known.has(folder) && !teams.has(team));
-  const namesWhere = (hasFolder: boolean): string[] =>
-    absent.filter(({ folder }) => !!folder === hasFolder).map(fullLabelOf);
-  const failed = Map.groupBy(
-    troubled.filter(({ failure }) => failure),
-    ({ failure }) => failure!,
-  );
+  const teams = new Set(students.flatMap(({ folder, team }) => (team && known.has(folder) ? teamKey(team) : [])));
+  const absent = students.filter(({ folder, team }) => !known.has(folder) && !teams.has(teamKey(team)));
+  const unused = removed.map(({ owner }) => owner);
   const sentences = [
-    `${counted(students.length, "student")}, ${counted(submissions.length, "submission")}, ${fetched.length} fetched: ${out}`,
-    ...formatList(`No branch ${source.branch}`, namesWhere(true)),
-    ...formatList("No repository in the roster", namesWhere(false)),
-    ...troubled.flatMap(({ problem }) => problem ?? []),
-    ...[...failed].flatMap(([why, all]) =>
-      formatList(
-        `Not fetched, because ${why}`,
-        all.map(({ folder }) => folder),
-      ),
-    ),
+    summaryOf(contents, fetched, out),
+    ...formatList("No submission", absent.map(fullLabelOf)),
+    ...formatList("These addresses are no longer in the roster, so their attempts don't count", unused),
+    ...troubled.map(({ folder, failure, problem }) => problem ?? `${folder} wasn't fetched, because ${failure}.`),
+    ...(signal.aborted ? ["Stopped. Run the same command to continue."] : []),
   ];
   for (const sentence of sentences) printer.result(sentence);
-  return troubled.length > 0 ? EXIT.unknown : EXIT.pass;
+  return troubled.length > 0 || signal.aborted ? EXIT.unknown : EXIT.pass;
+}
+
+function summaryOf({ students, submissions }: ClassFile, fetched: readonly string[], out: string): string {
+  return `${counted(students.length, "student")}, ${counted(submissions.length, "submission")}, ${fetched.length} fetched: ${out}`;
 }
 
 function formatList(heading: string, names: readonly string[]): string[] {
@@ -119,7 +115,7 @@ function describeDownload(
     NAMED_MAX,
   ).join(", ");
   return [
-    `${counted(students.length, "student")}, ${counted(submissions.length, "submission")}, ${fetched.length} fetched: ${out}`,
+    summaryOf(contents, fetched, out),
     ...formatList("No submission", absent),
     ...formatList("Drafts that were never submitted, and are graded as they are", drafts),
     ...formatList(

@@ -25,7 +25,7 @@ import { rehearsalOffer } from "../rehearsal-offer";
 import { paintOfOutput, print, say, widthOfOutput } from "../say";
 import { checkAcceptance, type AcceptanceReport, type PartAcceptance } from "./submit-check/acceptance";
 import { hashOf, shortHash, type Submission } from "../../grade/candidate/submission";
-import { pushCommit } from "./submit-check/push";
+import { submitCommit } from "./submit-check/push";
 
 /** The raw command-line options of `raftlab submit-check`. */
 interface SubmitCheckOptions {
@@ -132,16 +132,18 @@ export async function submitCheck(names: readonly string[], options: SubmitCheck
   const protocol = chooseProtocol(options.protocol);
   const labs = names.length === 0 ? labsFor(protocol) : labNames().filter((lab) => named.includes(lab));
   const impl = checkSubmission(starterFor(options.impl, resolveProtocol(labs, options)));
-  const acceptance = await checkAcceptance(impl, labs, protocol);
-  const text = formatReport(acceptance, impl, paintOfOutput());
-  print(fitToWidth(text, widthOfOutput()));
+  const check = async (path: string): Promise<AcceptanceReport> => {
+    const report = await checkAcceptance(path, labs, protocol);
+    print(fitToWidth(formatReport(report, path, paintOfOutput()), widthOfOutput()));
+    return report;
+  };
+  const isGradable = ({ parts }: AcceptanceReport): boolean => parts.every((part) => part.isGradable);
+  if (options.push) return submitCommit(names[0], impl, (zip) => check(zip).then(isGradable));
+  const acceptance = await check(impl);
   const written = acceptance.parts
     .filter(({ isGradable, gaps }) => isGradable && gaps.length === 0)
     .map(({ lab }) => lab);
   if (written.length > 0) say(line`\nThis check runs no tests.\n${rehearsalOffer(written, impl, protocol)}`);
   writeJson(options.json, toJson(acceptance));
-  if (acceptance.parts.every(({ isGradable }) => isGradable))
-    return options.push ? pushCommit(names[0], impl) : EXIT.pass;
-  if (options.push) say(line`\nNothing was submitted. Correct that, commit, and submit again.`);
-  return EXIT.fail;
+  return isGradable(acceptance) ? EXIT.pass : EXIT.fail;
 }

@@ -63,15 +63,15 @@ async function openExecutor(
 async function openQueueExecutor(
   url: string,
   kit: GraderKit,
-  { options: { out, env, timeoutMs }, signal, listener }: ExecutorContext,
+  { options: { env, timeoutMs }, signal, listener }: ExecutorContext,
 ): Promise<Executor> {
   const address = parseQueueAddress(url, env.RAFTLAB_QUEUE_PASSWORD);
 
   const queue = await QueueExecutor.open(address, kit, signal, listener.note, progressTimeoutFor(timeoutMs));
-  // Collecting a result removes it, so two graders must not share a job. Job keys therefore include the hostname and
-  // folder.
+  // Collecting a result removes it, so two graders or attempts must not share a job. Job keys therefore include the
+  // hostname and the folder of the files.
   const execute: GraderContext["execute"] = (staged, lab, earlier) => {
-    const key = [hostname(), resolve(out), staged.name, staged.hash, groundHashOf(kit, lab, staged)];
+    const key = [hostname(), resolve(staged.impl), staged.hash, groundHashOf(kit, lab, staged)];
     return queue.execute(staged, lab, key.join("\n"), earlier);
   };
   // Queue all jobs at once. The workers decide how many run in parallel.

@@ -79,7 +79,7 @@ export function checkAssignment(submissions: readonly HandedIn[], graded: Assign
  */
 export function withTitleChecked(ledger: Ledger, { labs, memory }: Grading): Ledger {
   const title = memory.sources.labs === "download" ? memory.assignment?.title : undefined;
-  if (title === undefined) return ledger;
+  if (title === undefined || ledger.submissions.every(({ open }) => open !== undefined)) return ledger;
   const isHandedIn = (lab: string): boolean =>
     ledger.submissions.some(({ path }) => hasCodeFor(collectForLabs(path, [lab]), lab));
   const lacking = labs.filter((lab) => !isHandedIn(lab));

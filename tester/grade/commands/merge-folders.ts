@@ -213,12 +213,18 @@ function copyAll(from: string, to: string): void {
   for (const name of readdirSync(from)) copyAll(join(from, name), join(to, name));
 }
 
+/** Each shard has copied the whole class, but only the one that graded a submission knows which attempt counts. */
 function gatherSubmissions(shards: readonly string[], to: string, names: readonly string[]): void {
-  for (const shard of shards)
-    for (const submission of names) {
-      const copy = findSubmissionFolder(join(shard, "submissions"), submission);
-      if (copy !== undefined) copyAll(copy, join(to, folderName(submission)));
-    }
+  const graders = new Map(
+    shards.flatMap((shard) => readGradesFile(shard).grades.map((each) => [each.submission, shard])),
+  );
+  for (const name of names) {
+    const copies = [graders.get(name) ?? [], shards]
+      .flat()
+      .map((each) => findSubmissionFolder(join(each, "submissions"), name));
+    const copy = copies.find((each) => each !== undefined);
+    if (copy !== undefined) copyAll(copy, join(to, folderName(name)));
+  }
 }
 
 function copyTimelines(from: string, to: string): void {

@@ -28,7 +28,7 @@ import { warning, warnOf, type Listener } from "../listener";
 import { fullLabelsOf } from "../students/match/match";
 import { recipientsOf, splitByMember } from "../students/own-grade";
 import { hasAllPoints } from "../sheet";
-import { few } from "../../base/text/few";
+import { buildTestColumns, nameOfTest } from "../pages/test-column";
 
 /** Returns whether a grading has finished in the folder. */
 export function hasGrades(folder: string): boolean {
@@ -69,24 +69,12 @@ export function reportGrades(stored: readonly Grade[], out: string, listener: Li
 
 /** A test that everybody fails may be wrong, unless they also fail most others. */
 function reportUnpassedTests(grades: readonly Grade[], listener: Listener): void {
-  const results = grades.flatMap(({ labs }) =>
-    labs.flatMap(({ lab, tests }) => tests.map((test) => ({ lab, ...test }))),
-  );
-  const byTest = Map.groupBy(results, ({ lab, scenario }) => `${lab}/${scenario}`);
-  const unpassed = [...byTest].filter(
-    ([, all]) =>
-      !all.some(({ verdict }) => verdict === "pass") && all.filter(({ verdict }) => verdict === "fail").length > 1,
-  );
-  if (unpassed.length > 0 && 2 * unpassed.length <= byTest.size)
-    warning(listener).result(
-      `Nobody passes ${few(
-        unpassed.map(([name]) => name),
-        NAMED_MAX,
-      ).join(", ")}. If a test is your own, try it on a correct solution before you publish these grades.`,
-    );
+  const tests = buildTestColumns(grades);
+  const unpassed = tests.filter(({ passed, failed }) => passed === 0 && failed > 1).map(nameOfTest);
+  const advice = "If a test is your own, try it on a correct solution before you publish these grades.";
+  if (unpassed.length > 0 && 2 * unpassed.length <= tests.length)
+    warning(listener).result(`Nobody passes ${unpassed.join(", ")}. ${advice}`);
 }
-
-const NAMED_MAX = 5;
 
 function ownerLabelOf(grade: Grade): string {
   const students = recipientsOf(grade);

@@ -24,8 +24,8 @@ const entrySchema = z.object({
   stamp: z.string().optional(),
   /** Set until a correction is over: the stage of Moodle's marking workflow that it leaves, and must return to. */
   frozenStage: z.string().optional(),
-  /** Set if nothing was sent, because a person had graded her: those points, or null if they were cleared. */
-  kept: z.number().nullish(),
+  /** Set if nothing was sent, because a person had graded her. It identifies her work, that grade and ours. */
+  kept: z.string().optional(),
   /** Set once its points were read back. They have then replaced those of all earlier entries. */
   hasArrived: z.boolean().optional(),
 });

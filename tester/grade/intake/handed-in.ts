@@ -25,7 +25,7 @@ import { readHeadCommit } from "./head-commit";
 
 /** One student's or team's submission, as the download has it. */
 export interface HandedIn
-  extends AuthorInfo, Pick<DownloadEntry, "datesMs" | "assignment" | "seenAtMs" | "isUnreachable"> {
+  extends AuthorInfo, Pick<DownloadEntry, "datesMs" | "assignment" | "seenAtMs" | "fetchedAtMs"> {
   /** The submission's name, without an archive's extension. */
   name: string;
   path: Attempt["path"];
@@ -102,7 +102,7 @@ export function buildInventory(
       ...submission,
       ...earlierNamesIn(ownEntries, submission),
       discarded: discarded.flatMap(namesOfAttempt),
-      isUnreachable: ownEntries.some(({ isUnreachable }) => isUnreachable),
+      fetchedAtMs: ownEntries.flatMap(({ fetchedAtMs }) => fetchedAtMs ?? []).at(0),
     });
     const ownRows = [...choice.rows, ...discarded.map(({ name }) => ({ entry: name, ...DISCARDED }))];
     rows.push(...ownRows.map(({ entry, state, reason }) => ({ entry, state, submission: submission.name, reason })));

@@ -17,7 +17,7 @@ import { changeNotice, type DatedChange } from "./feedback/change-notice";
 import { labsInWords } from "./feedback/words";
 import { lossCards, warningsSection } from "./feedback/losses-section";
 import { noGradeSection } from "./feedback/no-grade-section";
-import { pointsTable, correctionsToList } from "./feedback/points-table";
+import { pointsTable } from "./feedback/points-table";
 import { fullLabelOf } from "../students/match/match";
 
 interface StudentPageOptions extends Omit<FailedTestOptions, "impl" | "folder"> {
@@ -133,7 +133,7 @@ function instructorLines(grade: Grade): string[] {
 /** Returns the notes, except for those whose facts the page states in another place. */
 function otherNotes(grade: Grade, sheet: GradeSheet): string[] {
   const notesElsewhere = new Set([
-    ...correctionsToList(sheet).map(({ reason }) => reason),
+    ...sheet.corrections.map(({ reason }) => reason),
     ...(isOneOfSeveral(grade)
       ? grade.students!.filter(({ submissions }) => submissions).map(severalSubmissionsInWords)
       : []),
@@ -149,7 +149,7 @@ function timesLine({ times }: Grade): string[] {
   return [`<p>The submission counts as made on ${submitted}${push ?? ""}.${seen ?? ""} It was due on ${due}.</p>`];
 }
 
-/** "Your newest attempt reached the course after your deadline: commit 3f2a1c9, from …. So your last one …" */
+/** "Two of your attempts were tested: the newest (commit 3f2a1c9, from …), and your last one by the deadline (…). …" */
 function attemptsLine({ otherAttempt: other, commit, submissionHash, times }: Grade, { points }: GradeSheet): string[] {
   if (other === undefined) return [];
   const own = { commit, hash: submissionHash, submitted: times?.submitted };
@@ -160,7 +160,7 @@ function attemptsLine({ otherAttempt: other, commit, submissionHash, times }: Gr
   const [winner, loser] = other.isNewer ? ["earlier", "newest"] : ["newest", "earlier"];
   const result = other.earned === undefined ? "can’t earn more" : `would earn ${other.earned} of ${points} points`;
   return [
-    `<p class="card">Your newest attempt reached the course after your deadline: ${newest}. So your last one by the deadline was tested too: ${punctual}. <b>The ${winner} one counts,</b> and this page is about it. The ${loser} one ${result}.</p>`,
+    `<p class="card">Two of your attempts were tested: the newest (${newest}), and your last one by the deadline (${punctual}). <b>The ${winner} one counts,</b> and this page is about it. The ${loser} one ${result}.</p>`,
   ];
 }
 

@@ -81,8 +81,8 @@ export interface ListedSubmission {
   /** Set if the time is only known to lie between `submittedAtMs`, which may be absent, and this. */
   seenAtMs?: number | undefined;
   commit?: string | undefined;
-  /** Set if its repository couldn't be fetched, so that there may be a newer attempt. */
-  isUnreachable?: boolean | undefined;
+  /** Set if its repository may have a newer attempt: when it was last fetched, or 0 if the last fetch failed. */
+  fetchedAtMs?: number | undefined;
   /** That time as it is written, if its offset may be the course's. */
   writtenTime?: string | undefined;
   /** Greater for a newer attempt of this owner. By default, it is the time. */

@@ -194,10 +194,8 @@ function parseStudentRow(table: Table, row: Row, times: RosterTimes): RosterRow[
   );
   if (merged !== undefined) throw table.errorAt(row, merged, "spans several rows: look for a missing quotation mark");
   const commit = /^[0-9a-f]{7,}$/.exec(table.value(row, "commit").toLowerCase())?.[0];
-  const repository = table
-    .columnsOf("repository")
-    .map((column) => table.peek(row, column))
-    .find((text) => text !== "" && !isNoTeam(text));
+  const addresses = table.columnsOf("repository").map((column) => table.peek(row, column));
+  const repository = addresses.find((text) => !isNoTeam(text));
   return [
     {
       row,

@@ -32,20 +32,17 @@ import { formatIsoTime } from "../time/parse-date";
 import type { HandedIn } from "../intake/handed-in";
 import { chooseBetter } from "./better-attempt";
 
-/** No submission's copy has a name with a dot at its start. */
-const RIVALS_FOLDER = ".punctual";
-
 export interface PreparedClass {
   ledger: Ledger;
   /** The submissions of this shard. */
   stagedSubmissions: readonly StagedSubmission[];
   /** Their earlier attempts that may count, newest first. */
-  stagedRivals?: readonly StagedSubmission[];
+  stagedRivals: readonly StagedSubmission[];
   provenance: Provenance;
   students?: StudentRow[] | undefined;
 }
 
-export interface ClassResults extends PreparedClass {
+export interface ClassResults extends Omit<PreparedClass, "stagedRivals"> {
   /** The submissions' grades, before late penalties and adjustments. */
   tested: readonly Grade[];
 }
@@ -65,7 +62,7 @@ export async function prepareSubmissions(
   const stagedSubmissions = await withCompilerVersions(shardOf(all, shard), before?.provenance?.kit);
   const rivals = stagedSubmissions
     .flatMap(({ name }) => ledger.rivals?.get(name)?.slice(1) ?? [])
-    .flatMap(({ attempt }, i) => stage([attempt], join(staging, RIVALS_FOLDER, String(i))));
+    .flatMap(({ attempt }, i) => stage([attempt], join(staging, ".rivals", String(i))));
   const stagedRivals = await withCompilerVersions(rivals, before?.provenance?.kit);
   const shardText = shard?.of === 1 ? undefined : choicesToTexts(pickChoices({ shard })).shard;
   const circumstances = { late, shard: shardText, settings: courseSettings(), hunt: hunt?.id };
@@ -92,7 +89,7 @@ export async function runSubmissions(
   grading: Pick<Grading, "late" | "worth">,
   context: ExecutorContext,
 ): Promise<ClassResults | undefined> {
-  const { stagedSubmissions, stagedRivals = [] } = prepared;
+  const { stagedSubmissions, stagedRivals } = prepared;
   const attempts = [...stagedSubmissions, ...stagedRivals];
   const grades = await testClass(attempts, tests, again, context);
   if (grades === undefined) return undefined;

@@ -7,7 +7,7 @@
  * `confirmed` is the instructor's --match for it, and is "" if that gives it to nobody.
  */
 import type { HandedIn } from "../intake/handed-in";
-import type { LateRule } from "../time/deadline";
+import { type LateRule, deadlineOf } from "../time/deadline";
 import type { Grade } from "../result";
 import type { Caution } from "../listener";
 import { latenessDoubt, type UnknownLateness } from "./missing-time";
@@ -53,8 +53,8 @@ export interface Attributed {
   untimed: string[];
   /** The percentage that each submission loses for lateness. */
   penalties: Map<string, number>;
-  /** Returns the time and the lateness of any attempt of a submission. */
-  timingOf: (attempt: HandedIn) => Timing;
+  /** Returns the time and the lateness of any attempt of a submission, with and without the roster's extensions. */
+  timingsOf: (attempt: HandedIn) => [Timing, Timing];
 }
 
 /** The inputs to a grade that don't come from the tests. */
@@ -87,10 +87,17 @@ function findTimeDoubts(
   const { problems } = each.timing;
   if (problems.length > 0) return { doubts: problems.map((text) => ({ about: "row", text })) };
   // Newer work can't be better than full points.
-  const mayHaveBetter = each.isUnreachable && each.open === undefined && !hasAllPoints({ labs });
+  const mayHaveBetter = isOutdated(each, records.late) && each.open === undefined && !hasAllPoints({ labs });
   const unknown = mayHaveBetter ? "repository" : whyLatenessIsUnknown(each, records, hasAnyTimes);
   if (unknown !== undefined) return { doubts: [latenessDoubt(unknown)] };
   return records.vouched?.has(each.name) && (isUntimed(each) || isInGap(each)) ? { isOnTime: true } : {};
+}
+
+/** Whether her repository's last fetch has failed, or was before a deadline that has passed since. */
+function isOutdated({ fetchedAtMs = Infinity, timing }: TimedSubmission, late: LateRule): boolean {
+  const dueMs = deadlineOf(timing, late);
+  // oxlint-disable-next-line raftlab/deterministic -- a deadline passes in real time
+  return fetchedAtMs === 0 || (fetchedAtMs < dueMs && dueMs < Date.now());
 }
 
 function isInGap({ timing, hasUndatedRival = false }: TimedSubmission): boolean {
@@ -108,7 +115,7 @@ function whyLatenessIsUnknown(
   if (timing.isFlagged && timing.submittedAtMs === undefined) return "flag";
   if (isInGap(each) && !vouched?.has(name)) return "gap";
   if (zoneDependent?.has(name)) return "zone";
-  return hasAnyTimes || vouched?.has(name) ? undefined : "no times";
+  return hasAnyTimes || vouched?.has(name) || each.open !== undefined ? undefined : "no times";
 }
 
 /** A roster may have times only for the late students. */
@@ -153,9 +160,10 @@ export function attributeGrades(
     return { ...each, students, timed, timing: resolveTiming(each, timed, late) };
   });
   const byName = indexBy(attributed, "name");
-  const asAttempt = (attempt: HandedIn): (typeof attributed)[number] => {
+  const asAttempt = (attempt: HandedIn, changes: Partial<Enrolled> = {}): (typeof attributed)[number] => {
     const each = { ...byName.get(attempt.name)!, ...attempt };
-    return { ...each, timing: resolveTiming(each, each.timed, late) };
+    const owners = each.owners.map((owner) => ({ ...owner, ...changes }));
+    return { ...each, timing: resolveTiming({ ...each, owners }, each.timed, late) };
   };
   const submissionsOf = (student: Enrolled): typeof attributed =>
     countedFor.get(student)?.map(({ name }) => byName.get(name)!) ?? [];
@@ -168,15 +176,14 @@ export function attributeGrades(
   const namesOf = (matches: (each: (typeof attributed)[number]) => boolean): string[] =>
     attributed.filter(matches).map(({ name }) => name);
   const hasAnyTimes = attributed.some(showsLateness) || !!roster?.students.some(hasTimeOrStatus);
-  const needsTime = (each: TimedSubmission): boolean => isUntimed(each) && !vouched?.has(each.name);
+  const untimed = namesOf((each) => isUntimed(each) && !vouched?.has(each.name));
   const teammates = attributed.flatMap(({ students, authors }) => students.filter((owner) => !authors.includes(owner)));
   return {
     grades: grades.map((grade) => {
       const counted = records.counted?.get(grade.submission);
       const each = counted ? asAttempt(counted) : byName.get(grade.submission)!;
-      const doubts = findTimeDoubts(each, grade, records, hasAnyTimes);
-      const timed = { ...withSubmissionFacts(grade, each, late, worth), ...doubts };
-      return withStudents(timed, each.students.map(studentOf));
+      const timed = withStudents(withSubmissionFacts(grade, each, late, worth), each.students.map(studentOf));
+      return { ...timed, ...findTimeDoubts(each, grade, records, hasAnyTimes) };
     }),
     absent: roster?.students.filter((student) => !countedFor.has(student) && !student.isOffRoster).map(studentOf),
     offRoster: [...countedFor.keys()]
@@ -188,9 +195,9 @@ export function attributeGrades(
     lacksNames: roster?.students.every(({ name }) => name === "") === true && attributed.some(isUnmatchedFullName),
     undecided: roster === undefined ? new Map<string, Caution>() : findUndecidedMatches(attributed, roster),
     doubles: findSeveralSubmissions(countedFor, studentOf),
-    untimed: late.dueMs === undefined || (late.percentADay > 0 && !hasAnyTimes) ? [] : namesOf(needsTime),
+    untimed: late.dueMs === undefined || (late.percentADay > 0 && !hasAnyTimes) ? [] : untimed,
     penalties: new Map(attributed.map(({ name, timing }) => [name, timing.lateness?.percent ?? 0])),
-    timingOf: (attempt) => asAttempt(attempt).timing,
+    timingsOf: (attempt) => [asAttempt(attempt).timing, asAttempt(attempt, { extension: "" }).timing],
   };
 }
 

@@ -23,15 +23,15 @@ const UNKNOWN_LATENESS = {
   },
   gap: {
     why: "The course didn’t fetch your repository for a while, so it doesn’t know whether this push was late, or how late.",
-    clause: "pushed between two distant fetches",
-    heading: "they pushed between two fetches that are too far apart to give their late days",
+    clause: "the fetches don't give the late days",
+    heading: "their repository wasn't fetched often enough to give their late days",
     advice:
       'Look up each push on your git server, enter its time in the roster\'s column "submitted", and grade the class again. To charge only the late days that are certain, add --on-time.',
   },
   repository: {
-    why: "The course couldn’t fetch your repository, which may have newer work.",
-    clause: "the repository can't be fetched",
-    heading: "the last fetch of their repository failed, and it may have newer work",
+    why: "The course hasn’t fetched your repository lately, so it may have newer work.",
+    clause: "the repository may have newer work",
+    heading: "the last fetch of their repository failed, or was before their deadline",
     advice: UNREACHABLE_ADVICE,
   },
   zone: {

@@ -10,11 +10,6 @@ import type { SubmissionStatus } from "../platforms/platform";
 import type { Times } from "../roster/table/times";
 import type { Lateness } from "../../score/corrections";
 
-type Dated = Pick<
-  HandedIn,
-  "platform" | "isLate" | "submittedAtMs" | "seenAtMs" | "earlierUntilMs" | "newerAfterMs" | "datesMs" | "commit"
->;
-
 /** If two fetches are at most this far apart, the earlier one counts whatever the later one would cost. */
 const GAP_MAX_MS = 2 * 3_600_000;
 
@@ -25,7 +20,7 @@ export interface Timing extends Times {
   /** When a fetch first saw the files, if the time that counts is that of the fetch before it. */
   seenAtMs?: number | undefined;
   /** Whether those fetches are far apart, and give different penalties. */
-  isInGap: boolean;
+  isInGap?: boolean;
   /** Whether it is late, or would be by the later fetch. */
   mayBeLate: boolean;
   /** A clause, if the download or a platform's table gives other late days than the time that counts. */
@@ -61,7 +56,7 @@ function latestDeadline(team: readonly OwnDeadline[], rule: Partial<LateRule>): 
  * A push lies between two fetches, and the earlier one counts. If there was none, only a later one by the deadline says
  * anything. A time on the roster replaces them, unless it is that of another attempt.
  */
-function resolvePushTiming(submission: Dated & Ownership, timed: readonly Enrolled[], rule: LateRule): Timing {
+function resolvePushTiming(submission: HandedIn & Ownership, timed: readonly Enrolled[], rule: LateRule): Timing {
   const { submittedAtMs: afterMs, seenAtMs, earlierUntilMs = -Infinity, newerAfterMs = Infinity, owners } = submission;
   const deadline = latestDeadline(owners, rule);
   const at = (submittedAtMs: number | undefined): Lateness | undefined =>
@@ -72,6 +67,7 @@ function resolvePushTiming(submission: Dated & Ownership, timed: readonly Enroll
   const [earliestMs, latestMs] = rosterMs === undefined ? [afterMs, seenAtMs ?? afterMs] : [rosterMs, rosterMs];
   const submittedAtMs = earliestMs ?? (at(latestMs) ? undefined : latestMs);
   const isFarApart = latestMs! - (earliestMs ?? -Infinity) > GAP_MAX_MS;
+  const isDisputed = rosterMs! > seenAtMs! || rosterMs! < afterMs!;
   return {
     ...deadline,
     submittedAtMs,
@@ -80,7 +76,7 @@ function resolvePushTiming(submission: Dated & Ownership, timed: readonly Enroll
     mayBeLate: at(latestMs) !== undefined,
     lateness: at(submittedAtMs),
     isFlagged: false,
-    dispute: undefined,
+    dispute: isDisputed ? `counts as ${daysInWords(at(rosterMs)?.days)}, but the fetches contradict that` : undefined,
     problems: [...new Set(owners.flatMap(({ problem }) => problem ?? []))],
   };
 }
@@ -93,7 +89,7 @@ function resolvePushTiming(submission: Dated & Ownership, timed: readonly Enroll
  *
  * @param timed the students whose times count
  */
-export function resolveTiming(submission: Dated & Ownership, timed: readonly Enrolled[], rule: LateRule): Timing {
+export function resolveTiming(submission: HandedIn & Ownership, timed: readonly Enrolled[], rule: LateRule): Timing {
   // The tables' times and flags are those of the newest upload, so an earlier one has only its own time too.
   if ((submission.seenAtMs ?? submission.newerAfterMs) !== undefined) return resolvePushTiming(submission, timed, rule);
   const { submittedAtMs: platformMs, datesMs = [], authors, owners } = submission;
@@ -122,19 +118,11 @@ export function resolveTiming(submission: Dated & Ownership, timed: readonly Enr
     ),
     ...(rule.percentADay > 0 ? findCommitMismatch(submission, timed) : []),
   ];
-  return {
-    ...times,
-    isFlagged,
-    isInGap: false,
-    mayBeLate: !!lateness?.days,
-    dispute,
-    lateness,
-    problems: [...new Set(problems)],
-  };
+  return { ...times, isFlagged, mayBeLate: !!lateness?.days, dispute, lateness, problems: [...new Set(problems)] };
 }
 
 /** Returns a sentence if the roster's time is that of other files. A student may have pushed again since. */
-function findCommitMismatch({ commit: head }: Dated, timed: readonly Enrolled[]): string[] {
+function findCommitMismatch({ commit: head }: HandedIn, timed: readonly Enrolled[]): string[] {
   const listed = timed.flatMap(({ commit }) => commit ?? []);
   if (head === undefined || listed.length === 0 || listed.some((each) => head.startsWith(each))) return [];
   const [found, expected] = [head, listed[0]].map((commit) => commit.slice(0, 7));
@@ -148,14 +136,14 @@ function latestOf(timesMs: readonly number[]): number | undefined {
 }
 
 /** Returns the times that a download suggests. If it flags all late work, an upload without a flag met its deadline. */
-function timesIn({ platform, isLate, submittedAtMs, datesMs = [] }: Dated, { dueMs, zone }: LateRule): number[] {
+function timesIn({ platform, isLate, submittedAtMs, datesMs = [] }: HandedIn, { dueMs, zone }: LateRule): number[] {
   if (submittedAtMs !== undefined) return [submittedAtMs];
   return platform?.names?.flagsLateWork && !isLate ? [dueMs!] : datesMs.map((ms) => inZone(ms, zone));
 }
 
 /** Compares the time that counts with the platform's flag, the download's time or date, and the gradebook's time. */
 function findTimeDispute(
-  platform: Dated & { statuses: SubmissionStatus[]; exportedMs: number | undefined },
+  platform: HandedIn & { statuses: SubmissionStatus[]; exportedMs: number | undefined },
   { submittedAtMs, ...deadline }: Times,
   rule: LateRule,
 ): string | undefined {

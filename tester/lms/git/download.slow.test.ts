@@ -78,7 +78,7 @@ test("the better of two attempts counts, and everything names it", async () => {
     new RegExp(`${late.slice(0, 7)}.*${punctual.slice(0, 7)}.*The earlier one counts.*1.08 of 3 points`),
   );
   expect(written("out/grades.csv")).toContain(punctual);
-  expect(written("out/ledger.csv")).toMatch(/^\.earlier\/ann\.\w+,graded,.*^ann,replaced,/ms);
+  expect(written("out/ledger.csv")).toMatch(/^\.earlier\/\S*ann\.\w+,graded,.*^ann,replaced,/ms);
   expect(filesIn(course.at("out/submissions"))).toEqual({ "ann/raft.ts": earning(0.8), "bob/raft.ts": earning(1) });
   await jplagExport(course.at("class"), course.at("jplag"), {});
   expect(written("jplag/submissions/ann/raft.ts")).toBe(earning(0.8));
@@ -139,14 +139,38 @@ test("only teammates share a repository, and its time survives the roster's mist
   expect(await grade()).toEqual({ ann: 3, bob: 3, cyd: 3 });
 });
 
-test("a stopped download holds those whom it didn't reach, and the next one resumes", async () => {
+test("attempts stay with their address, and folders with their students", async () => {
+  enroll("ann,bob,,,", "bob,ann,,,", "cyd,stranger,,,");
+  for (const [login, share] of Object.entries({ ann: 1, bob: 0.8, cyd: 0.4, stranger: 1 })) push(login, share);
+  await fetchAt("07 12:00");
+  enroll("ann,ann,,,", "bob,bob,,,", "cyd,cyd,,,");
+  await fetchAt("08 12:00");
+  expect(await grade({ onTime: true })).toEqual({ ann: 3, bob: 2.4, cyd: 1.2 });
+  expect(written("class/ann/starter/raft.ts")).toBe(earning(1));
+});
+
+test("an extension costs nothing, and a merge has the files that count", async () => {
+  enroll("ann,ann,,2 days,", "bob,bob,,,");
+  for (const login of ["ann", "bob"]) push(login, 0.8);
+  await fetchAt("07 12:00");
+  await fetchAt("08 09:00");
+  for (const login of ["ann", "bob"]) push(login, 0.2);
+  await fetchAt("10 10:00");
+  enroll("ann,ann,,2 days,2026-12-08 12:00", "bob,bob,,,");
+  const usual = { gradebook: undefined as never, seeds: 5, ...LATE };
+  for (const number of [1, 2]) await course.grade({ ...usual, shard: { number, of: 2 }, out: course.at(`s${number}`) });
+  course.merge("s1", "s2");
+  expect(Object.values(filesIn(course.at("out/submissions")))).toEqual([earning(0.8), earning(0.8)]);
+});
+
+test("a download from before the deadline gives no grade after it, and a deleted folder returns", async () => {
   enroll("ann,ann,,,");
   push("ann", 0.4);
   await fetchAt("07 12:00");
   push("ann", 0.8);
-  await fetchAt("07 13:00", AbortSignal.abort());
-  expect(await grade()).toEqual({ ann: "repository" });
   await fetchAt("07 14:00");
+  await fetchAt("08 13:00", AbortSignal.abort());
+  expect(await grade()).toEqual({ ann: "repository" });
   rmSync(course.at("class/ann"), { recursive: true });
   await fetchAt("09 14:00");
   expect(await grade()).toEqual({ ann: 2.4 });

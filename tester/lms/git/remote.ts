@@ -4,15 +4,16 @@
  * The repository is hostile input. Nothing is checked out, so no hook, filter or submodule runs, and no link is made.
  * `git archive` would obey the repository's attributes, so the files come from `ls-tree` and `cat-file`.
  */
-import { addAbortListener } from "node:events";
 import type { Duplex, Readable } from "node:stream";
 import { MachineError } from "../../base/fault";
-import { gitEnvironment, gitsReason } from "../../base/platform/git";
+import { gitsReason, HOOK_VARIABLES } from "../../base/platform/git";
 import { TESTER_PACKAGE } from "../../grade/candidate/submission";
 import { ProcessGroup } from "../../run/sandbox/process-group";
 import { LIST_BYTES_MAX } from "../../submission/zip-directory";
-import { withinLimit } from "../class-folder";
+import { withinLimit, TOO_LARGE } from "../class-folder";
 import { Refusal } from "../connection";
+import { makeFolder } from "../../base/make-folder";
+import { FILE_BYTES_MAX } from "../../submission/source-text";
 
 const ANSWER_MS = 30_000;
 const FETCH_MS = 180_000;
@@ -26,8 +27,7 @@ const REGULAR_FILE = /^100\d{3} blob (\w+) +(\d+)\t(.+)$/s;
 
 export interface Tip {
   commit: string;
-  /** A file that would make the submission too large has no bytes. */
-  files: { name: string; bytes: Buffer | undefined }[];
+  files: { name: string; bytes: Buffer }[];
 }
 
 export class Remote {
@@ -36,7 +36,6 @@ export class Remote {
     private readonly address: string,
     private readonly ref: string,
     private readonly scratch: string,
-    private readonly signal: AbortSignal,
   ) {}
 
   /** Returns the branch's commit, or undefined if there is no such branch. @throws Refusal */
@@ -47,6 +46,7 @@ export class Remote {
 
   /** @param found what {@link findTip} has returned. She may have pushed again since. @throws Refusal */
   async fetchTip(found: string): Promise<Tip> {
+    makeFolder(this.scratch);
     await this.git(["init", "--bare", "--template=", `--object-format=${found.length === 40 ? "sha1" : "sha256"}`]);
     const only = ["--depth=1", "--keep", "--no-tags", "--no-recurse-submodules", "--no-auto-gc"];
     await this.git(["fetch", "--quiet", ...only, "--", this.address, this.ref], { limitMs: FETCH_MS });
@@ -54,7 +54,7 @@ export class Remote {
     return { commit, files: await this.readFiles(commit) };
   }
 
-  /** It leaves out the tester and installed packages, which the grader never reads. */
+  /** It leaves out what the grader never reads: the tester, installed packages, and large files beyond the limit. */
   private async readFiles(commit: string): Promise<Tip["files"]> {
     // A few objects can describe endless folders. `-t` lists those too, so that they reach the limit.
     const listed = String(await this.git(["ls-tree", "-r", "-t", "-l", "-z", commit]))
@@ -65,15 +65,16 @@ export class Remote {
       .filter(({ name }) => !TESTER_PACKAGE.test(name) && !name.split("/").includes("node_modules"));
     if (listed.length > FILES_MAX) throw new Refusal(`its branch has more than ${FILES_MAX} files`);
     const fitting = withinLimit(listed);
-    const input = listed.flatMap((file) => (fitting.has(file) ? `${file.id}\n` : [])).join("");
+    if (listed.some((file) => file.sizeBytes <= FILE_BYTES_MAX && !fitting.has(file))) throw new Refusal(TOO_LARGE);
+    const files = listed.filter((file) => fitting.has(file));
+    const input = files.map(({ id }) => `${id}\n`).join("");
     // Each file comes between a line about it and a line break.
     const output = await this.git(["cat-file", "--batch"], { input, bytesMax: Infinity });
     let end = -1;
-    return listed.map((file) => {
-      if (!fitting.has(file)) return { name: file.name, bytes: undefined };
+    return files.map(({ name, sizeBytes }) => {
       const start = output.indexOf("\n", end + 1) + 1;
-      end = start + file.sizeBytes;
-      return { name: file.name, bytes: output.subarray(start, end) };
+      end = start + sizeBytes;
+      return { name, bytes: output.subarray(start, end) };
     });
   }
 
@@ -83,7 +84,7 @@ export class Remote {
     { input = "", limitMs = ANSWER_MS, bytesMax = LIST_BYTES_MAX } = {},
   ): Promise<Buffer> {
     const args = [`--git-dir=${this.scratch}`, "-c", `core.hooksPath=${this.scratch}/none`, ...words];
-    const env = { ...gitEnvironment(), ...ENVIRONMENT };
+    const env = { ...process.env, ...HOOK_VARIABLES, ...ENVIRONMENT };
     const group = new ProcessGroup({ command: "git", args, env, isWrapped: false }, "pipe");
     if (!group.isStarted) throw new MachineError(`git doesn't start (${(await group.ended).error}). Install it.`);
     let objection: string | undefined;
@@ -92,17 +93,13 @@ export class Remote {
       group.kill();
     };
     const timer = setTimeout(stop, limitMs, `git gave no answer within ${limitMs / 1_000} s`);
-    const listener = addAbortListener(this.signal, () => stop("the download was stopped"));
-    group
-      .pipe<Duplex>(0)
-      .on("error", () => undefined)
-      .end(input);
+    const stdin = group.pipe<Duplex>(0).on("error", () => undefined);
+    stdin.end(input);
     const [output, errors] = [bytesMax, LIST_BYTES_MAX].map((most, i) =>
       collect(group.pipe(i + 1), most, () => stop("its list of files or its answer is too long")),
     );
     const { code } = await group.ended;
     clearTimeout(timer);
-    listener[Symbol.dispose]();
     if (code !== 0 || objection) throw new Refusal(objection ?? gitsReason(String(Buffer.concat(errors))));
     return Buffer.concat(output);
   }

@@ -15,9 +15,10 @@ function placeOf(address = ""): string {
 }
 
 /**
- * Returns each repository with its students. One that nobody has any more is listed too, because she may return.
+ * Returns each repository with its students, after whom its folder is named.
  *
- * Attempts stay with their address. If the roster no longer has that address, they stay with their student.
+ * Attempts stay with their address, because a student's old one may have been somebody else's. If her cell is emptied,
+ * she keeps the repository that she had.
  *
  * @param present the names in the class folder
  */
@@ -27,31 +28,23 @@ export function assignRepositories(
   present: readonly string[],
 ): Map<Repository, Enrolled[]> {
   const known = previous?.git?.repositories ?? [];
-  const owners = new Map(known.map((each): [Repository, Enrolled[]] => [each, []]));
   const byPlace = indexBy(known, "place");
-  const byFolder = indexBy(known, "folder");
-  const lastFolders = new Map(previous?.students.map(({ user, folder = "" }) => [user, folder]));
-  const listed = Map.groupBy(students, ({ repository }) => placeOf(repository));
-  const taken = new Set([...present, ...byFolder.keys()].map(foldName));
-  const formerOf = (student: Enrolled): Repository[] =>
-    [byFolder.get(lastFolders.get(studentKey(student))!) ?? []].flat().filter(({ place }) => !listed.has(place));
-  for (const [place, members] of listed) {
-    if (place === "") continue;
-    const repository = byPlace.get(place) ??
-      members.flatMap(formerOf).at(0) ?? { place, folder: takeFolderName(labelOf(members), taken) };
-    // A fetch from the old address says nothing about the new one.
-    if (repository.place !== place) Object.assign(repository, { place, fetched: undefined });
-    owners.set(repository, members);
-  }
-  for (const student of listed.get("") ?? []) for (const each of formerOf(student)) owners.get(each)!.push(student);
-  for (const [repository, members] of owners) repository.problem = whyNotShared(members);
-  return owners;
+  const listed = new Set(students.map(({ repository }) => placeOf(repository)));
+  const unlisted = new Map(known.filter(({ place }) => !listed.has(place)).map(({ folder, place }) => [folder, place]));
+  const formerPlaces = new Map(previous?.students.map(({ user, folder = "" }) => [user, unlisted.get(folder)]));
+  const owners = Map.groupBy(students, (each) => placeOf(each.repository) || formerPlaces.get(studentKey(each)) || "");
+  const taken = new Set(present.map(foldName)).difference(new Set(known.map(({ folder }) => foldName(folder))));
+  const places = [...owners.keys()].filter(Boolean).sort();
+  const repositoryAt = (place: string, members: Enrolled[]): Repository => {
+    const { fetched, failure = fetched ? undefined : "no download has reached it" } = byPlace.get(place) ?? {};
+    const state = members[0].repository && { fetched, failure };
+    return { place, folder: takeFolderName(labelOf(members), taken), ...state, problem: whyNotShared(members) };
+  };
+  return new Map(places.map((place) => [repositoryAt(place, owners.get(place)!), owners.get(place)!]));
 }
 
 function isTeam([first, ...others]: readonly Enrolled[]): boolean {
-  return (
-    others.length > 0 && !isNoTeam(first.team) && others.every(({ team }) => teamKey(team) === teamKey(first.team))
-  );
+  return !isNoTeam(first.team) && others.every(({ team }) => teamKey(team) === teamKey(first.team));
 }
 
 function labelOf(members: readonly Enrolled[]): string {

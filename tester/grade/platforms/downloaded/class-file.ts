@@ -42,7 +42,7 @@ const studentSchema = factsSchema.extend({
   folder: z.string().optional(),
 });
 
-const attemptSchema = z.object({
+export const attemptSchema = z.object({
   folder: z.string().regex(/^\.earlier\/[\p{L}\p{N}][\p{L}\p{N}_.-]*$/u),
   /** It tells the next download whether the folder is up to date. */
   version: z.string(),
@@ -113,19 +113,12 @@ export function deadlineAt(time: string | number): number {
   return new Date(time).setUTCSeconds(59, 0);
 }
 
-/** Returns the name by which `--match` discards an attempt. @param index from 0, oldest first */
-export function attemptName(folder: string, index: number): string {
-  return `${folder}@${index + 1}`;
-}
-
-const versionSchema = z.object({ folder: z.string(), version: z.string() });
-
 /** The part of the file that a graded folder saves. */
 export const originSchema = z.object({
   url: z.string(),
   maximum: z.number(),
   students: z.array(studentSchema.omit({ name: true, id: true, login: true, section: true }).partial({ team: true })),
-  submissions: z.array(versionSchema.extend({ earlier: z.array(versionSchema).optional() })).default([]),
+  submissions: z.array(z.object({ folder: z.string(), version: z.string() })).default([]),
 });
 
 export type Origin = z.infer<typeof originSchema>;

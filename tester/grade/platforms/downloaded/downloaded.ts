@@ -8,14 +8,14 @@ import { isFolder, listFolder } from "../../../base/disk";
 import { isDocument } from "../../../submission/file-name";
 import { VERSION_SUFFIX } from "../canvas/names";
 import type { Assignment, ListedSubmission, Manifest, Platform, Submitter } from "../platform";
-import { attemptName, CLASS_FILE, CLASS_FILE_BYTES_MAX, deadlineAt, originSchema, parseClassFile } from "./class-file";
+import { CLASS_FILE, CLASS_FILE_BYTES_MAX, deadlineAt, originSchema, parseClassFile } from "./class-file";
 import { withTeamsKept } from "./kept-teams";
 import type { ClassFile, StoredAttempt, StoredSubmission } from "./class-file";
 
 const DAY_MS = 86_400_000;
 
 export const UNREACHABLE_ADVICE =
-  "Correct its address or your access, and run raftlab download again. If it is gone for good, first empty its cell in the roster: the attempts so far then count.";
+  "Run raftlab download again. If that fails, correct the address or your access. If the repository is gone for good, first empty its cell in the roster: the attempts so far then count.";
 
 type Student = ClassFile["students"][number];
 
@@ -57,15 +57,13 @@ function readClassFile(text: string, file: string, last?: Assignment): Manifest 
 }
 
 /** The roster that `download` has read lists the class, so that a later extension needs no new download. */
-function readRepositories(
-  { url, title, students, git }: ClassFile,
-  submissions: Map<string, ListedSubmission>,
-  root: string,
-): Manifest {
+function readRepositories(contents: ClassFile, submissions: Map<string, ListedSubmission>, root: string): Manifest {
+  const { url, title, students, git } = contents;
   const authors = Map.groupBy(students, ({ folder }) => folder);
-  for (const { folder, failure, problem } of git!.repositories) {
+  for (const { folder, fetched, failure, problem } of git!.repositories) {
     const listed = submissions.get(folder);
-    if (listed) submissions.set(folder, { ...listed, problem: problem ?? listed.problem, isUnreachable: !!failure });
+    const fetchedAtMs = failure ? 0 : Date.parse(fetched ?? "") || undefined;
+    if (listed) submissions.set(folder, { ...listed, problem: problem ?? listed.problem, fetchedAtMs });
     else if (problem ?? failure) {
       const why = problem ?? `Its repository can't be fetched: ${failure}. ${UNREACHABLE_ADVICE}`;
       submissions.set(folder, { owner: folder, submitters: submittersOf(authors.get(folder)!), problem: why });
@@ -105,7 +103,7 @@ function listAttempts(
     const pushed = { commit, submittedAtMs: after === undefined ? undefined : Date.parse(after), seenAtMs: ownMs };
     const times = commit === undefined ? uploaded : pushed;
     // The attempts without a time are the oldest.
-    const listed = { owner, alias: attemptName(owner, i), submitters, order: ownMs ?? i - attempts.length, ...times };
+    const listed = { owner, alias: `${owner}@${i + 1}`, submitters, order: ownMs ?? i - attempts.length, ...times };
     return [[folder, folder === owner ? { ...listed, problem } : listed]];
   });
 }

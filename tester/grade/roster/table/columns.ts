@@ -29,7 +29,7 @@ const NAMES_BY_MEANING = {
     grupp, ryhmä, группа, グループ`,
   /** A platform's name for a submission, which a team's members share. */
   submission: `submission id, student repository name`,
-  repository: `repository, repo, repository url, repo url, student repository url`,
+  repository: `repository, repo, repository url, repo url, git url, github repo, student repository url`,
   /** The commit whose time the row has. */
   commit: `submitted commit`,
   role: `role, roles, rolle, rôle, rol`,

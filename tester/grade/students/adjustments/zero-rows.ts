@@ -20,7 +20,6 @@ export function zeroRows(handles: readonly string[], file: string | undefined): 
     return columns.map((column) => cells.get(column) ?? "");
   });
   const delimiter = sheet.name === undefined ? sheet.layout.separator : "\t";
-  return stringify([columns.map(({ name }) => name), ...rows], { delimiter })
-    .split("\n")
-    .slice(0, -1);
+  const csv = stringify([columns.map(({ name }) => name), ...rows], { delimiter, eof: false });
+  return csv.split("\n");
 }
