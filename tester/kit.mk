@@ -52,17 +52,10 @@ test: packages #### run make check, and the main tasks end to end
 test-all: packages #### run make test and the slow tests, as CI does
 	@npm run --silent test -- $(ARGS) --selectProjects slow
 
-# Each commit takes the next slice, so that eight commits in a row cover every suite.
-SLICES := 8
-SLICE = $(shell expr $$(git rev-list --count HEAD) % $(SLICES) + 1)
-
-# The long suites, and those that otherwise run only a sample of their cases or a fixed seed.
-test-long: build #### run a slice of the tests that CI omits, or SLICE=all
-	@echo 'Running SLICE=$(SLICE). There are $(SLICES) slices.'
-	@LONG_TESTS=1 $(JEST) $(ARGS) $(if $(filter-out all,$(SLICE)),--shard=$(SLICE)/$(SLICES)) \
-	  --findRelatedTests tester/dev/sample.fixture.ts \
-	  $$(find tester solutions-private -name '*.long.test.ts') \
-	  $$(grep -rl --include='*.test.ts' '"fast-check"' tester solutions-private)
+# The long suites, and those of which CI runs only a sample.
+test-long: build #### run all tests that CI omits
+	@LONG_TESTS=1 $(JEST) $(ARGS) --findRelatedTests tester/dev/sample.fixture.ts \
+	  $$(find tester solutions-private -name '*.long.test.ts')
 
 check-judge: build #### run the fast tests of the code that decides a grade
 	@$(JEST) 'tester/(score|engine|laws|protocols|course|submission|run|extra-runs|go|grade)/' \

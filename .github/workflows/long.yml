@@ -19,4 +19,4 @@ jobs:
           # Some suites use earlier releases.
           fetch-depth: 0
       - uses: ./.github/actions/install-tools
-      - run: make test-long SLICE=all
+      - run: make test-long

@@ -11,7 +11,7 @@ import { compileIn } from "../../tester/run/gate/compile-in-child";
 import { runOnce, type Run } from "../../tester/run/run-once";
 import { changedReference, GO_REFERENCE, HAS_GO, writeEdition, writeForm } from "./forms.fixture";
 import { WRONG_FORMS, type GoChange } from "./wrong-forms";
-import { sampled, shareOf } from "../../tester/dev/sample.fixture";
+import { sampled } from "../../tester/dev/sample.fixture";
 import { testIf } from "../../tester/dev/skip.fixture";
 
 const withGo = testIf(HAS_GO, "no Go");
@@ -96,7 +96,7 @@ withGo("a slow service catches a Raft that holds its lock to deliver a snapshot;
 
 withGo("without snapshots, a Raft may hold its lock while a slow service keeps it waiting", async () => {
   const program = await loaded(writeForm(changesOf("applies-under-the-lock"), newFolder()), "2b");
-  for (let draw = 1; draw <= shareOf(6, 2); draw++) {
+  for (let draw = 1; draw <= 3; draw++) {
     const edits = `q60.${draw}.slow-service.silence`;
     const { outcome } = await runOnce(program, findScenario("2b", "basic-agreement")!, 1, edits);
     expect(outcome.verdict).toBe("pass");

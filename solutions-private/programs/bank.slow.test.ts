@@ -37,7 +37,7 @@ describe("the bank of buggy and correct Rafts", () => {
     expect(applyChanges(sources("a $&"), dollars)["raft.ts"]).toBe("$& $&");
   });
 
-  test.each(sampleOf(all, 20, 3).map((changed) => [changed.name, changed] as const))(
+  test.each(sampleOf(all, 20).map((changed) => [changed.name, changed] as const))(
     "%s applies and compiles",
     async (_, changed) => {
       expect((await buildProgram(changed, "kv")).files).toEqual(["client.ts", "raft.ts", "server.ts"]);

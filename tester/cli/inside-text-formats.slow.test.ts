@@ -33,7 +33,6 @@ import type { EventData, TraceEvent } from "../engine/trace/event";
 import { Trace } from "../engine/trace/trace";
 import { formatUnitResult } from "./instructor/grade/printer";
 import { SuiteOutput } from "./suite-output";
-import { shareOf } from "../dev/sample.fixture";
 import { formatClassFiles } from "../grade/formats/class-files";
 
 /** Returns a run in which every string that a submission controls is `text`. */
@@ -219,7 +218,7 @@ test.each(Object.entries(TEXTS))("%s", async (_, output) => {
 test.each(Object.entries(PAGES))("%s", async (_, output) => {
   await fc.assert(
     fc.property(anyNasty, (text) => expect(findControlSequences(output(text), { isMarkup: true })).toEqual([])),
-    { examples: EXAMPLES, numRuns: EXAMPLES.length + shareOf(50, 5) },
+    { examples: EXAMPLES, numRuns: EXAMPLES.length + 10 },
   );
 });
 

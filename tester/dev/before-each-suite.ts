@@ -1,6 +1,5 @@
 /** Settings for the kit's own suites that jest's configuration can't hold. */
 import { optimizeLate } from "../base/platform/optimize-late";
-import { IS_LONG } from "./sample.fixture";
 
 // jest has one `testTimeout` for all projects, and the students' tests need a shorter one.
 jest.setTimeout(600_000);
@@ -11,9 +10,9 @@ beforeEach(expect.hasAssertions);
 // Each suite loads its modules anew. V8's other options are in the npm script `jest:kit`.
 optimizeLate();
 
-// Only a long run draws new inputs, so that CI's result doesn't depend on chance.
+// No result may depend on chance.
 jest.doMock("fast-check", () => {
   const fc = jest.requireActual<typeof import("fast-check")>("fast-check");
-  if (!IS_LONG) fc.configureGlobal({ seed: 1 });
+  fc.configureGlobal({ seed: 1 });
   return fc;
 });

@@ -96,7 +96,7 @@ test("a valid workflow runs make test-long once a week", () => {
   const text = readFileSync(join(kitRoot(), ".github", "workflows", "long.yml"), "utf8");
   expect(errorsOf(text)).toEqual([]);
   expect(parse(text).on.schedule).toEqual([{ cron: expect.stringMatching(/^\d+ \d+ \* \* \d$/) }]);
-  expect(parse(text).jobs.long.steps.at(-1)).toEqual({ run: "make test-long SLICE=all" });
+  expect(parse(text).jobs.long.steps.at(-1)).toEqual({ run: "make test-long" });
 });
 
 test("the package, the recipes and the dev container use the Node version in .nvmrc", () => {

@@ -1,4 +1,4 @@
-/** Checks how `npm run jest:kit` and `make test-long` select, split and order suites. */
+/** Checks how `npm run jest:kit` selects, splits and orders suites. */
 import { execSync } from "node:child_process";
 import { relative } from "node:path";
 import { kitRoot } from "../base/kit-root";
@@ -31,11 +31,4 @@ test("the shards take about the same time", () => {
 test("the longest suites start first", () => {
   const times = storedTimesOf(all);
   expect(times).toEqual(times.toSorted((a, b) => b - a));
-});
-
-test("make test-long takes the commit's slice, the one that is named, or all", () => {
-  const output = (command: string): string => execSync(command, { cwd: kitRoot(), encoding: "utf8" });
-  const shardOf = (variable: string) => /--shard=(\S+)/.exec(output(`make --dry-run test-long ${variable}`))?.[1];
-  const commits = Number(output("git rev-list --count HEAD"));
-  expect(["", "SLICE=3", "SLICE=all"].map(shardOf)).toEqual([`${(commits % 8) + 1}/8`, "3/8", undefined]);
 });

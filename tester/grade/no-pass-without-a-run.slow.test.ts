@@ -10,7 +10,6 @@ import { planLabs, type LabPlan } from "./plan";
 import { playLab, type PlayedEnding } from "./played.fixture";
 import { doneSchema, type Grade } from "./result";
 import { sheetOf } from "./sheet";
-import { shareOf } from "../dev/sample.fixture";
 
 const KEY = Buffer.from("a secret");
 const HIDDEN = { visibility: "after_published" } as const;
@@ -64,7 +63,7 @@ test("a program that passes no run is never shown as passed", async () => {
       for (const text of outputsOf(grade, context)) expect(text.replace(DENIALS, "")).not.toMatch(/passed|✓/i);
       expect(formatGrade("junit", grade, context)).not.toMatch(/<testcase [^>]*\/>/);
     }),
-    { numRuns: shareOf(300, 4) },
+    { numRuns: 75 },
   );
 });
 

@@ -3,7 +3,6 @@
  * what the platform shows before and after each upload, and by the totals before and after each extension.
  */
 import * as fc from "fast-check";
-import { shareOf } from "../dev/sample.fixture";
 import { courseWith, RAFT } from "../grade/students/course.fixture";
 import { LOGINS, openPlatform, timeOf, type Platform, type Settings } from "./platform.fixture";
 import { readGradesFile } from "../grade/folder/grades-file";
@@ -158,7 +157,7 @@ test.each(["Canvas", "Moodle"] as const)("on %s, an upload without a second answ
   };
   const first = fc.array(submit, { minLength: 2, maxLength: 4 });
   const steps = fc.array(anyStep, { maxLength: 24, size: "max" });
-  const numRuns = shareOf(200, 15);
+  const numRuns = 14;
   await fc.assert(fc.asyncProperty(anySettings, first, steps, play), { numRuns });
   expect(changes).toBeGreaterThan(numRuns / 2);
 });

@@ -22,7 +22,7 @@ import {
 import { labPart } from "../course/registry";
 import { runOnce } from "./run-once";
 import { parseToken } from "../course/token";
-import { sampled, shareOf } from "../dev/sample.fixture";
+import { sampled } from "../dev/sample.fixture";
 
 const ELSEWHERE: RunEnvironment = {
   environment: { TZ: "Asia/Kolkata", LC_ALL: "tr_TR.UTF-8", LANG: "tr_TR.UTF-8", LANGUAGE: "tr" },
@@ -35,7 +35,7 @@ const ELSEWHERE: RunEnvironment = {
 const GOSSIP: RunSet = {
   impl: "tester/run/determinism/gossip",
   scenarios: ["2a/initial-election", "2a/lossy-network", "2b/basic-agreement"],
-  seeds: `1..${shareOf(2, 2)}`,
+  seeds: "1",
 };
 
 /**

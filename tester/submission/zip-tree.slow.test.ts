@@ -7,7 +7,6 @@ import { FILE_BYTES_MAX } from "./source-text";
 import { NAMES_MAX } from "./tree";
 import { anyText } from "../base/text/any-text.fixture";
 import { collectSubmission, type Submission } from "../grade/candidate/submission";
-import { shareOf } from "../dev/sample.fixture";
 
 const scratch = mkdtempSync(join(tmpdir(), "zips-"));
 afterAll(() => rmSync(scratch, { recursive: true }));
@@ -107,7 +106,7 @@ test("a zip and a folder of the same content are the same submission", async () 
       rmSync(folder, { recursive: true });
     }),
     // A fixed seed, because the counts below depend on the generated cases.
-    { numRuns: shareOf(80, 4), seed: 1 },
+    { numRuns: 20, seed: 1 },
   );
   expect(seen.taken).toBeGreaterThan(8);
   expect(seen.starters).toBeGreaterThan(0);
@@ -399,7 +398,7 @@ describe("broken ones", () => {
           );
         },
       ),
-      { numRuns: shareOf(200, 4) },
+      { numRuns: 50 },
     );
   });
 });

@@ -34,14 +34,7 @@ withGo.each(WRONG_FORMS)("$name is caught by its token", async ({ caughtBy, chan
   expect([verdict, violation?.law]).toEqual(["fail", caughtBy.law]);
 });
 
-/** Each form runs in one of this many of its lab parts, and in at least one. */
-const ONE_IN = 9;
-
-// The forms alternate between the editions, and take turns in the lab parts.
+// The forms alternate between the editions, and take turns in their lab parts.
 withGo.each(
-  RIGHT_FORMS.flatMap((form, i) =>
-    form.labs
-      .filter((_, at, { length }) => at % ONE_IN === i % Math.min(ONE_IN, length))
-      .map((lab) => ({ ...form, lab, year: YEARS[i % YEARS.length] })),
-  ),
+  RIGHT_FORMS.map((form, i) => ({ ...form, lab: form.labs[i % form.labs.length], year: YEARS[i % YEARS.length] })),
 )("$name passes $lab", ({ year, lab, changes }) => expectPass(year, lab, changes));

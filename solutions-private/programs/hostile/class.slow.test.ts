@@ -5,9 +5,8 @@ import type { Grade } from "../../../tester/grade/result";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { INTRUDERS, UNSPEAKABLE } from "./crowd";
 import { GradedClass, NEIGHBOURS, SANDBOX } from "./graded-class";
-import { shareOf } from "../../../tester/dev/sample.fixture";
 
-const FEW = ["--labs", "2a/lone-server", "--seeds", `${shareOf(2, 2)}`];
+const FEW = ["--labs", "2a/lone-server", "--seeds", "1"];
 const CONFINED = [...FEW, "--sandbox", SANDBOX];
 
 const all = new GradedClass();

@@ -39,15 +39,17 @@ test("a story folds an election and commands, and names duplicated and late mess
   const events = await eventsOf(REFERENCE, "2c/random-faults", list);
   expect(tellWhole(events)).toMatchInlineSnapshot(`
    [
-     "S2 wins term 1 with the vote of S0. A request from S2 to S1 is delayed.",
+     "S2 starts an election for term 1. A request from S2 to S1 is delayed.",
+     "S2 wins term 1 with the vote of S0.",
      "S2 gets 3 commands (index 1 to 3).",
      "S0 gets S2's heartbeat after index 3 and refuses. S2 gets the reply.",
-     "S0 gets a duplicate of S2's heartbeat after index 3 from step 3 and refuses.",
+     "S0 gets a duplicate of S2's heartbeat after index 3 from step 4 and refuses.",
      "S1 starts an election for term 1.",
      "S1 starts an election for term 2.",
      "S1 gets S2's late vote request for term 1 from step 1 and refuses with term 2.",
-     "S2 gets S1's late refusal from step 7 and steps down in term 2.",
-     "S2 crashes. It restarts and is in term 2.",
+     "S2 gets S1's late refusal from step 8 and steps down in term 2.",
+     "S2 crashes.",
+     "S2 restarts and is in term 2.",
    ]
   `);
 });
@@ -61,7 +63,7 @@ test("a story uses the words of Paxos", async () => {
   expect(tellWhole(events)).toMatchInlineSnapshot(`
    [
      "S2 wins ballot 2 with the promise of S0.",
-     "S2 gets a command (slot 1).",
+     "S2 gets the command "cmd 1" (slot 1).",
    ]
   `);
 });
@@ -72,12 +74,12 @@ test("export replaces no file, and takes no list with too many servers", async (
   expect((await raftlab(["export", "2a/re-election/1+y9.0.0", ...options])).stderr).toContain("more servers than");
 });
 
-test("a stuck replay names the healthy servers, the paused one, and the silence", async () => {
+test("a stuck replay names the paused server, and the silence", async () => {
   const token = `2a/re-election/1+y${listText("eprogress.0-1.")}`;
   const { stdout } = await raftlab(["replay", token, "--impl", folders.add(toyRaft(""))]);
   expect(stdout).toContain("This run is a counterexample");
-  expect(stdout).toContain("1. From now on, S0 and S1 are up and connected. S2 is paused.");
-  expect(stdout).toMatch(/3\. In the last [\d.]+ s, no request is sent\./);
+  expect(stdout).toContain("1. The faults end. S2 is paused.");
+  expect(stdout).toContain("No server ever asked for a vote.");
   expect(stdout).toMatch(/S2 +since [\d.]+ s +is paused/);
 });
 

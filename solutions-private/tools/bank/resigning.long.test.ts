@@ -1,6 +1,5 @@
 /** A correct leader that resigns at random moments gets no safety verdict in any test, audit or walk. */
 import { everyTestOf, labPart } from "../../../tester/course/registry";
-import { sampleOf } from "../../../tester/dev/sample.fixture";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { QUICK_FOLLOW_UPS } from "../../../tester/run/child/child-messages";
 import { handleRequest } from "../../../tester/extra-runs/handle-request";
@@ -32,7 +31,7 @@ describe.each(resigning)("$name", (changed) => {
   const labs = labsOfProgram(changed);
   const tests = labs.flatMap(everyTestOf).map(({ lab, name }) => [lab, name]);
 
-  test.each(sampleOf(tests, 3, 3))("%s/%s", async (lab, name) => {
+  test.each(tests)("%s/%s", async (lab, name) => {
     expect(await accusations(changed, lab, name, 1)).toEqual([]);
   });
 });

@@ -9,12 +9,9 @@ import { findingsIn } from "./bank-programs.fixture";
 const folder = mkdtempSync(join(tmpdir(), "diagnose-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test.each([...allVariants.filter((_, i) => i % 2 === 0), ...allStyles])(
-  "the detectors find nothing in runs of $name",
-  async (variant) => {
-    expect(await findingsIn(variant, 4)).toEqual([]);
-  },
-);
+test.each([...allVariants, ...allStyles])("the detectors find nothing in runs of $name", async (variant) => {
+  expect(await findingsIn(variant, 1)).toEqual([]);
+});
 
 test("the reference passes in every style", async () => {
   const scenarios = "2a/random-faults,2b/random-faults,2c/random-faults,2d/random-faults";

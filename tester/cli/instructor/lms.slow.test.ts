@@ -6,7 +6,6 @@ import { kitRoot } from "../../base/kit-root";
 import { builtPath } from "../../base/outputs";
 import { sha256 } from "../../base/platform/sha256";
 import { matchesShownOutput, parseShellBlocks } from "../../dev/docs/shell-block";
-import { shareOf } from "../../dev/sample.fixture";
 import { readGradesFile } from "../../grade/folder/grades-file";
 import { newSalt } from "../../grade/salt";
 import { clearLogs, enrollClass, LATE, pagesOf, writesTo } from "../../lms/canvas/class.fixture";
@@ -16,8 +15,8 @@ import { scratchFolders, TOKEN } from "../../lms/session.fixture";
 import { badSubmission } from "../../run/bad-submissions.fixture";
 import { runNode } from "../command.fixture";
 
-const STUDENTS = shareOf(300, 15);
-const KILLS = shareOf(20, 10);
+const STUDENTS = 20;
+const KILLS = 2;
 /** The commands run from the checkout, which must not get a salt of its own. */
 const RAFTLAB_SALT = newSalt();
 const CLI = join(kitRoot(), builtPath("cli.js"));

@@ -10,7 +10,6 @@ import { parse } from "csv-parse/sync";
 import * as fc from "fast-check";
 import { DateTime } from "luxon";
 import { currentCourse, useCourse } from "../../course/course";
-import { shareOf } from "../../dev/sample.fixture";
 import { LocalExecutor } from "../../grade/execute/local";
 import { QueueExecutor } from "../../grade/execute/queue/executor";
 import { NO_COST, makeUngraded } from "../../grade/execute/unit";
@@ -269,7 +268,7 @@ async function checkRoutes(each: RouteCase): Promise<void> {
 }
 
 /** A course takes about half a second. `COURSES=2000` draws more of them. */
-const COURSES = Number(process.env.COURSES || shareOf(200, 40));
+const COURSES = Number(process.env.COURSES || 5);
 
 test(`${COURSES} courses get the same percentage on every route, or no grade on any`, async () => {
   await fc.assert(fc.property(anyCase, checkRoutes), { numRuns: COURSES, seed: 76, endOnFailure: true });

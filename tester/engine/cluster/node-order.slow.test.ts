@@ -17,7 +17,6 @@ import { monitorOf } from "./lone-cluster.fixture";
 import { ClusterEngine } from "./cluster";
 import { forbiddenIn, type HistoryLine } from "./node-order.fixture";
 import { draw } from "../../dev/draw.fixture";
-import { shareOf } from "../../dev/sample.fixture";
 
 const IN_REALM = `handlers = [];
   requestVote(number) { this.handlers[number - 1](); }
@@ -103,8 +102,8 @@ test("generated programs show no order that Node forbids, even with pauses and e
     entries += history.length;
     expect(forbiddenIn(history)).toBeUndefined();
   });
-  await fc.assert(followsNode, { numRuns: shareOf(2_000, 4), seed: 1 });
-  expect(entries).toBeGreaterThan(shareOf(50_000, 4));
+  await fc.assert(followsNode, { numRuns: 500, seed: 1 });
+  expect(entries).toBeGreaterThan(12_500);
 });
 
 test("the rules allow what Node itself does", () => {

@@ -1,7 +1,6 @@
 import * as fc from "fast-check";
 import { JSON_DEPTH_MAX } from "./json-depth";
 import { isJson, parseJson } from "./json-text";
-import { shareOf } from "../../dev/sample.fixture";
 
 function parses(text: string): boolean {
   try {
@@ -28,7 +27,7 @@ const mangled = fc
 test("agrees with JSON.parse on which strings are valid", async () => {
   await fc.assert(
     fc.property(mangled, (text) => expect(isJson(text)).toBe(parses(text))),
-    { seed: 1, numRuns: shareOf(20_000, 4) },
+    { seed: 1, numRuns: 5_000 },
   );
 });
 

@@ -6,7 +6,6 @@ import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "csv-parse/sync";
 import * as fc from "fast-check";
-import { shareOf } from "../../dev/sample.fixture";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { LocalExecutor } from "../execute/local";
 import { filesIn, folderWith, put } from "../folder/files.fixture";
@@ -222,7 +221,7 @@ const EXAMPLES: [Term][] = [
 ];
 
 test("after each step, the gradebook is right, and each likely slip gets its note", async () => {
-  const numRuns = EXAMPLES.length + shareOf(60, 60);
+  const numRuns = EXAMPLES.length + 1;
   await fc.assert(fc.property(anyTerm, checkTerm), { seed: 1, numRuns, examples: EXAMPLES, endOnFailure: true });
 }, 600_000);
 
@@ -324,5 +323,5 @@ test("whatever the instructor does, the output names each student whose total ch
     { kind: "match", who: "login11", other: "login22" },
   ];
   const property = fc.property(fc.array(anyAction, { minLength: 3, maxLength: 6 }), checkActions);
-  await fc.assert(property, { seed: 1, numRuns: 1 + shareOf(10, 10), examples: [[example]], endOnFailure: true });
+  await fc.assert(property, { seed: 1, numRuns: 2, examples: [[example]], endOnFailure: true });
 }, 600_000);

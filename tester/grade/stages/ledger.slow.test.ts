@@ -2,7 +2,6 @@ import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import * as fc from "fast-check";
 import { kitRoot } from "../../base/kit-root";
-import { shareOf } from "../../dev/sample.fixture";
 import { folderWith } from "../folder/files.fixture";
 import { listDownload } from "../intake/download";
 import { anyTruth, downloadOf, write, zipOf, type DownloadFiles, type Truth } from "../intake/downloads.fixture";
@@ -53,7 +52,7 @@ function checkBooks(truth: Truth): void {
 }
 
 test("each student gets the newest attempt or a reason, and a clear download has no open entry", async () => {
-  await fc.assert(fc.property(anyTruth, checkBooks), { seed: 1, numRuns: shareOf(2_000, 50) });
+  await fc.assert(fc.property(anyTruth, checkBooks), { seed: 1, numRuns: 40 });
 });
 
 const OLD = "export class Raft {} // old";

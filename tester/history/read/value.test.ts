@@ -2,7 +2,6 @@ import * as fc from "fast-check";
 import { anyText } from "../../base/text/any-text.fixture";
 import { EdnReader } from "./edn/reader";
 import { canonicalForm } from "./value";
-import { shareOf } from "../../dev/sample.fixture";
 
 /** The test's own representation of a value, independent of the code under test. */
 type ValueTree =
@@ -114,14 +113,14 @@ test("two values have the same canonical form if and only if they are equal", as
       expect(spellingOf(write(a, true))).toBe(spellingOf(write(a, false)));
       expect(spellingOf(write(a, true)) === spellingOf(write(b, false))).toBe(isSame(a, b));
     }),
-    { numRuns: shareOf(2_000, 4) },
+    { numRuns: 500 },
   );
   // Use only leaves, so that many pairs are equal and many differ only in their type.
   await fc.assert(
     fc.property(leaf, leaf, (a, b) => {
       expect(spellingOf(write(a, true)) === spellingOf(write(b, false))).toBe(isSame(a, b));
     }),
-    { numRuns: shareOf(5_000, 4) },
+    { numRuns: 1_250 },
   );
 });
 

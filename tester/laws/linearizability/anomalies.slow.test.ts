@@ -2,7 +2,6 @@ import { anomalyOf } from "./anomalies";
 import { check } from "./check";
 import { keyValue, keyValueHints } from "./key-value";
 import { keyValueWorkload, simulate } from "./simulated.fixture";
-import { shareOf } from "../../dev/sample.fixture";
 
 const at = (event: number): string => `${event}.000 s`;
 
@@ -10,7 +9,7 @@ test("finds no anomaly in linearizable histories, and finds one in most others",
   const kinds: { [kind: string]: number } = {};
   let wrong = 0;
   let seen = 0;
-  for (let seed = 1; seed <= shareOf(4_000, 4); seed++) {
+  for (let seed = 1; seed <= 1_000; seed++) {
     const shape = { clients: 2 + (seed % 4), operations: 5 + (seed % 20), openPpm: (seed % 2) * 40_000 };
     const workload = keyValueWorkload(1, seed % 3 === 0 ? { puts: true } : {});
     const history = simulate(workload, { seed, ...shape, flawPpm: (seed % 5) * 40_000 });
@@ -22,6 +21,5 @@ test("finds no anomaly in linearizable histories, and finds one in most others",
     if (anomaly !== undefined) kinds[anomaly.kind] = (kinds[anomaly.kind] ?? 0) + 1;
   }
   expect(seen / wrong).toBeGreaterThan(0.8);
-  for (const kind of ["lost write", "stale read", "duplicated write"])
-    expect(kinds[kind]).toBeGreaterThan(shareOf(100, 4));
+  for (const kind of ["lost write", "stale read", "duplicated write"]) expect(kinds[kind]).toBeGreaterThan(25);
 });

@@ -1,5 +1,4 @@
 import * as fc from "fast-check";
-import { shareOf } from "../../dev/sample.fixture";
 import { Answers, NOWHERE } from "./answers";
 import { Grams } from "./grams";
 
@@ -29,7 +28,7 @@ test("two walks reach the same node if and only if they spell the same prefix of
         expect(new Set(placeOf.values()).size).toBe(placeOf.size);
       },
     ),
-    { seed: 1, numRuns: shareOf(100, 3), endOnFailure: true },
+    { seed: 1, numRuns: 34, endOnFailure: true },
   );
 });
 

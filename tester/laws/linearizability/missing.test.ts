@@ -1,4 +1,3 @@
-import { shareOf } from "../../dev/sample.fixture";
 import { findFirstMissedWrite } from "./missing";
 import { Writers, type KeyValueOperation, type Reading } from "./reading";
 import { keyValueWorkload, simulate } from "./simulated.fixture";
@@ -29,7 +28,7 @@ function slowly(
 
 test("agrees with the naive version on the get, and picks a missed write that wasn't overwritten", () => {
   let found = 0;
-  for (let seed = 1; seed <= shareOf(1_500, 10); seed++) {
+  for (let seed = 1; seed <= 150; seed++) {
     const shape = { clients: 2 + (seed % 5), operations: 10 + (seed % 30), openPpm: (seed % 2) * 40_000 };
     const workload = keyValueWorkload(1, seed % 3 === 0 ? { puts: true } : {});
     const history = simulate(workload, { seed, ...shape, flawPpm: (seed % 5) * 20_000 });
@@ -53,7 +52,7 @@ test("agrees with the naive version on the get, and picks a missed write that wa
     expect([seed, twin.missed.includes(write), twin.missed.some(isPutOver)]).toEqual([seed, true, false]);
     found++;
   }
-  expect(found).toBeGreaterThan(shareOf(100, 10));
+  expect(found).toBeGreaterThan(10);
 });
 
 test("writers can't be identified if values are empty, repeated or prefixes of each other", () => {

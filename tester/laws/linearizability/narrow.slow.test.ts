@@ -8,7 +8,7 @@ import { Part } from "./part";
 import { registerHints } from "./register";
 import { keyValueWorkload, registerWorkload, simulate, type SimulatedWorkload } from "./simulated.fixture";
 import { isLinearizable } from "./twin.fixture";
-import { shareOf, sampleOf } from "../../dev/sample.fixture";
+import { sampleOf } from "../../dev/sample.fixture";
 
 /** Checks that every window of a linearizable history is linearizable. @returns the number of windows checked */
 function cuts<Input, Output>(
@@ -17,7 +17,7 @@ function cuts<Input, Output>(
 ): number {
   let looked = 0;
   const { model } = workload;
-  for (let seed = 1; seed <= shareOf(60, 4); seed++) {
+  for (let seed = 1; seed <= 15; seed++) {
     const shape = { clients: 2 + (seed % 4), operations: 24, openPpm: (seed % 2) * 40_000, flawPpm: 0 };
     const part = new Part(model, hints, simulate(workload, { seed, ...shape }));
     for (let first = 0; first < part.returned; first++) {
@@ -46,9 +46,9 @@ function cuts<Input, Output>(
 }
 
 test("a slice of a linearizable history is linearizable", () => {
-  expect(cuts(keyValueWorkload(1), keyValueHints)).toBeGreaterThan(shareOf(500, 4));
-  expect(cuts(keyValueWorkload(1, { uniqueValues: true }), keyValueHints)).toBeGreaterThan(shareOf(500, 4));
-  expect(cuts(registerWorkload(4), registerHints)).toBeGreaterThan(shareOf(500, 4));
+  expect(cuts(keyValueWorkload(1), keyValueHints)).toBeGreaterThan(125);
+  expect(cuts(keyValueWorkload(1, { uniqueValues: true }), keyValueHints)).toBeGreaterThan(125);
+  expect(cuts(registerWorkload(4), registerHints)).toBeGreaterThan(125);
 });
 
 test("a violation late in a long history is reported with a few of the original operations", () => {

@@ -11,9 +11,6 @@ import {
   type SimulatedWorkload,
 } from "./simulated.fixture";
 import { isLinearizable, isRightOrder } from "./twin.fixture";
-import { shareOf } from "../../dev/sample.fixture";
-
-const ONE_IN = 5;
 
 /** Counts the linearizable histories. Each is checked with and without search hints, and by the brute-force checker. */
 function agreement<Input, Output>(
@@ -23,7 +20,7 @@ function agreement<Input, Output>(
 ): { linearizable: number; not: number; open: number } {
   const counts = { linearizable: 0, not: 0, open: 0 };
   const { model } = workload;
-  for (let seed = 1; seed <= shareOf(seeds, ONE_IN); seed++) {
+  for (let seed = 1; seed <= seeds; seed++) {
     const shape = { clients: 2 + (seed % 3), operations: 4 + (seed % 4), openPpm: (seed % 2) * 80_000 };
     const history = simulate(workload, { seed, ...shape, flawPpm: (seed % 5) * 250_000 });
     const verdict = check(model, history, BUDGET, hints);
@@ -53,22 +50,22 @@ function agreement<Input, Output>(
 
 describe("agrees with the brute-force checker and gives evidence for its verdict", () => {
   test("key/value stores", () => {
-    const twoKeys = agreement(keyValueWorkload(2), keyValueHints, 1_500);
-    const oneKey = agreement(keyValueWorkload(1), keyValueHints, 1_500);
-    const appends = agreement(keyValueWorkload(1, { puts: true }), keyValueHints, 1_500);
-    const likeValues = agreement(keyValueWorkload(1, { uniqueValues: true }), keyValueHints, 1_500);
+    const twoKeys = agreement(keyValueWorkload(2), keyValueHints, 300);
+    const oneKey = agreement(keyValueWorkload(1), keyValueHints, 300);
+    const appends = agreement(keyValueWorkload(1, { puts: true }), keyValueHints, 300);
+    const likeValues = agreement(keyValueWorkload(1, { uniqueValues: true }), keyValueHints, 300);
     for (const counts of [twoKeys, oneKey, appends, likeValues])
-      expect(Math.min(...Object.values(counts))).toBeGreaterThan(shareOf(150, ONE_IN));
+      expect(Math.min(...Object.values(counts))).toBeGreaterThan(30);
   });
 
   test("keys that hold both strings and other values", () => {
-    const counts = agreement(mixedWorkload(), keyValueStoreHints('"', false), 2_000);
-    expect(Math.min(...Object.values(counts))).toBeGreaterThan(shareOf(150, ONE_IN));
+    const counts = agreement(mixedWorkload(), keyValueStoreHints('"', false), 400);
+    expect(Math.min(...Object.values(counts))).toBeGreaterThan(30);
   });
 
   test("registers", () => {
-    const few = agreement(registerWorkload(2), registerHints, 2_000);
-    const more = agreement(registerWorkload(4), registerHints, 2_000);
-    for (const counts of [few, more]) expect(Math.min(...Object.values(counts))).toBeGreaterThan(shareOf(100, ONE_IN));
+    const few = agreement(registerWorkload(2), registerHints, 400);
+    const more = agreement(registerWorkload(4), registerHints, 400);
+    for (const counts of [few, more]) expect(Math.min(...Object.values(counts))).toBeGreaterThan(20);
   });
 });

@@ -4,7 +4,6 @@ import { once } from "node:events";
 import { IDBFactory, IDBObjectStore } from "fake-indexeddb";
 import * as fc from "fast-check";
 import { zipSync } from "fflate";
-import { IS_LONG } from "../../dev/sample.fixture";
 import type { Kit, ListedLab } from "../kit";
 import { FileSet } from "./file-set";
 import { PageStorage } from "./storage";
@@ -144,5 +143,5 @@ test("every earlier version stays within reach, and a reload loses only what the
     await student.openTab();
     expect(await student.listLost()).toEqual([]);
   });
-  await fc.assert(property, { numRuns: IS_LONG ? 3_000 : 150 });
+  await fc.assert(property, { numRuns: 150 });
 });

@@ -7,7 +7,6 @@ import { FAILED, PASSED_RESULT, resultWith, suiteWith, VIOLATION } from "../../r
 import { FORGETFUL, inspectLines } from "../../explain/replay/lines.fixture";
 import { createPaint } from "./paint";
 import { TerminalReport, type TerminalOptions } from "./terminal";
-import { shareOf } from "../../dev/sample.fixture";
 
 const WIDTH = 80;
 /** The 36th row is reserved for make's last line. */
@@ -68,7 +67,7 @@ test("a failure takes at most 24 rows, with passed tests, warnings and long path
     expect(rowsOf(screen)).toBeLessThanOrEqual(FAILURE_ROWS_MAX);
     expect(screen).toMatch(/^Lab 2A, step 2 of 4: .*\nFAILED[^]*\nLab 2A: \d+ tests passed.*\nReplay: .*\n$/);
   });
-  await fc.assert(property, { numRuns: shareOf(60, 3) });
+  await fc.assert(property, { numRuns: 20 });
 });
 
 const SHORT_FAILURE = failureOf({ a: "a", b: "b", c: "c", d: "d", lines: [], frames: [], isHint: false });
@@ -127,7 +126,7 @@ test("the cause is always shown, and no sentence is cut", async () => {
     expect(screen.match(/Begin/g)).toHaveLength(screen.match(/end\./g)!.length);
     expect(rowsOf(screen)).toBeLessThanOrEqual(FAILURE_ROWS_MAX);
   });
-  await fc.assert(property, { numRuns: shareOf(60, 3) });
+  await fc.assert(property, { numRuns: 20 });
 });
 
 function passing(lab: string, count: number): ExplainedResult[] {
@@ -154,7 +153,7 @@ test("passing tests fill the rows left by the note and the summary, and the rest
     expect(rowsOf(screen)).toBeLessThanOrEqual(ROWS_MAX);
     if (listed < count) expect(rowsOf(screen)).toBe(ROWS_MAX);
   });
-  await fc.assert(property, { numRuns: shareOf(60, 3) });
+  await fc.assert(property, { numRuns: 20 });
   expect(printedSuite(passing("2b", 60), undefined, { printsAll: true }).match(/^Passed {2}test/gm)).toHaveLength(60);
 });
 

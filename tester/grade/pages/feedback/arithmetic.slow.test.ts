@@ -9,10 +9,9 @@ import { sheetOf } from "../../sheet";
 import { renderStudentPage } from "../student-page";
 import { anyScoredGrade } from "./scored-grades.fixture";
 import { visibleLines } from "./visible-text.fixture";
-import { shareOf } from "../../../dev/sample.fixture";
 import { draw } from "../../../dev/draw.fixture";
 
-const GRADES = draw(anyScoredGrade, { numRuns: shareOf(1_000, 4), seed: 76 });
+const GRADES = draw(anyScoredGrade, { numRuns: 250, seed: 76 });
 
 /** A printed product may be this far from the exact one, because the points are rounded so that they add up. */
 const CENT = 0.0101;
@@ -91,7 +90,7 @@ test("the sample is valid, and has every step of the sum", () => {
     "Rule 1 |",
   ];
   for (const step of [...steps, "hidden test", "rejected", "not run", "rounded so", "Mistake 2", "worth 0 points"])
-    expect([step, pages.filter((page) => page.includes(step)).length >= shareOf(10, 4)]).toEqual([step, true]);
+    expect([step, pages.filter((page) => page.includes(step)).length >= 3]).toEqual([step, true]);
 });
 
 test("the numbers on a page add up to the total in its heading and in grades.csv", () => {

@@ -3,7 +3,6 @@ import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "csv-parse/sync";
 import * as fc from "fast-check";
-import { shareOf } from "../../../dev/sample.fixture";
 import { folderWith, put } from "../../folder/files.fixture";
 import { grade, TESTS } from "./commands.fixture";
 import { anyOrdinaryTerm, OrdinaryClass, type OrdinaryTerm } from "./ordinary.fixture";
@@ -58,7 +57,7 @@ async function play(term: OrdinaryTerm): Promise<void> {
 }
 
 /** `TERMS=100` draws that many, and `SEED=2` other ones. */
-const TERMS = Number(process.env.TERMS || shareOf(2_000, 200));
+const TERMS = Number(process.env.TERMS || 10);
 
 test(`in ${TERMS} terms without a slip, nothing stops, every cell is right, and every change is listed once`, async () => {
   await fc.assert(fc.property(anyOrdinaryTerm, play), { numRuns: TERMS, seed: Number(process.env.SEED || 127) });

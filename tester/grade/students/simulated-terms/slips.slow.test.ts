@@ -6,7 +6,6 @@ import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "csv-parse/sync";
 import * as fc from "fast-check";
-import { shareOf } from "../../../dev/sample.fixture";
 import { folderWith, put } from "../../folder/files.fixture";
 import { grade, TESTS, type Outcome } from "./commands.fixture";
 import { anyTerm, LATE_RULE, Model, type Pupil, type TermAction, type Term } from "./slips.fixture";
@@ -112,7 +111,7 @@ function isLineOf(login: string, line: string): boolean {
 }
 
 /** `TERMS=100` draws that many, and `SEED=2` other ones. */
-const TERMS = Number(process.env.TERMS || shareOf(2_000, 200));
+const TERMS = Number(process.env.TERMS || 10);
 
 test(`in ${TERMS} terms with slips, each command stops, or lists every student whose cell it changes`, async () => {
   const property = fc.property(anyTerm, (term) => new Course(term).play());

@@ -6,13 +6,13 @@ import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "csv-parse/sync";
 import * as fc from "fast-check";
-import { sampled, shareOf } from "../../../dev/sample.fixture";
+import { sampled } from "../../../dev/sample.fixture";
 import { folderWith, put } from "../../folder/files.fixture";
 import { grade, programEarning, TESTS } from "./commands.fixture";
 import { draw } from "../../../dev/draw.fixture";
 
 const COMMANDS = 10;
-const STUDENTS = shareOf(1_000, 25);
+const STUDENTS = 40;
 /** The day of each attempt in December. The deadline is on the 7th. */
 const DAYS = ["04", "06", "08", "10"];
 
