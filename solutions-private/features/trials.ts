@@ -45,9 +45,9 @@ async function replayed(subject: Subject): Promise<Printed> {
   return printed;
 }
 
-/** The final check is only announced after the steps have passed. */
-async function watch({ lab, wrong }: Subject): Promise<Tried> {
-  const args = ["test", lab, "--watch", "--part-by-part", "--impl", wrong, "--jobs", "1"];
+/** It watches only the test that fails, because the steps before it would take most of the time. */
+async function watch({ lab, test, wrong }: Subject): Promise<Tried> {
+  const args = ["test", `${lab}/${test}`, "--watch", "--seed", "1", "--no-shrink", "--impl", wrong, "--jobs", "1"];
   return shows(/(step \d+ of \d+|as a final check)[^]*FAILED/i, await raftlab(args, { when: "Save to rerun" }));
 }
 

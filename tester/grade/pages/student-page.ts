@@ -149,7 +149,7 @@ function timesLine({ times }: Grade): string[] {
   return [`<p>The submission counts as made on ${submitted}${push ?? ""}.${seen ?? ""} It was due on ${due}.</p>`];
 }
 
-/** "Two of your attempts were tested: the newest (commit 3f2a1c9, from …), and your last one by the deadline (…). …" */
+/** "Two of your attempts were tested. The newest has commit 3f2a1c9, from …. Your last one by the deadline has …" */
 function attemptsLine({ otherAttempt: other, commit, submissionHash, times }: Grade, { points }: GradeSheet): string[] {
   if (other === undefined) return [];
   const own = { commit, hash: submissionHash, submitted: times?.submitted };
@@ -160,7 +160,7 @@ function attemptsLine({ otherAttempt: other, commit, submissionHash, times }: Gr
   const [winner, loser] = other.isNewer ? ["earlier", "newest"] : ["newest", "earlier"];
   const result = other.earned === undefined ? "can’t earn more" : `would earn ${other.earned} of ${points} points`;
   return [
-    `<p class="card">Two of your attempts were tested: the newest (${newest}), and your last one by the deadline (${punctual}). <b>The ${winner} one counts,</b> and this page is about it. The ${loser} one ${result}.</p>`,
+    `<p class="card">Two of your attempts were tested. The newest has ${newest}. Your last one by the deadline has ${punctual}. <b>The ${winner} one counts,</b> and this page is about it. The ${loser} one ${result}.</p>`,
   ];
 }
 
