@@ -59,7 +59,7 @@ function scaledRows(sheet: GradeSheet, maximum: number): Row[] {
 }
 
 /** Returns the corrections that the table lists. Without a total, there is nothing to correct. */
-export function correctionsToList({ corrections, certainty }: GradeSheet): Correction[] {
+function correctionsToList({ corrections, certainty }: GradeSheet): Correction[] {
   return certainty === "missing" ? [] : corrections;
 }
 
