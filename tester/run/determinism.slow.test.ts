@@ -35,7 +35,7 @@ const ELSEWHERE: RunEnvironment = {
 const GOSSIP: RunSet = {
   impl: "tester/run/determinism/gossip",
   scenarios: ["2a/initial-election", "2a/lossy-network", "2b/basic-agreement"],
-  seeds: "1",
+  seeds: "1..1",
 };
 
 /**

@@ -176,7 +176,9 @@ test("a lower grade takes a second yes, or --replace", async () => {
 
 test("a regrade follows the platform's deadlines, even beside the instructor's own roster", async () => {
   const lateIn = (): string[] =>
-    readGradesFile(join(course, "grades")).grades.flatMap(({ submission, lateness }) => (lateness ? [submission] : []));
+    readGradesFile(join(course, "grades")).grades.flatMap((each) =>
+      (each.lateness ?? each.otherAttempt) ? [each.submission] : [],
+    );
   const names = canvas.students.map(({ name, login }) => `${name},${login}`);
   writeFileSync(join(course, "roster.csv"), ["name,login", ...names].join("\n"));
   canvas.assignment.due_at = "2026-12-08T05:30:00Z";

@@ -62,7 +62,7 @@ test("deterministically finds a smaller run that breaks the same law and replays
 
 test("a program that never elects a leader still fails the leader demand after shrinking", async () => {
   const { json, stdout } = await runShrink("2a/re-election/1", nobodyLeads);
-  expect(stdout).toMatch(/1\. From now on, .*2\. No server becomes leader\..*3\. This repeats: /s);
+  expect(stdout).toMatch(/1\. The faults end\..*2\. A majority is up and connected, but it has no leader\./s);
   expect(json.smaller.law).toBe("leader");
 });
 
