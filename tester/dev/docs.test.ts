@@ -20,6 +20,7 @@ const ofParts = [...parts, ...parts.map((part) => part.replace(/-?.$/, ""))].fla
   `test-${part}`,
   `rehearse-${part}`,
   `watch-${part}`,
+  `submit-${part}`,
 ]);
 const targets = [...makefiles.matchAll(/^([a-z0-9 -]+):/gm)].flatMap(([, names]) => names.split(" ")).concat(ofParts);
 

@@ -19,11 +19,11 @@ const NEVER_FOR_GO = new RegExp(
   [
     "\\.(test|fixture|d)\\.ts$",
     "/(px|vr)[-/.]",
-    "^tester/(build|dev|released|playground|live|history|realm)/",
+    "^tester/(build|dev|released|playground|live|lms|history|realm)/",
     "^tester/cli/(instructor|live|own|library)/",
     "^tester/course/(added|course|lab-law|service)\\.ts",
     "^tester/engine/runtime/(inside/|node-modules/|quickjs-from-async)",
-    "^tester/grade/(class/|commands/|folder/|formats/gradebook|listener|options|provenance|settings)",
+    "^tester/grade/(class/|commands/|folder/|formats/gradebook|listener|options|provenance|rules|settings)",
     "^tester/grade/pages/sections/",
     "^tester/protocols/raft/dialects/",
     "^tester/run/(own-scenarios/|debugger/|control/|gate/typecheck)",

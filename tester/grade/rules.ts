@@ -43,7 +43,7 @@ export function lateRuleFrom({ due, latePenalty = 0, graceMinutes, dateOrder }: 
   if (latePenalty > 0 && dueMs === undefined)
     throw new OptionError(
       (nameOf) =>
-        `A late penalty needs a deadline. Enter it under grading.late.due in raftlab.config.ts, or add ${nameOf("due")}. For no penalty, set ${nameOf("latePenalty")} to 0.`,
+        `the late penalty needs a deadline. Enter it under grading.late.due in raftlab.config.ts, or add ${nameOf("due")}. For no penalty, set ${nameOf("latePenalty")} to 0.`,
     );
   return { dueMs, percentADay: latePenalty, graceMinutes, dateOrder, zone };
 }

@@ -29,7 +29,7 @@ withMake("make lists what a student needs on one screen, with watch first", () =
   const rows = make().split("\n");
   expect(rows.length).toBeLessThan(24);
   expect(rows[1]).toMatch(/^ {2}make watch /);
-  expect(rows.at(-2)).toContain("make help-more");
+  expect(rows.slice(-3).join("\n")).toMatch(/make help-more[^]*make submit-2a/);
 });
 
 withMake("the two listings name each described target once, within a terminal's width", () => {

@@ -16,7 +16,7 @@ function gradeWith({ out = "grades", ...options }: Partial<ClassOptions>): Promi
 test.each([
   [{ timeZone: "Mars" }, 'In gradeClass, timeZone takes a name such as Europe/Berlin or UTC, not "Mars".'],
   [{ due: "soon" }, /^In gradeClass, due takes a time, .* not "soon"\.$/],
-  [{ latePenalty: 10 }, "In gradeClass, latePenalty needs due, the deadline"],
+  [{ latePenalty: 10 }, /^In gradeClass, the late penalty needs a deadline\..* or add due\./],
   [{ out: "class/grades" }, /^In gradeClass, out .*grades is inside the folder of submissions/],
   [{ out: "notes.txt" }, /^In gradeClass, out .*notes\.txt is a file/],
   [{ signal: {} as AbortSignal }, "gradeClass, signal must be an AbortSignal"],

@@ -61,13 +61,13 @@ export function describeStartPage(): void {
   describe("start.md", () => {
     const [create, handOut, regrade, grade] = blocksOf("start.md", "class.e2e.test.ts");
     const [replay] = blocksOf("tas.md", "class.e2e.test.ts");
-    const [adjustments, gradebook] = tablesOf("start.md");
+    const [adjustments, , gradebook] = tablesOf("start.md");
     const importedRows = (): string[] => readInCourse("grades/gradebook.csv").trim().split(/\r?\n/).slice(2);
 
     test(`has at most ${WORDS_MOST} words, and no commands but those that a test runs`, () => {
       expect(read("start.md").split(/\s+/).length).toBeLessThanOrEqual(WORDS_MOST);
       const blocks = parseShellBlocks(read("start.md")).filter(
-        ({ notRun }) => !/lms\.slow\.test|steps 3 to 5/.test(notRun ?? ""),
+        ({ notRun }) => !/(lms|download)\.slow\.test|steps 3 to 5/.test(notRun ?? ""),
       );
       expect(blocks).toEqual([create, handOut, regrade, grade]);
     });

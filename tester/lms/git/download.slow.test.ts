@@ -111,7 +111,7 @@ test("work that the first fetch finds after the deadline waits, and --on-time la
   await fetchAt("09 12:00");
   expect(await grade()).toEqual({ ann: "gap" });
   expect(await grade({ onTime: true })).toEqual({ ann: 3 });
-  push("ann", 1, { "NOTES.md": "Only the graded files have a time." });
+  push("ann", 1, { "notes.txt": "Only the graded files have a time." });
   await fetchAt("09 13:00");
   expect(await grade()).toEqual({ ann: 3 });
 });

@@ -50,13 +50,14 @@ test("only the instructor's copy has the grader's own reason", () => {
   expect(renderStudentPage(faulty({}), OPTIONS)).not.toContain(SECRET);
 });
 
-test("without a total, the page shows no sum, and lateness remains a note", () => {
+test("without a total, the page shows no sum, and no penalty that may still change", () => {
   const text = visibleText({
     ...SEVERAL,
     lateness: { days: 1, percent: 10 },
     notes: ["The submission was 1 day late, which costs 10% of its points."],
   });
-  expect(text).toMatch(/^The submission was 1 day late[^]*^Total \| \| \| \?$/m);
+  expect(text).toMatch(/^Total \| \| \| \?$/m);
+  expect(text).not.toContain("late");
 });
 
 test("a page without any result has no table, and no hash of graded files", () => {
