@@ -31,6 +31,6 @@ export function classText({ labs }: Pick<Evidence, "labs">, walked: Walks): stri
   if (parts.some(({ grades }) => grades === 0)) return "Too few correct programs ran to extrapolate to a class.";
   const each = Math.round(sumBy(parts, ({ extraRuns, grades }) => extraRuns / grades));
   const runs = countRuns(walked);
-  return `A grade of Labs 2 and 3 averages ${thousands(each)} [extra runs](how-grades-work.md#audits-and-walks). If they err as often as this sample's, **a class of ${STUDENTS}**
+  return `A grade of Labs 2 and 3 averages ${thousands(each)} [extra runs](how-grades-work.md#extra-runs). If they err as often as this sample's, **a class of ${STUDENTS}**
 correct programs can expect ${extrapolate(charges.length, runs, each, "false charges")} and ${extrapolate(warnings.length, runs, each, "false warnings")} from them.`;
 }
