@@ -92,10 +92,10 @@ function kindOf(entry: Dirent): TreeItem["kind"] {
 function readRegularFile(path: string, maxBytes: number): Buffer {
   const file = openSync(pathOnDisk(path), SAFE_READ_FLAGS);
   try {
-    if (!fstatSync(file).isFile()) throw new Unreadable("not a file");
-    const bytes = readAt(file, 0, maxBytes + 1);
-    if (bytes.length > maxBytes) throw makeTooLargeError(maxBytes);
-    return bytes;
+    const found = fstatSync(file);
+    if (!found.isFile()) throw new Unreadable("not a file");
+    if (found.size > maxBytes) throw makeTooLargeError(maxBytes);
+    return readAt(file, 0, found.size);
   } finally {
     closeSync(file);
   }

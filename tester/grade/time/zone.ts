@@ -53,12 +53,15 @@ export function isAmbiguousZone(text: string): boolean {
   return AMBIGUOUS.has(text.toUpperCase());
 }
 
+/** Asking the system is slow, and each date needs the answer. */
+let systemZoneName: string | undefined;
+
 /**
  * Returns the machine's zone. TZ is used if it is a name or a POSIX rule, but not if it is the path of a local file.
  */
 export function machineZoneName(): string {
   const { TZ = "" } = process.env;
-  return /^[a-z<]/i.test(TZ) ? TZ : SystemZone.instance.name;
+  return /^[a-z<]/i.test(TZ) ? TZ : (systemZoneName ??= SystemZone.instance.name);
 }
 
 /** Returns the named zone, interpreted as Node interprets TZ. In that notation, `CST-8` is 8 hours ahead of UTC. */
