@@ -111,5 +111,5 @@ test("a long situation shrinks to the mildest one that fails", async () => {
 
 test("a token can't ask for a fault that the lab part doesn't announce", async () => {
   const outcome = await play(await load("2b"), "2b/random-faults/1+g3.1v15.lasting0100000");
-  expect(outcome).toMatchObject({ verdict: "unknown", reason: expect.stringContaining("can't have that situation") });
+  expect(outcome).toMatchObject({ verdict: "unknown", reason: expect.stringContaining("can't have those faults") });
 });

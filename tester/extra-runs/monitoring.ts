@@ -32,5 +32,8 @@ export const planMonitoring: Kind = (plan) => {
   if (canBeMonitored(scenario) && isMonitored(scenario, edited.all)) return { ...plan, isMonitored: true };
   // A situation waits for the monitor.
   const isSituation = edited.last("walk")?.situation ?? (scenario.list && situationOf(scenario.list));
-  return { ...plan, refusal: refusal ?? (isSituation && "This run can't be a situation: copy the whole token again.") };
+  return {
+    ...plan,
+    refusal: refusal ?? (isSituation && "This run can't have lasting faults: copy the whole token again."),
+  };
 };

@@ -185,7 +185,7 @@ test("a controller that Lab 5B has cut off never comes back", async () => {
 
 test("after another continuation, the bare majority of a group can still elect", async () => {
   const { events } = (await (await passing(VERSIONED, "5a/join")).play(["second-reign", "loss"])).trace;
-  const cut = events.findIndex((event) => event.kind === "step" && /^audit: \S+ loses power/.test(event.text));
+  const cut = events.findIndex((event) => event.kind === "step" && /^extra run: \S+ loses power/.test(event.text));
   const healed = events.findIndex((event, n) => n > cut && event.kind === "fault" && event.verb === "heal");
   const alone = events.slice(cut, healed);
   const members = alone.flatMap((event) => (event.kind === "boot" ? [event.server] : []));

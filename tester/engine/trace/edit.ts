@@ -30,10 +30,10 @@ const EDITS_FORM = [
   "r5.7         switch to sequence 7 at the fifth random fault",
   "g3.17v15     play extra run 17 on three servers instead",
   "g3.17v15.log90  the same, but large in one dimension, within its range",
-  "g3.17v15.lasting0201001  play a situation, with a digit for each aspect",
+  "g3.17v15.lasting0201001  the same, but with lasting faults of these kinds",
   "a412.2-0     crash all servers after event 412, and restart S2, S0",
   "i412.2-0     let only S2 and S0 continue after event 412",
-  "q412.7.loss  run version 7 of the named stories after event 412",
+  "q412.7.loss  play version 7 of the named faults after event 412",
   "q9.7.stalls.10005  play only that stall, and its round",
   "u…           repeat the moves that the playground recorded",
   "y…           play the steps of a counterexample instead",
@@ -242,7 +242,7 @@ function parseEdit(text: string): Edit {
 function describeBadWalkEnding(text: string): string | undefined {
   const [, name, size] = /^g\d+\.\d+(?:v\d+)?\.([a-zA-Z]*)(.*)$/.exec(text) ?? [];
   if (name === undefined) return undefined;
-  if (name === "lasting") return "its situation is damaged, so copy the whole token again";
+  if (name === "lasting") return "its list of faults is damaged, so copy the whole token again";
   if (!Object.hasOwn(DIMENSIONS, name)) {
     const endings = Object.keys(DIMENSIONS).map((each) => `.${each}`);
     return `an extra run can end only in one of ${endings.join(", ")}, followed by a number`;

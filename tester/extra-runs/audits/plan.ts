@@ -20,7 +20,7 @@ export const planAudit: Kind = (plan, options) => {
   return {
     ...withLongOutages(isHeavy ? withHeavyLoad(plan, options) : plan, (stage) => stage.takenOverAtUs !== undefined),
     // A token may ask for an audit in any lab part, but stories and their majorities assume that all servers vote.
-    refusal: refusal ?? (scenario.changesVoters && "A lab part whose voters change has no audits."),
+    refusal: refusal ?? (scenario.changesVoters && "A lab part whose voters change has no extra runs of this kind."),
     script(stage) {
       // The simulation stops once the server that is running at the power cut finishes its event.
       if (powerCut !== undefined) stage.atEvent(powerCut.n, () => stage.cluster.sim.stop());

@@ -93,5 +93,5 @@ export function findStoryStarts(events: readonly TraceEvent[], { names }: Contin
 }
 
 function phaseNameOf(name: string): string {
-  return `audit: ${storyNamed(name).summary}`;
+  return `extra run: ${storyNamed(name).summary}`;
 }

@@ -65,5 +65,5 @@ test("a token names its situation", () => {
   expect(edit).toMatchObject({ servers: 5, draw: 17, version: 15, situation });
   expect(printEdits([edit])).toBe("g5.17v15.lasting4213014");
   expect(parseEdits("g5.17v15.lasting42130142")).toMatchObject([{ situation: { repair: "crashes at saves" } }]);
-  expect(() => parseEdits("g5.17v15.lasting9213014")).toThrow("its situation is damaged");
+  expect(() => parseEdits("g5.17v15.lasting9213014")).toThrow("its list of faults is damaged");
 });

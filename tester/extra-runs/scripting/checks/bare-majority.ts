@@ -37,7 +37,7 @@ export async function playBareMajority(context: ScriptContext, audit: Omit<Audit
   // Sometimes a second majority follows, made of the servers that were left out, and without the leader if possible.
   if (rng.chance(SOMETIMES))
     await runOnly(context, context.majorityWith(rng.shuffle(context.except(...members)), cluster.claimant(members)));
-  cluster.step("audit: all servers are back");
+  cluster.step("extra run: all servers are back");
   await context.endFaults();
   await demandProgress(context);
 }
@@ -52,8 +52,8 @@ async function runOnly(
   const verbEnding = members.length === 1 ? "s" : "";
   cluster.step(
     kind === "powerCut"
-      ? `audit: all servers lose power, and only ${names} restart${verbEnding}`
-      : `audit: only ${names} keep${verbEnding} running`,
+      ? `extra run: all servers lose power, and only ${names} restart${verbEnding}`
+      : `extra run: only ${names} keep${verbEnding} running`,
   );
   context.keepOnly(members);
   await context.wake(members);
@@ -72,7 +72,7 @@ function demandProgress({ cluster, servers, traits, workload }: ScriptContext): 
 async function cutPowerToGroup(context: ScriptContext, members: readonly NodeId[]): Promise<void> {
   const { cluster, servers, workload } = context;
   const group = cluster.groups!.find((each) => each.servers.includes(servers[0]))!;
-  cluster.step(`audit: ${group.name} loses power, and the tester restarts ${cluster.name(...members)}`);
+  cluster.step(`extra run: ${group.name} loses power, and the tester restarts ${cluster.name(...members)}`);
   for (const id of servers) cluster.crash(id);
   await cluster.restart(...members);
   await cluster.waitUpTo(LEADER_WITHIN_MS, () => cluster.claimant(members) !== undefined);
