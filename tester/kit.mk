@@ -53,7 +53,9 @@ test-all: packages #### run make test and the slow tests, as CI does
 	@npm run --silent test -- $(ARGS) --selectProjects slow
 
 # The long suites, and those of which CI runs only a sample.
+test-long: export NODE_COMPILE_CACHE = $(CURDIR)/.raftlab/compile-cache
 test-long: build #### run all tests that CI omits
+	@node .raftlab/prepare-site.js
 	@LONG_TESTS=1 $(JEST) $(ARGS) --findRelatedTests tester/dev/sample.fixture.ts \
 	  $$(find tester solutions-private -name '*.long.test.ts')
 

@@ -1,4 +1,4 @@
-/** Tries each feature with the command that a user would type. */
+/** Tries each feature on the one test that shows it, and with a user's command unless that would run more. */
 import { walkEventsOf } from "../../tester/course/scenario";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -8,7 +8,16 @@ import { INSTALLED } from "../../tester/build/handout/selection";
 import { LAUNCHER } from "../../tester/build/lab-scripts";
 import { raftlab, runNode, type Printed } from "../../tester/cli/command.fixture";
 import { install } from "../../tester/cli/instructor/handout.fixture";
-import { scenariosOf } from "../../tester/course/registry";
+import { chooseGradedScope } from "../../tester/cli/choose-scope";
+import { TRIALS as TRIALS_OF_REHEARSAL } from "../../tester/cli/student/rehearse/saved-rehearsal";
+import { planTrial, runTrial } from "../../tester/cli/student/rehearse/trial";
+import { labPart, protocolOfLab, scenariosOf, useScope } from "../../tester/course/registry";
+import type { Program } from "../../tester/engine/runtime/program";
+import { QUICK_FOLLOW_UPS } from "../../tester/run/child/child-messages";
+import { Pool } from "../../tester/run/child/pool";
+import { SpareChildren } from "../../tester/run/child/spare-children";
+import { compileIn } from "../../tester/run/gate/compile-in-child";
+import { UNCONFINED } from "../../tester/run/sandbox/sandbox";
 import type { Feature } from "./table";
 import { randomnessOf } from "../../tester/engine/sim/random";
 import { printEdits } from "../../tester/engine/trace/edit";
@@ -37,10 +46,31 @@ const replays = new WeakMap<Subject, Promise<Printed>>();
 
 const pageOf = ({ wrong }: Subject): string => `${wrong}.html`;
 
-/** One replay serves three features. Its report can only lack one if the run does fail. */
-async function replayed(subject: Subject): Promise<Printed> {
+const children = new SpareChildren(UNCONFINED);
+afterAll(() => children.close());
+afterEach(() => useScope(undefined));
+
+/** Also sets the scope that the program is graded in, until the test ends. */
+async function compiled(impl: string, lab: string): Promise<Program> {
+  chooseGradedScope(impl);
+  const result = await compileIn({ kind: "none" }, impl, labPart(lab).role, { protocol: protocolOfLab(lab) });
+  if (!result.ok) throw new Error(JSON.stringify(result.problems));
+  return result.program;
+}
+
+async function replayInHandout(subject: Subject): Promise<Printed> {
+  const cwd = join(subject.scratch, "handout");
+  if (!existsSync(cwd)) {
+    await raftlab(["handout", cwd, "--labs", subject.lab]);
+    install(cwd);
+  }
   const args = ["replay", subject.token, "--impl", subject.wrong, "--html", pageOf(subject)];
-  const printed = await getOrInsert(replays, subject, () => raftlab(args));
+  return runNode([join(INSTALLED, LAUNCHER), ...args], { cwd });
+}
+
+/** One replay serves four features. Its report can only lack one if the run does fail. */
+async function replayed(subject: Subject): Promise<Printed> {
+  const printed = await getOrInsert(replays, subject, () => replayInHandout(subject));
   expect(printed.stdout + printed.stderr).toContain("FAILED");
   return printed;
 }
@@ -48,12 +78,19 @@ async function replayed(subject: Subject): Promise<Printed> {
 /** It watches only the test that fails, because the steps before it would take most of the time. */
 async function watch({ lab, test, wrong }: Subject): Promise<Tried> {
   const args = ["test", `${lab}/${test}`, "--watch", "--seed", "1", "--no-shrink", "--impl", wrong, "--jobs", "1"];
-  return shows(/(step \d+ of \d+|as a final check)[^]*FAILED/i, await raftlab(args, { when: "Save to rerun" }));
+  return shows(/(step \d+ of \d+|as a final check)[^]*FAILED/i, await raftlab(args, { when: "Waiting for" }));
 }
 
-async function rehearsal({ lab, wrong }: Subject): Promise<Tried> {
-  const args = ["rehearse", lab, "--impl", wrong, "--jobs", "1"];
-  return shows(/Trial \d+ of \d+ FAILED/, await raftlab(args, { when: "FAILED" }));
+async function rehearsal({ lab, test, wrong }: Subject): Promise<Tried> {
+  const program = await compiled(wrong, lab);
+  const { signal } = new AbortController();
+  for (let trial = 1; trial <= TRIALS_OF_REHEARSAL; trial++) {
+    const plan = planTrial(lab, Buffer.from(String(trial)));
+    const tests = plan.tests.filter(({ name }) => name === test);
+    const { scenarios } = await runTrial({ ...plan, tests }, { impl: wrong, program, jobs: 1, children, signal });
+    if (scenarios.some(({ verdict }) => verdict === "fail")) return { works: true, output: "" };
+  }
+  return { works: false, output: `${test} passes in every trial.` };
 }
 
 /** Grades only two tests: the one that the bug fails, and the first other one with points. */
@@ -67,27 +104,24 @@ async function grade({ lab, test, wrong }: Subject): Promise<Tried> {
   return tried(printed.code === 0 && score > 0 && losesPoints, printed);
 }
 
-async function handout({ lab, token, wrong, scratch }: Subject): Promise<Tried> {
-  const cwd = join(scratch, "handout");
-  if (!existsSync(cwd)) {
-    await raftlab(["handout", cwd, "--labs", lab]);
-    install(cwd);
-  }
-  return shows(/FAILED/, await runNode([join(INSTALLED, LAUNCHER), "replay", token, "--impl", wrong], { cwd }));
+async function handout(subject: Subject): Promise<Tried> {
+  return shows(/FAILED/, await replayed(subject));
 }
 
 /** The results count a test's audits and walks together, so this also plays one walk by its token. */
 async function walks({ lab, right }: Subject): Promise<Tried> {
   const test = scenariosOf(lab).find((each) => walkEventsOf(each) > 0);
   if (test === undefined) return { works: false, output: "No test has a budget for walks." };
-  const name = `${lab}/${test.name}`;
-  const file = `${right}.json`;
-  const printed = await raftlab(["test", name, "--seed", "1", "--impl", right, "--jobs", "1", "--json", file]);
-  const [{ followUps = 0 }] = jsonIn<{ scenarios: { runs: { followUps?: number }[] }[] }>(file).scenarios[0].runs;
-  if (printed.code !== 0 || followUps === 0) return tried(false, printed);
-  const walk = printEdits([drawWalk(test, randomnessOf(1).stream("search"))]);
-  const played = await raftlab(["replay", `${name}/1+${walk}`, "--impl", right]);
-  return tried(played.code === 0, played);
+  const pool = new Pool(await compiled(right, lab), 1, UNCONFINED, undefined, children);
+  const run = { lab, scenario: test.name, seed: 1, edits: "", trace: "never" } as const;
+  try {
+    const { outcome } = await pool.run({ ...run, followUpPlan: QUICK_FOLLOW_UPS });
+    const walk = await pool.run({ ...run, edits: printEdits([drawWalk(test, randomnessOf(1).stream("search"))]) });
+    const works = outcome.verdict === "pass" && (outcome.followUps ?? 0) > 0 && walk.outcome.verdict === "pass";
+    return { works, output: JSON.stringify([outcome, walk.outcome]) };
+  } finally {
+    pool.close();
+  }
 }
 
 async function cause(subject: Subject): Promise<Tried> {

@@ -1,16 +1,15 @@
 /**
- * The reference solutions pass every scenario, including audits and walks. Each run is also identical in a second
- * process that has already executed other runs. CI repeats only a sample.
+ * The reference solutions pass every scenario, and each run is identical in a second process that has already executed
+ * other runs. The test of the budgets plays their extra runs.
  */
 import { kitRoot } from "../../tester/base/kit-root";
-import { IS_LONG, sampled, sampleOf } from "../../tester/dev/sample.fixture";
+import { sampled, sampleOf } from "../../tester/dev/sample.fixture";
 import { labNames, labPart, protocolOfLab, scenariosOf } from "../../tester/course/registry";
 import { roleInterface } from "../../tester/course/roles";
 import { typecheck } from "../../tester/submission/type-check/typecheck";
 import { Pool } from "../../tester/run/child/pool";
 import { SpareChildren } from "../../tester/run/child/spare-children";
 import { compile, interfaceOf } from "../../tester/run/gate/compile";
-import { QUICK_FOLLOW_UPS } from "../../tester/run/child/child-messages";
 import { UNCONFINED } from "../../tester/run/sandbox/sandbox";
 import { referenceOf } from "./references";
 
@@ -45,14 +44,11 @@ sampled(test, 5).each(labNames())("lab %s", async (lab) => {
     trace: "never" as const,
   }));
   try {
-    // In CI, the test of the budgets runs the audits and walks.
-    const followUpPlan = IS_LONG ? QUICK_FOLLOW_UPS : undefined;
-    const replies = await Promise.all(runs.map((run) => first.run({ ...run, followUpPlan })));
+    const replies = await Promise.all(runs.map((run) => first.run(run)));
     const outcomes = replies.map(({ outcome }) => outcome);
     expect(outcomes.filter(({ verdict }) => verdict !== "pass")).toEqual([]);
     expect(new Set(outcomes.map(({ traceHash }) => traceHash)).size).toBe(runs.length);
 
-    // The hash covers only the test's own run, so the rerun can skip audits and walks.
     for (const i of sampleOf([...runs.keys()], ONE_IN).reverse()) {
       const { token, traceHash } = outcomes[i];
       expect((await second.run(runs[i])).outcome).toMatchObject({ verdict: "pass", token, traceHash });

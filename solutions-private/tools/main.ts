@@ -178,6 +178,11 @@ function addFrames(tools: Command): void {
     .option("--fresh", "run the tests again, and don't reuse their failures")
     .option("--patterns", "also count the right frames that need each pattern on names")
     .action(exitWith(measureFrames));
+  tools
+    .command("claims")
+    .description("hold the diagnoses against the servers' fields")
+    // Imported lazily, like mutate.
+    .action(exitWith(async () => (await import("./claims/main.js")).checkClaims()));
 }
 
 function addTrials(tools: Command): void {

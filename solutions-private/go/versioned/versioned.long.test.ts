@@ -14,7 +14,8 @@ if (!HAS_GO) process.stdout.write("skipped: no Go\n");
 function expectPass(year: Year, lab: string, changes: readonly GoChange[] = []): Promise<void> {
   return inScratchFolder(async (folder) => {
     const impl = writeRepository(year, folder, changes);
-    const { stdout, stderr, code } = await raftlab(["test", lab, "--impl", impl, "--first", "--no-shrink"]);
+    const args = ["test", lab, "--impl", impl, "--seeds", "1", "--first", "--no-shrink"];
+    const { stdout, stderr, code } = await raftlab(args);
     expect([code, stdout + stderr]).toEqual([
       0,
       expect.stringContaining(`Lab ${lab.toUpperCase()}: 100 of 100 points`),

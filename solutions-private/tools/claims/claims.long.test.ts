@@ -1,5 +1,5 @@
-/** Holds the diagnosis against the servers' own fields, for the whole bank. */
-import { explainAtOnce, mayBeOverruled, type ExplainedResult } from "../../../tester/explain/explain";
+/** Holds the diagnosis against the servers' own fields. `npm run tools -- claims` does that for the whole bank. */
+import type { ExplainedResult } from "../../../tester/explain/explain";
 import { findCode } from "../../../tester/explain/locate/find-code";
 import { traceOf } from "../../../tester/explain/parsed-trace";
 import { brokenRules } from "../../../tester/explain/raft/diagnose";
@@ -7,18 +7,7 @@ import { allVariants } from "../../programs/bank";
 import { trialOf } from "../mutate/bank-programs.fixture";
 import { claimsIn } from "./claims";
 import { inspectedFailure, raftMutants } from "./failures";
-import { TrueFields } from "./true-fields";
-
-function fieldsOf({ shown, trace, states = [] }: ExplainedResult): TrueFields {
-  return new TrueFields(traceOf(shown!, trace!).events, states);
-}
-
-/** Returns the mistake that a screen names before the replay has ended, if the replay then denies it. */
-function overruledIn(failure: ExplainedResult): string | undefined {
-  const early = explainAtOnce({ ...failure, states: undefined, canInspect: true }).runReport!;
-  const named = mayBeOverruled(early) ? undefined : early.diagnosis!.broken[0].what;
-  return failure.runReport!.diagnosis!.broken.some(({ what }) => what === named) ? undefined : named;
-}
+import { checkedClaims, fieldsOf } from "./main";
 
 async function failureOf(name: string, catchers?: string[]): Promise<ExplainedResult> {
   const mutant = raftMutants.find((each) => each.name === name)!;
@@ -30,21 +19,13 @@ function markedLine(failure: ExplainedResult): string | undefined {
   return site?.source[site.line - 1];
 }
 
-describe("the sentences about buggy Rafts", () => {
-  let confirmed = 0;
-
-  test.each(raftMutants)("don't contradict the fields of $name", async (mutant) => {
-    const failure = await inspectedFailure(mutant, trialOf(mutant));
-    const claims = failure === undefined ? [] : claimsIn(failure.runReport!.diagnosis!, fieldsOf(failure));
-    confirmed += claims.filter(({ holds }) => holds === true).length;
-    expect(claims.filter(({ holds }) => holds === false)).toEqual([]);
-    expect(failure && overruledIn(failure)).toBeUndefined();
-  });
-
-  test("are recognized, and their fields can be read", () => {
-    expect(confirmed).toBeGreaterThanOrEqual(raftMutants.length / 2);
-  });
-});
+test.each(["two-votes-a-term", "up-to-date-by-length-only", "vote-not-saved-with-a-snapshot"])(
+  "the fields of %s confirm the sentences about it",
+  async (name) => {
+    const verdicts = checkedClaims(await failureOf(name)).map(({ holds }) => holds);
+    expect([verdicts.includes(true), verdicts.includes(false)]).toEqual([true, false]);
+  },
+);
 
 test.each(allVariants)("the fields of $name show no mistake", async (variant) => {
   const run = { lab: "2d", scenario: "random-faults", seed: 1, edits: "", trace: "always", inspects: true } as const;

@@ -14,8 +14,11 @@ import { inspectedFailure, raftMutants } from "./failures";
 /** In this program's failure, two requests arrive at the same time. */
 const SIMULTANEOUS = "empty-log-restarts-at-index-zero";
 
-/** The lists depend little on the bug, so a sample of the bank is enough. */
-const SAMPLE = raftMutants.filter(({ name }, i) => i % 8 === 0 || name === SIMULTANEOUS);
+/** The lists depend little on the bug, so the first two of each lab part are enough. */
+const PROGRAMS = [
+  ...[...Map.groupBy(raftMutants, ({ lab }) => lab).values()].flatMap((alike) => alike.slice(0, 2)),
+  ...raftMutants.filter(({ name }) => name === SIMULTANEOUS),
+];
 
 function pageOf(result: Pick<ExplainedResult, "runReport" | "trace" | "states" | "code">): TimelineData {
   const runReport = result.runReport!;
@@ -26,7 +29,7 @@ function pageOf(result: Pick<ExplainedResult, "runReport" | "trace" | "states" |
 describe("each change of a field has a row, and the newest row has the shown value", () => {
   const changes: { hasLine: boolean }[] = [];
 
-  test.each(SAMPLE)("in the failure of $name", async (mutant) => {
+  test.each(PROGRAMS)("in the failure of $name", async (mutant) => {
     const failure = await inspectedFailure(mutant, trialOf(mutant));
     const checked = failure === undefined ? { changes: [], faults: [] } : checkLists(pageOf(failure));
     changes.push(...checked.changes);

@@ -58,18 +58,6 @@ test("the command prints the file count and one combined hash", () => {
   expect(existsSync(join(out, "starter/raft.ts"))).toBe(true);
 });
 
-test("--force warns about an edited package.json, and about sources that the tester doesn't read", async () => {
-  const folder = join(scratch, "edited");
-  expect((await raftlab(["handout", folder, "--no-packed", "--labs", "2a"])).code).toBe(0);
-  for (const path of ["package.json", "labs/2a/scenarios/initial-election.ts", "labs/2a/scenarios/extra.ts"])
-    appendFileSync(join(folder, path), "\n");
-  const forced = await raftlab(["handout", folder, "--force", "--labs", "2b", "--no-hints"]);
-  expect(forced.stdout).toContain("The handout may not install until");
-  expect(forced.stdout).toContain(
-    "your course:\n  labs/2a/scenarios/initial-election.ts\n  labs/2a/scenarios/extra.ts\nTo compare",
-  );
-});
-
 test("the handout excludes private files, the kit's own tests and instructor material", () => {
   expect(
     paths.filter((path) => /solutions-private|\.slow\.|bad-submissions|\/bench\/|docs\/instructors/.test(path)),
@@ -140,8 +128,9 @@ test("the handout's lock file is complete, and has no development tools", () => 
 
 const NOT_STARTED = "Not started: you still have to write the constructor of Raft for Lab 2A.";
 
+const packed = join(scratch, "packed");
+
 test("the tester is one file that runs from its own folder, and writes its output elsewhere", async () => {
-  const packed = join(scratch, "packed");
   expect(await raftlab(["handout", packed, "--no-hints"])).toMatchObject({ code: 0 });
   expect(JSON.parse(readFileSync(join(packed, "package.json"), "utf8"))).toMatchObject({ raftlab: { hints: false } });
   expect(readHandoutFile("package.json")).not.toContain("hints");
@@ -173,9 +162,8 @@ test("the tester is one file that runs from its own folder, and writes its outpu
 });
 
 test("replay and shrink default to the last failure and its folder, and only screens name make", async () => {
-  const cwd = join(scratch, "last-failure");
-  expect(await raftlab(["handout", cwd, "--labs", "2a"])).toMatchObject({ code: 0 });
-  install(cwd);
+  const cwd = packed;
+  rmSync(join(cwd, BUILT), { recursive: true });
   mkdirSync(join(cwd, "idle"));
   writeFileSync(join(cwd, "idle/raft.ts"), toyRaft(""));
   const run = (...words: string[]) =>
@@ -186,4 +174,14 @@ test("replay and shrink default to the last failure and its folder, and only scr
   expect((await run("replay", "", "--html", "run.html")).stdout).toContain(command);
   expect(readFileSync(join(cwd, "run.html"), "utf8")).toContain("raftlab replay 2a/lone-server/1 --impl idle");
   expect((await run("shrink", "--budget", "1")).stdout).toMatch(/make replay TOKEN=2a\/lone-server\/1\S* IMPL=idle/);
+});
+
+test("--force warns about an edited package.json, and about sources that the tester doesn't read", async () => {
+  for (const path of ["package.json", "labs/2a/scenarios/initial-election.ts", "labs/2a/scenarios/extra.ts"])
+    appendFileSync(join(out, path), "\n");
+  const forced = await raftlab(["handout", out, "--force", "--no-hints"]);
+  expect(forced.stdout).toContain("The handout may not install until");
+  expect(forced.stdout).toContain(
+    "your course:\n  labs/2a/scenarios/initial-election.ts\n  labs/2a/scenarios/extra.ts\nTo compare",
+  );
 });

@@ -3,7 +3,7 @@ import { cpSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { kitRoot } from "../../base/kit-root";
-import { builtPath, outputsOf } from "../../base/outputs";
+import { builtPath, outputsOf, PRECOMPUTED } from "../../base/outputs";
 import { buildOutputs } from "../../build/bundling";
 import { folderWith } from "../../build/course-sources/course.fixture";
 import { listFiles } from "../../build/course-sources/list-files";
@@ -45,6 +45,7 @@ beforeAll(async () => {
   const isTaken = (path: string) => !/node_modules|\.git$|\.raftlab$|solutions-private/.test(path);
   cpSync(kitRoot(), kit, { recursive: true, filter: (path) => isTaken(path.slice(kitRoot().length)) });
   symlinkSync(join(kitRoot(), "node_modules"), join(kit, "node_modules"), "junction");
+  cpSync(join(kitRoot(), PRECOMPUTED), join(kit, PRECOMPUTED), { recursive: true });
   await buildOutputs(folderWith(ADDED, kit), outputsOf("kit"));
 });
 

@@ -64,15 +64,21 @@ test("a later handout adds what its parts need, and neither step has the hidden 
   expect(type(folderWith({ "labs/2a/hidden/tried.ts": "" }, out), "git add -An")).not.toMatch(/hidden\/|\.new/);
 });
 
+const packed = folderWith({});
+
+function releaseWithPage(page: string) {
+  folderWith({ "README.md": `# Lab 9Z\n${page}`, "tips.md": "![a](a.png)", "a.png": "" }, join(kit, "labs/9z"));
+  return raftlab("handout", packed, "--labs", "2a,9z", "--force");
+}
+
 test("a packed handout has only the released parts, with the same points as in grading", async () => {
-  const out = folderWith({});
-  await raftlab("handout", out, "--labs", "2a");
+  const out = packed;
+  expect(await releaseWithPage("[tips](tips.md)")).toMatchObject({ code: 0 });
   const paths = readFileSync(join(out, "SHA256SUMS"), "utf8").match(/(?<= {2}).+/g)!;
   expect(paths.length).toBeLessThan(120);
   const readable = ["labs/2a/scenarios/re-election.ts", "labs/2a/scenarios/our-own.ts"];
   expect(paths).toEqual(expect.arrayContaining([...readable, ".devcontainer/devcontainer.json"]));
   expect(paths.filter((path) => path.endsWith(".md")).flatMap((page) => deadLinks(join(out, page)))).toEqual([]);
-  expect(await raftlab("handout", out, "--labs", "2a,9z")).toMatchObject({ code: 0 });
   expect(leaksIn(out)).toEqual([]);
   const tarball = listFiles(out, ".").find((path) => path.endsWith(".tgz"))!;
   const files = parseTar(gunzipSync(readFileSync(join(out, tarball))));
@@ -93,15 +99,10 @@ test("a packed handout has only the released parts, with the same points as in g
 });
 
 test("a link releases a file for good, and one into hidden/ stops the command", async () => {
-  const out = folderWith({});
-  const release = (page: string) => {
-    folderWith({ "README.md": `# Lab 9Z\n${page}`, "tips.md": "![a](a.png)", "a.png": "" }, join(kit, "labs/9z"));
-    return raftlab("handout", out, "--labs", "9z", "--force");
-  };
-  expect((await release("[notes](../2a/hidden/notes.md)")).stderr).toContain("links to labs/2a/hidden/notes.md");
-  await release("[tips](tips.md)");
-  expect((await release("")).stdout).toMatch(/as they were released:\n.*9z\/a\.png\n.*9z\/tips\.md\n/);
-  expect(["a.png", "tips.md"].map((name) => existsSync(join(out, "labs/9z", name)))).toEqual([true, true]);
+  const refusal = await releaseWithPage("[notes](../2a/hidden/notes.md)");
+  expect(refusal.stderr).toContain("links to labs/2a/hidden/notes.md");
+  expect((await releaseWithPage("")).stdout).toMatch(/as they were released:\n.*9z\/a\.png\n.*9z\/tips\.md\n/);
+  expect(["a.png", "tips.md"].map((name) => existsSync(join(packed, "labs/9z", name)))).toEqual([true, true]);
 });
 
 test("the hidden test counts, and only the instructor sees it", async () => {
