@@ -78,7 +78,10 @@ async function replayed(subject: Subject): Promise<Printed> {
 /** It watches only the test that fails, because the steps before it would take most of the time. */
 async function watch({ lab, test, wrong }: Subject): Promise<Tried> {
   const args = ["test", `${lab}/${test}`, "--watch", "--seed", "1", "--no-shrink", "--impl", wrong, "--jobs", "1"];
-  return shows(/(step \d+ of \d+|as a final check)[^]*FAILED/i, await raftlab(args, { when: "Waiting for" }));
+  const printed = await raftlab(args, { when: "Waiting for" });
+  const { steps = [] } = labPart(lab);
+  const isFinalCheck = steps.length > 0 && !steps.some(({ tests }) => tests.includes(test));
+  return shows(isFinalCheck ? /FAILED/ : /step \d+ of \d+[^]*FAILED/, printed);
 }
 
 async function rehearsal({ lab, test, wrong }: Subject): Promise<Tried> {

@@ -14,12 +14,12 @@ withGo.each(["2", "3", "2 3 --beyond"])("the reference passes test %s", async (w
   expect(stdout).not.toContain("warning:");
 });
 
-withGo.each(WRONG_FORMS)("the quick tier catches $name", ({ name, lab, changes }) =>
+withGo.each(WRONG_FORMS)("$test catches $name", ({ name, test, changes }) =>
   inScratchFolder(async (folder) => {
     const impl = writeForm(changes, join(folder, "form"));
     // This mistake needs an even cluster, which the Go labs never have.
     const beyond = name === "half-is-a-majority" ? ["--beyond"] : [];
-    const { stdout, code } = await raftlab(["test", lab, "--impl", impl, "--first", "--no-shrink", ...beyond]);
+    const { stdout, code } = await raftlab(["test", test, "--impl", impl, "--seed", "1", "--no-shrink", ...beyond]);
     expect([code, stdout]).toEqual([1, expect.stringContaining("raftlab replay")]);
   }),
 );

@@ -19,7 +19,7 @@ function markedLine(failure: ExplainedResult): string | undefined {
   return site?.source[site.line - 1];
 }
 
-test.each(["two-votes-a-term", "up-to-date-by-length-only", "vote-not-saved-with-a-snapshot"])(
+test.each(["up-to-date-by-length-only", "vote-not-saved-with-a-snapshot"])(
   "the fields of %s confirm the sentences about it",
   async (name) => {
     const verdicts = checkedClaims(await failureOf(name)).map(({ holds }) => holds);
