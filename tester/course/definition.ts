@@ -49,6 +49,18 @@ export function listField(wanted: string, fits: FieldRule["fits"]): FieldRule {
   return { wanted: `a list of ${wanted}`, fits: (value) => Array.isArray(value) && value.every(fits) };
 }
 
+/** Returns the rule for an object whose values all pass a test. */
+export function recordField(wanted: string, fits: FieldRule["fits"]): FieldRule {
+  return { wanted, fits: (value) => isObject(value) && Object.values(value).every(fits) };
+}
+
+export const TRUE_OR_OMITTED = optional({ wanted: "true or omitted", fits: (value) => value === true });
+
+/** Whether a value is 0, 1, 2 and so on. */
+export function isWholeNumber(value: unknown): boolean {
+  return Number.isSafeInteger(value) && (value as number) >= 0;
+}
+
 function formatValue(value: unknown): string {
   if (value === undefined) return "missing";
   if (typeof value === "function") return "a function";

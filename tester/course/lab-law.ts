@@ -2,6 +2,7 @@
  * Builds a law, an invariant that is checked against every event of a run, from the event handlers that a lab's author
  * writes.
  */
+import { getOrInsert } from "../base/get-or-insert";
 import { isUsageError, UsageError } from "../base/usage-error";
 import { nameOf, type Group, type EventData, type NodeId } from "../engine/trace/event";
 import { groupsIn } from "../engine/trace/groups";
@@ -22,6 +23,7 @@ import {
   optional,
   TEXT,
   TITLE,
+  isWholeNumber,
 } from "./definition";
 import type { EventOf, TraceEvent } from "./public-events";
 
@@ -103,15 +105,13 @@ const DATA_FIELDS = {
   kind: optional(oneOf(CHECK_KINDS)),
 };
 
-const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && (value as number) >= 0;
-
 const FINDING_FIELDS = {
   what: TEXT,
-  servers: optional(listField("server numbers", isCount)),
+  servers: optional(listField("server numbers", isWholeNumber)),
   expected: optional(TEXT),
   got: optional(TEXT),
   evidence: optional(listField("lines", TEXT.fits)),
-  evidenceAt: optional(listField("event numbers", isCount)),
+  evidenceAt: optional(listField("event numbers", isWholeNumber)),
   often: optional(TEXT),
 };
 
@@ -130,9 +130,11 @@ export function law(title: string, data: LawData, watch: (run: LawContext) => Ru
   checkHandlersAtLoad(owner, watch);
   const { id = nameFrom(title), source = "", often = "", isSafety, kind } = data;
   const fold: Law["fold"] = (run) => {
-    if (!contexts.has(run))
-      contexts.set(run, { ...contextOf(run.servers, groupsIn(run)), hasOwnMessages: run.facts.hasOwnMessages });
-    const handlers = checkHandlers(owner, watch(contexts.get(run)!));
+    const context = getOrInsert(contexts, run, () => ({
+      ...contextOf(run.servers, groupsIn(run)),
+      hasOwnMessages: run.facts.hasOwnMessages,
+    }));
+    const handlers = checkHandlers(owner, watch(context));
     // After a stall (the tester's delay of one thread), a server may act late, and its reported state may be outdated.
     // So a law about progress, or one that reads `state` events, stops checking at the first stall.
     const endsAtStall = isSafety === false || handlers.state !== undefined;

@@ -3,7 +3,7 @@ import { parseStepList, formatStepList } from "../engine/trace/step-text";
 import type { Step, StepList } from "../engine/trace/steps";
 import type { Law } from "../laws/law";
 import { OWN_PREFIX } from "../submission/file-name";
-import { checkFields, checkNames, checkValue, listField, optional, TITLE } from "./definition";
+import { checkFields, checkNames, checkValue, listField, optional, TITLE, isWholeNumber } from "./definition";
 import { isLaw } from "./lab-law";
 import { scenario, type Scenario, type ScenarioData, type ScenarioDefinition } from "./scenario";
 
@@ -19,12 +19,10 @@ export interface MySettings extends Partial<Omit<ScenarioData, "points" | "class
   laws?: readonly Law[];
 }
 
-const isSeed = (seed: unknown): boolean => Number.isSafeInteger(seed) && (seed as number) >= 0;
-
 const FIELDS = {
   seeds: optional({
     wanted: "a list of whole numbers, such as [7]",
-    fits: (seeds) => Array.isArray(seeds) && seeds.length > 0 && seeds.every(isSeed),
+    fits: (seeds) => Array.isArray(seeds) && seeds.length > 0 && seeds.every(isWholeNumber),
   }),
   laws: optional(listField("laws made with law()", isLaw)),
 };

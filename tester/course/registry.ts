@@ -3,6 +3,8 @@
  * which limits the tests to what a known course requires.
  */
 import { getOrInsert } from "../base/get-or-insert";
+import { indexBy } from "../base/index-by";
+import { sumBy } from "../base/sum";
 import { baseProtocolOf } from "../protocols/base-protocol";
 import type { TestSettings } from "../settings";
 import { fieldsFromPart, type LabPart } from "./lab-part";
@@ -204,7 +206,7 @@ function buildTests(lab: string, part: LabPart, scopeName: string): Tests {
 function definedTestsOf(lab: string): Scenario[] {
   if (!isLab(lab)) return [];
   const { scenarios, beyond = {} } = scopeIn(lab);
-  const tests = new Map(everyTestOf(lab).map((test) => [test.name, test]));
+  const tests = indexBy(everyTestOf(lab), "name");
   return Object.entries({ ...labPart(lab).scenarios, ...scenarios })
     .filter(([name, { points }]) => points > 0 && !Object.hasOwn(beyond, name))
     .flatMap(([name]) => tests.get(name) ?? []);
@@ -248,7 +250,7 @@ export function hasDeductions(): boolean {
 
 /** Returns the points of a lab part's hidden tests, which a handout doesn't include. */
 export function hiddenTestPoints(lab: string): number {
-  const visiblePoints = scenariosOf(lab).reduce((sum, { points }) => sum + points, 0);
+  const visiblePoints = sumBy(scenariosOf(lab), ({ points }) => points);
   return isLab(lab) ? Math.max(0, LAB_POINTS - visiblePoints) : 0;
 }
 

@@ -9,7 +9,18 @@
  * A test's own run is the same under every scope, so its token needs none. A walk draws only its scope's faults.
  */
 import type { Scope } from "../settings";
-import { checkDefinition, checkNames, checkValue, COUNT, FLAG, isObject, NAME, optional, TITLE } from "./definition";
+import {
+  checkDefinition,
+  checkNames,
+  checkValue,
+  COUNT,
+  FLAG,
+  isObject,
+  NAME,
+  optional,
+  TITLE,
+  recordField,
+} from "./definition";
 import { isScenario, type ScenarioDefinition } from "./scenario";
 import type { ScopeRules } from "./traits";
 
@@ -58,14 +69,8 @@ const FIELDS = {
   }),
   walksGoBeyond: optional(FLAG),
   numbers: optional({ wanted: "an object that maps years to names", fits: isObject }),
-  beyond: optional({
-    wanted: "an object that maps test names to reasons",
-    fits: (value) => isObject(value) && Object.values(value).every(TITLE.fits),
-  }),
-  scenarios: optional({
-    wanted: "an object that maps names to scenarios",
-    fits: (value) => isObject(value) && Object.values(value).every(isScenario),
-  }),
+  beyond: optional(recordField("an object that maps test names to reasons", TITLE.fits)),
+  scenarios: optional(recordField("an object that maps names to scenarios", isScenario)),
 };
 
 /**

@@ -27,6 +27,9 @@ import {
   OBJECT,
   optional,
   TEXT,
+  FLAG,
+  recordField,
+  TRUE_OR_OMITTED,
   type FieldRule,
 } from "./definition";
 import type { Abilities } from "./scenario";
@@ -95,8 +98,6 @@ export interface Service {
 
 const IDENTIFIER = matching(/^[A-Za-z]\w*$/, "made of letters and digits");
 
-const FLAG = optional({ wanted: "true or omitted", fits: (value) => value === true });
-
 const FIELDS: Readonly<Record<keyof ServiceDefinition<Json>, FieldRule>> = {
   name: {
     wanted: `${NAME.wanted}, and neither "raft" nor "clerk"`,
@@ -105,12 +106,12 @@ const FIELDS: Readonly<Record<keyof ServiceDefinition<Json>, FieldRule>> = {
   server: OBJECT,
   clerk: OBJECT,
   operations: OBJECT,
-  hasGroups: FLAG,
+  hasGroups: TRUE_OR_OMITTED,
   otherServers: optional(OBJECT),
   otherClients: optional(OBJECT),
   neverTwice: optional(listField("methods such as Queue.pop", (method) => /^\w+\.\w+$/.test(String(method)))),
-  tellsLayers: FLAG,
-  outlastsFaults: optional({ wanted: "true or false", fits: (value) => typeof value === "boolean" }),
+  tellsLayers: TRUE_OR_OMITTED,
+  outlastsFaults: optional(FLAG),
   mayGiveUp: optional(FUNCTION),
   model: OBJECT,
   walk: optional(OBJECT),
@@ -120,16 +121,13 @@ const FIELDS: Readonly<Record<keyof ServiceDefinition<Json>, FieldRule>> = {
 const CLASS_FIELDS = {
   file: matching(/^([a-z0-9_-]+\/)*[a-z0-9_-]+\.ts$/, "a lowercase file name such as server.ts"),
   className: IDENTIFIER,
-  isOptional: FLAG,
+  isOptional: TRUE_OR_OMITTED,
 };
 
 const SIGNATURE_FIELDS: Readonly<Record<keyof OperationSignature, FieldRule>> = {
-  takes: optional({
-    wanted: `the type of each parameter, as in { key: "string" }`,
-    fits: (takes) => isObject(takes) && Object.values(takes).every(TEXT.fits),
-  }),
+  takes: optional(recordField(`the type of each parameter, as in { key: "string" }`, TEXT.fits)),
   returns: optional(TEXT),
-  isWrite: optional({ wanted: "true or false", fits: (value) => typeof value === "boolean" }),
+  isWrite: optional(FLAG),
 };
 
 const MODEL_FIELDS: Readonly<Record<keyof ServiceModel<Json>, FieldRule>> = {
@@ -176,7 +174,7 @@ export function service<State>(definition: ServiceDefinition<State>): Service {
 }
 
 function checkServer(owner: string, which: string, server: ServerClass): void {
-  checkDefinition(`${which} of ${owner}`, server, { ...CLASS_FIELDS, isPlain: FLAG });
+  checkDefinition(`${which} of ${owner}`, server, { ...CLASS_FIELDS, isPlain: TRUE_OR_OMITTED });
   if (["Raft", "Replica"].includes(server.className))
     throw new UsageError(`In ${owner}, ${which} can't have the same name as its replica's class.`);
 }

@@ -77,8 +77,7 @@ export function parseSeeds(text: string): SeedChoice | undefined {
   if (text === "quick" || text === "grade") return { kind: "tier", tier: text };
   const range = /^(\d{1,16})\.\.(\d{1,16})$/.exec(text);
   if (range !== null) return checkedRange(Number(range[1]), Number(range[2]));
-  if (!/^\d{1,16}$/.test(text)) return undefined;
-  const count = Number(text);
+  const count = parseSeed(text) ?? 0;
   return count >= 1 && count <= MAX_COUNT ? { kind: "count", count } : undefined;
 }
 
