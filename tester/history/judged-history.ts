@@ -35,7 +35,7 @@ function toPageOperations(
       client,
       part,
       text: shorten(history.model.tell(input, output), DESCRIPTION_MAX),
-      label: labelOf(history, each),
+      label: shorten(labelOf(history, each), DISPLAY_MAX),
       from,
       to: to ?? null,
       ...timeOf(history, each),
@@ -49,11 +49,10 @@ function toPageOperations(
 
 /** Returns a bar's label. It omits the key, because the chart normally shows only one key. */
 function labelOf({ name, model }: ParsedHistory, { input, output }: AnyOperation): string {
-  if (name !== "key-value") return shorten(model.tell(input, output), DISPLAY_MAX);
+  if (name !== "key-value") return model.tell(input, output);
   const { op, value } = input as KeyValueInput;
-  if (op === "get")
-    return shorten(`get → ${output === undefined ? "?" : formatValueEnds(output as string)}`, DISPLAY_MAX);
-  return shorten(`${op} ${op === "put" ? formatValueEnds(value) : JSON.stringify(value)}`, DISPLAY_MAX);
+  if (op === "get") return `get → ${output === undefined ? "?" : formatValueEnds(output as string)}`;
+  return `${op} ${op === "put" ? formatValueEnds(value) : JSON.stringify(value)}`;
 }
 
 function timeOf({ timesUs }: ParsedHistory, { invokedAt, returnedAt }: AnyOperation): Pick<PageOperation, "time"> {

@@ -49,7 +49,7 @@ export function checkParts(history: ParsedHistory, budget: CheckBudget): JudgedP
 function sortNaturally(names: readonly string[]): string[] {
   const collator = new Intl.Collator("en", { numeric: true });
   const bare = new Map(names.map((name) => [name, /^"(.*)"$/s.exec(name)?.[1] ?? name]));
-  return [...names].sort((a, b) => collator.compare(bare.get(a)!, bare.get(b)!));
+  return names.toSorted((a, b) => collator.compare(bare.get(a)!, bare.get(b)!));
 }
 
 function checkPart(

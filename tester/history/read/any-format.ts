@@ -54,7 +54,7 @@ export class AnyFormat implements FormatReader {
 
   end(): void {
     if (this.format === undefined && this.opening.length > 0) this.begin(new EdnFormat(this.sink, "EDN"));
-    if (this.format !== undefined) this.format.end();
+    if (this.format !== undefined) this.format.end?.();
     else if (this.unrecognizedLine !== undefined) this.sink.problem(this.unrecognizedLine, UNKNOWN_FORMAT);
   }
 

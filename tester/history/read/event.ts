@@ -40,7 +40,7 @@ export interface Sink {
 
 export interface FormatReader {
   take(text: string, line: number): void;
-  end(): void;
+  end?(): void;
 }
 
 /** Shortens a line of the file to at most 80 characters, for an error message. */

@@ -53,10 +53,8 @@ function modelWith(f = ""): ModelName | undefined {
 export class HistoryReader {
   private readonly lines = new Lines((text, line) => this.take(text, line));
   private readonly problems: LineProblem[] = [];
-  private readonly format = new AnyFormat({
-    event: (event) => this.event(event),
-    problem: (line, text) => this.problem(line, text),
-  });
+  /** It reports to this reader's `event` and `problem`. */
+  private readonly format: AnyFormat = new AnyFormat(this);
   private name: ModelName | undefined;
   private pairing: Pairing<unknown, unknown> | undefined;
   /** True if any line so far contained the {@link REPLACEMENT_CHARACTER}. */
@@ -101,7 +99,7 @@ export class HistoryReader {
     this.format.take(text.startsWith("\uFEFF") ? text.slice(1) : text, line);
   }
 
-  private event(event: HistoryEvent): void {
+  event(event: HistoryEvent): void {
     if (!this.hasModel || this.refusesModel(event)) return;
     if (
       this.hasReplacementCharacter &&
@@ -130,7 +128,7 @@ export class HistoryReader {
     return true;
   }
 
-  private problem(line: number, text: string): void {
+  problem(line: number, text: string): void {
     if (this.problems.length < PROBLEMS_MAX) this.problems.push({ line, text });
   }
 }

@@ -73,6 +73,4 @@ export class LogFormat implements FormatReader {
     if (typeof event === "string") this.sink.problem(line, event);
     else if (event !== undefined) this.sink.event(event);
   }
-
-  end(): void {}
 }

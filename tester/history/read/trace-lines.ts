@@ -47,10 +47,8 @@ export class TraceFormat implements FormatReader {
       this.sink.problem(line, `isn't a trace event: ${quote(text)}`);
   }
 
-  end(): void {}
-
   private parse(text: string, line: number): { kind?: unknown } | undefined {
-    if (nestsDeeperThan(DEPTH_MAX, text)) {
+    if (nestsTooDeep(text)) {
       // Only `run`, `invoke` and `ok` events are read, so any other event may nest to any depth.
       if (!/^\{"n":\d+,"atUs":\d+,"kind":"(?!run|invoke|ok)\w/.test(text)) this.sink.problem(line, TOO_DEEP);
       return undefined;
@@ -87,17 +85,17 @@ export class TraceFormat implements FormatReader {
   }
 }
 
-/** Returns whether brackets nest deeper than `levels`, ignoring those inside JSON strings. */
-function nestsDeeperThan(levels: number, text: string): boolean {
-  if (text.length <= levels) return false;
+/** Returns whether brackets nest deeper than {@link DEPTH_MAX}, ignoring those inside JSON strings. */
+function nestsTooDeep(text: string): boolean {
+  if (text.length <= DEPTH_MAX) return false;
   let depth = 0;
   let isInText = false;
-  for (let i = 0; i < text.length && depth <= levels; i++) {
+  for (let i = 0; i < text.length && depth <= DEPTH_MAX; i++) {
     const char = text[i];
     if (char === '"') isInText = !isInText;
     else if (isInText) i += char === "\\" ? 1 : 0;
     else if (char === "[" || char === "{") depth++;
     else if (char === "]" || char === "}") depth--;
   }
-  return depth > levels;
+  return depth > DEPTH_MAX;
 }

@@ -2,6 +2,7 @@
 import * as z from "zod";
 
 const count = z.number().int().nonnegative();
+const verdict = z.enum(["linearizable", "not", "unknown"]);
 
 const operationSchema = z.strictObject({
   client: z.string(),
@@ -17,7 +18,7 @@ export const historySchema = z.strictObject({
   /** The input file, and the model that was used. */
   file: z.string(),
   model: z.string(),
-  verdict: z.enum(["linearizable", "not", "unknown"]),
+  verdict,
   /** The command's exit code. */
   exitCode: count.max(2),
   /** `headline` and `sentences` are the printed text. */
@@ -28,9 +29,7 @@ export const historySchema = z.strictObject({
   /** The number of operations. */
   operations: count,
   /** The result for each key. */
-  parts: z.array(
-    z.strictObject({ name: z.string(), verdict: z.enum(["linearizable", "not", "unknown"]), operations: count }),
-  ),
+  parts: z.array(z.strictObject({ name: z.string(), verdict, operations: count })),
   /** Present if the verdict is `not`. */
   violation: z
     .strictObject({
