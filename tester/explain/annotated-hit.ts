@@ -4,10 +4,9 @@
  */
 import type { Probe } from "../engine/runtime/program";
 import type { NodeId, EventOf } from "../engine/trace/event";
-import type { SourceLine } from "./replay/lines-that-ran";
 import type { LoggedTurn } from "./replay/logged-turns";
 import type { RecordedHit } from "./replay/probed";
-import type { HitLine } from "./replay/ran-line";
+import type { HitLine, SourceLine } from "./replay/ran-line";
 import type { Delivery } from "./replay/service-tasks";
 import type { ReplyFact, Divergence } from "./service/reply-facts";
 import type { Try, ServiceOperation } from "./service/service-run";

@@ -2,6 +2,7 @@
  * Builds the report on a run, including the diagnosis of why it failed. This is the commands' only entry point to the
  * diagnosis: they explain a result here, and then pass it to report/ for printing.
  */
+import { getOrInsert } from "../base/get-or-insert";
 import type { TraceEvent } from "../engine/trace/event";
 import { Trace } from "../engine/trace/trace";
 import type { Violation } from "../laws/violation";
@@ -42,9 +43,7 @@ const reportsFromReplays = new WeakMap<RunOutcome, RunReport>();
 /** Returns the report on a run. It has a diagnosis if the run failed and left a trace. */
 export function explain(traced: TracedRun): RunReport {
   const reports = traced.states === undefined ? reportsFromTraces : reportsFromReplays;
-  const runReport = reports.get(traced.shown) ?? buildReport(traced);
-  reports.set(traced.shown, runReport);
-  return runReport;
+  return getOrInsert(reports, traced.shown, () => buildReport(traced));
 }
 
 export function withRunReport<Result extends Traces & Pick<ScenarioResult, "shown">>(

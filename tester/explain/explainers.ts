@@ -15,7 +15,7 @@ import type { Dialect } from "../protocols/raft/dialects/dialect";
 import { type Broken, type Explanation, type Explainer, NO_EXPLANATION } from "./diagnosis";
 import { brokenInWholeRun, splitIntoGroups } from "./groups";
 import { isAboutProgress } from "./ranking";
-import { isKind } from "./search-lists";
+import { isKind, inTraceOrder } from "./search-lists";
 import { keepDespiteStalls } from "./stalled-run";
 import { findTimingMistake, findEarlyCandidate } from "./timing";
 import { TIMING_MISTAKES, TIMING_FACTS } from "./wording/timing";
@@ -83,7 +83,7 @@ export function brokenRules(events: readonly TraceEvent[], states?: readonly Ins
   const found = splitIntoGroups(events, states).flatMap((group) =>
     brokenRules(group.events, group.states).map((broken) => brokenInWholeRun(broken, group)),
   );
-  return found.sort((a, b) => a.n - b.n);
+  return found.sort(inTraceOrder);
 }
 
 /** Explains a failed run by its protocol's rules. If none of them is certainly broken, it also checks the timers. */

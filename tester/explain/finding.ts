@@ -2,6 +2,7 @@
  * Collects findings for the diagnosis of a failed run. A finding says that a server broke one rule of its protocol at
  * one event. Detectors report findings as they read the trace, and ranking.ts picks the likely cause.
  */
+import { getOrInsert } from "../base/get-or-insert";
 import type { NodeId, TraceEvent } from "../engine/trace/event";
 import type { NodeEvent } from "./trace-index";
 
@@ -108,10 +109,8 @@ export class Findings<Rule extends string, Mistake> {
     mistake: Mistake,
     more: Details = {},
   ): void {
-    const key = `${rule} ${servers[0]}`;
-    const sameRuleAndServer = this.byRuleAndServer.get(key) ?? [];
+    const sameRuleAndServer = getOrInsert(this.byRuleAndServer, `${rule} ${servers[0]}`, () => []);
     const finding = { rule, servers, n, atUs, mistake, ...more };
-    this.byRuleAndServer.set(key, sameRuleAndServer);
     sameRuleAndServer.push(finding);
     this.retained.add(finding);
     if (sameRuleAndServer.length > FIRST_MAX + LAST_MAX)

@@ -30,7 +30,6 @@ export interface PeerProgress {
 }
 
 export interface Picture<S extends ObservedState = ObservedState> {
-  protocol: string;
   /** The protocol's names for "term" and "index", if they differ from Raft's. */
   numbers?: Numbers;
   /** The protocol's words for "snapshot" and "committed", if they differ from Raft's. */

@@ -16,7 +16,6 @@ import { Servers } from "./server-tracker";
  * reveals, and labels messages with their raw JSON.
  */
 const plain: Picture = {
-  protocol: "plain",
   servers: (count) => new Servers(count, BLANK_STATE),
   factsOf: ({ role, term, lastApplied }) => [
     { name: "role", text: formatKnown(role) },
@@ -26,8 +25,8 @@ const plain: Picture = {
   labelOf: plainLabel,
 };
 
-const pictures: readonly Picture[] = [raft, vr, px, plain];
+const PICTURES: Readonly<Partial<Record<string, Picture>>> = { raft, vr, px };
 
 export function pictureOf(protocol: string): Picture {
-  return pictures.find((each) => each.protocol === baseProtocolOf(protocol)) ?? plain;
+  return PICTURES[baseProtocolOf(protocol)] ?? plain;
 }

@@ -13,7 +13,7 @@ import type { TraceIndex } from "./trace-index";
 import { serverOf, type NodeId, type EventOf, type TraceEvent } from "../engine/trace/event";
 import { isTrigger } from "../engine/trace/turns";
 import { getOrInsert } from "../base/get-or-insert";
-import { isKind } from "./search-lists";
+import { isKind, inTraceOrder } from "./search-lists";
 
 const BROKEN_MAX = 6;
 
@@ -53,7 +53,7 @@ export function rankFindings<F extends Finding>(
 ): RankedFindings<F> {
   const past = causalPast(run, violation);
   const isInPast = ({ servers, n }: F) => servers.length === 0 || n <= (past.get(servers[0]) ?? -1);
-  const proven = found.filter(({ isHint }) => !isHint).sort((a, b) => a.n - b.n);
+  const proven = found.filter(({ isHint }) => !isHint).sort(inTraceOrder);
   const elsewhere = isAboutProgress(violation) ? proven.filter((each) => !isInPast(each)) : [];
   const mistakes = [...proven.filter(isInPast), ...elsewhere];
   const causes = mistakes.filter(linkTo(violation, run.events));

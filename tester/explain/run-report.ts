@@ -4,8 +4,8 @@
  */
 import type { Displayed } from "../base/text/displayed";
 import type { Shown } from "../base/text/shown";
+import type { Violation } from "../laws/violation";
 import type { RunOutcome } from "../run/outcome";
-import type { Violation } from "../run/result";
 import type { Diagnosis } from "./diagnosis";
 
 /** The first rule of the protocol that was broken, or that may have been. */

@@ -5,6 +5,7 @@
  * A stall is named only if the run passes without stalls, and a slow network couldn't have had the same effect
  * (run/stall-report.ts).
  */
+import { getOrInsert } from "../base/get-or-insert";
 import type { TraceEvent } from "../engine/trace/event";
 import { findStallSpans } from "../engine/trace/stalls";
 import { isTrigger } from "../engine/trace/turns";
@@ -28,12 +29,12 @@ function findingsBeforeStalls(explainer: Explainer, events: readonly TraceEvent[
   // trace.
   const findingsByStall = new Map<TraceEvent | undefined, Broken[]>([[undefined, all]]);
   const isShownBefore = (stall: TraceEvent | undefined, { n, rule }: Broken) => {
-    if (!findingsByStall.has(stall)) {
+    const before = getOrInsert(findingsByStall, stall, () => {
       // The stall's own turn is unfinished, and a finding about an earlier turn may rest on later events.
       const turn = events.slice(0, stall!.n).findLast(isTrigger);
-      findingsByStall.set(stall, explainer.brokenRules(events.slice(0, turn?.n ?? stall!.n)));
-    }
-    return findingsByStall.get(stall)!.some((each) => each.n === n && each.rule === rule);
+      return explainer.brokenRules(events.slice(0, turn?.n ?? stall!.n));
+    });
+    return before.some((each) => each.n === n && each.rule === rule);
   };
   const ownStall = ({ servers }: Broken) => stalls.find(({ server }) => servers.length === 0 || server === servers[0]);
   const doubtful = all.find((each) => !isShownBefore(ownStall(each), each));

@@ -3,6 +3,7 @@ import type { EventOf, TraceEvent, NodeId } from "../engine/trace/event";
 import { isTrigger } from "../engine/trace/turns";
 import type { Violation } from "../laws/violation";
 import type { Cited } from "./finding";
+import { maxBy } from "./search-lists";
 import { pendingTimers, TraceIndex } from "./trace-index";
 
 /** A server that only has an election timer and a timer for each peer stays below this. */
@@ -35,10 +36,7 @@ function findFailedCall(run: TraceIndex, node: NodeId): StopFact[] {
 
 function findSizes(run: TraceIndex, node: NodeId): StopFact[] {
   const facts: StopFact[] = [];
-  const send = run
-    .eventsOf("send", node)
-    .sort((a, b) => b.args.length - a.args.length)
-    .at(0);
+  const send = maxBy(run.eventsOf("send", node), ({ args }) => args.length);
   if (send !== undefined) facts.push({ kind: "largest-request", send });
   const saves = run.eventsOf("save", node);
   if (saves.length > 0) facts.push({ kind: "last-save", save: saves.at(-1)!, saves: saves.length });

@@ -134,7 +134,7 @@ function causeParts(failure: Failure, best: BestSentences, options: BriefOptions
     ),
     rule: wholePart(indentLines([ruleLine(failure, options)]), width),
     mistake: sentencesPart(originLines(failure), width),
-    earlierLab: wholePart(indentLines([failure.earlierLab ?? line``]), width),
+    earlierLab: wholePart(indentLines([failure.earlierLab]), width),
     facts: sentencesPart(indentLines([...facts]), width, leadsWithFact ? 1 : 0),
     flood: leadingPart(stormLines(failure, options), width),
     usualCauses: wholePart(indentLines([failure.often]), width),

@@ -1,4 +1,6 @@
+import { indexBy } from "../base/index-by";
 import type { EventOf, TraceEvent } from "../engine/trace/event";
+import { isKind } from "../explain/search-lists";
 
 /** A clerk's operation. It has no `ok` if it never returned. */
 export interface Operation {
@@ -8,6 +10,6 @@ export interface Operation {
 
 /** Returns the clerks' operations in the order in which they began. */
 export function operationsIn(events: readonly TraceEvent[]): Operation[] {
-  const ends = new Map(events.filter((each) => each.kind === "ok").map((ok) => [ok.operation, ok]));
-  return events.filter((each) => each.kind === "invoke").map((invoke) => ({ invoke, ok: ends.get(invoke.operation) }));
+  const ends = indexBy(events.filter(isKind("ok")), "operation");
+  return events.filter(isKind("invoke")).map((invoke) => ({ invoke, ok: ends.get(invoke.operation) }));
 }

@@ -60,12 +60,10 @@ function shareAbove({ source, line: marked, isTrue, endsWindow }: Site): number 
   return (isTrue ?? /^\s*select \{/.test(source[marked - 1])) ? SHARE_ABOVE.ofBlock : SHARE_ABOVE.usually;
 }
 
-/** Returns at most `rows` rows of at most `width` columns, or none if even the marked line doesn't fit. */
-export function renderCodeFrame(site: Site, options: FrameOptions, rows = FRAME_ROWS): Shown[] {
-  return fitCodeFrame(site, options, rows).rows;
-}
-
-/** Returns the lines that fit into a frame, and the rows that show them. */
+/**
+ * Returns the lines that fit into a frame, and the rows that show them: at most `rows` rows of at most `width` columns,
+ * or none if even the marked line doesn't fit.
+ */
 export function fitCodeFrame(
   site: Site,
   options: FrameOptions,

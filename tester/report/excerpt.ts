@@ -1,6 +1,6 @@
 /** Chooses the lines of the student's code that a frame shows, for the terminal and the pages alike. */
 import type { Site } from "../explain/locate/site";
-import { type ListedLine, type HitLine, isSameFunction } from "../explain/replay/ran-line";
+import { isSameFunction, type HitLine, type RanLine } from "../explain/replay/ran-line";
 
 const JUMP = /\b(return|continue|break|case)\b/;
 
@@ -21,7 +21,7 @@ function rarestLines(lines: readonly HitLine[], count: number): HitLine[] {
 }
 
 /** Only the lines of a listing have values and outcomes. */
-export type ExcerptLine = ListedLine & Partial<HitLine>;
+export type ExcerptLine = RanLine & Partial<HitLine>;
 
 /**
  * Returns at most `count` consecutive lines of the site's function. `shareAbove` of the others come before the marked

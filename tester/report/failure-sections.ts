@@ -11,7 +11,7 @@ import { cutShown, line, shown, shownLine, type Shown } from "../base/text/shown
 import type { Failure } from "../explain/run-report";
 import { replayCommand } from "./run-commands";
 import type { CodeContext } from "./code-context";
-import { renderCodeFrame } from "./code-frame";
+import { fitCodeFrame } from "./code-frame";
 import type { Paint } from "./terminal/paint";
 import { clipToRows, countRows } from "./terminal/rows";
 import { frameIn, quoteStackFrame } from "./source-lines";
@@ -83,20 +83,15 @@ export function evidenceSection(
   return [];
 }
 
-/** Whether the code frame marks the line at the top of a violation's stack. */
-function isFramed({ frames }: Failure["violation"], { codeContext }: Pick<FailureOptions, "codeContext">): boolean {
-  const site = codeContext?.site;
-  return site !== undefined && hasFrameAt(frames.slice(0, 1), site);
-}
-
 /** Formats what happened. If the violation points to the student's code, a source line that has no frame is quoted. */
 export function violationLines(
   violation: Failure["violation"],
   { impl, sources = impl, width = WIDTH, codeContext, willFrameError }: FailureOptions,
 ): { what: Shown; frames: Shown[]; compared: Shown[] } {
   const { what, frames } = violation;
-  const quoted =
-    willFrameError || isFramed(violation, { codeContext }) ? [] : quoteStackFrame(frames.at(0), sources, width);
+  const site = codeContext?.site;
+  const isFramed = site !== undefined && hasFrameAt(frames.slice(0, 1), site);
+  const quoted = willFrameError || isFramed ? [] : quoteStackFrame(frames.at(0), sources, width);
   const places = frames.map((frame) => line`      ${frameIn(impl, frame)}`);
   return {
     what: line`  ${what}`,
@@ -135,7 +130,7 @@ export function logSection(logs: readonly string[], paint: Paint, width = WIDTH,
 
 /** Returns a blank line followed by the advice on where to look, or nothing if there is none. */
 export function adviceSection(failure: Pick<Failure, "often" | "earlierLab" | "readAgain">, width = Infinity) {
-  return textSection(indentLines([failure.often, failure.earlierLab ?? line``, failure.readAgain]), width);
+  return textSection(indentLines([failure.often, failure.earlierLab, failure.readAgain]), width);
 }
 
 /**
@@ -179,7 +174,7 @@ export function codeSection(
 ): Shown[] {
   const { site, error } = codeContext;
   const missing = error === undefined ? [] : [line`  No code frame, because of an error in raftlab: ${error}`];
-  return site ? renderCodeFrame(site, { impl, paint, width }, rows) : clipToRows(missing, rows, width);
+  return site ? fitCodeFrame(site, { impl, paint, width }, rows).rows : clipToRows(missing, rows, width);
 }
 
 export function replayLine(token: string, impl: string): Shown {

@@ -37,18 +37,18 @@ const REMINDER_ROWS = 3;
 const BLANK = line``;
 
 /** Returns the full report. It starts with a blank line, and has no trailing newline. */
-export function renderFailure({ run, failure }: RunReport, options: FailureOptions): Shown {
-  const sections = failure === undefined ? [] : failureLines(run, failure, options);
-  return paragraph([...sections, BLANK, ...commandLines(run.token, options)]);
+export function renderFailure(report: RunReport, options: FailureOptions): Shown {
+  return paragraph([...failureLines(report, options), BLANK, ...commandLines(report.run.token, options)]);
 }
 
 /** Returns the report of a run that has no token to replay. */
-export function renderFailureWithoutCommands({ run, failure }: RunReport, options: FailureOptions): Shown {
-  return paragraph(failure === undefined ? [] : failureLines(run, failure, options));
+export function renderFailureWithoutCommands(report: RunReport, options: FailureOptions): Shown {
+  return paragraph(failureLines(report, options));
 }
 
 /** Lists the sections in order. Each starts with a blank line, unless it is empty. */
-function failureLines(run: RunOutcome, failure: Failure, options: FailureOptions): Shown[] {
+function failureLines({ run, failure }: RunReport, options: FailureOptions): Shown[] {
+  if (failure === undefined) return [];
   const { paint, warnings = [], width = WIDTH } = options;
   const { what, frames, compared } = violationLines(failure.violation, options);
   return [

@@ -7,7 +7,7 @@ import { shownLine } from "../base/text/shown";
 import { brief } from "../engine/trace/brief";
 import type { Site } from "../explain/locate/site";
 import type { ProbedValue } from "../explain/replay/probed";
-import { briefConditionNote } from "../explain/replay/ran-line";
+import { briefConditionNote, formatPlace } from "../explain/replay/ran-line";
 import { cutExcerpt } from "./excerpt";
 import { escape } from "./html-text";
 
@@ -72,7 +72,7 @@ export function buildFrame(site: Site, ran: ReadonlyMap<number, Partial<FrameLin
   const shareAbove = site.isTrue ? SHARE_ABOVE.ofTrueCondition : SHARE_ABOVE.usually;
   const marked = { look: frameLook(site), values: formatValues(site.values), note: site.note };
   const lines = cutExcerpt(site, listing ? LISTED_MAX : LINES_MAX, shareAbove).map((each): FrameLine => {
-    const label = each.file === file ? `${each.line}` : `${each.file.replace(/.*\//, "")}:${each.line}`;
+    const label = each.file === file ? `${each.line}` : formatPlace(each);
     if (listing) return { label, text: each.text, values: formatValues(each.values), note: briefConditionNote(each) };
     return { ...(each.line === line ? marked : ran.get(each.line)), label, text: each.text };
   });

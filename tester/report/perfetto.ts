@@ -2,7 +2,7 @@
  * Exports a run's trace in the Trace Event Format, so that it can be explored in Perfetto. Each server and clerk
  * becomes a process, each event that it handles a slice, and each message an arrow.
  */
-import type { Violation } from "../run/result";
+import { getOrInsert } from "../base/get-or-insert";
 import { escapeDeep } from "../base/text/displayed";
 import { shown } from "../base/text/shown";
 import { EventDescriber } from "../engine/trace/event-describer";
@@ -10,6 +10,7 @@ import { formatCall } from "../engine/trace/operations";
 import { methodName, nameOf, type JsonText, type NodeId, type TraceEvent } from "../engine/trace/event";
 import { parseJson } from "../engine/trace/json-text";
 import { partOf } from "../engine/trace/turns";
+import type { Violation } from "../laws/violation";
 import { operationsIn } from "./clerk-operations";
 import { nodesIn } from "./nodes";
 
@@ -225,7 +226,7 @@ class TraceWriter {
       const request = this.requests.get(event.call);
       this.addFlow(request, node, atUs);
       const handler = { node, method: request?.method ?? "call", atUs };
-      this.handlers.set(event.call, [...(this.handlers.get(event.call) ?? []), handler]);
+      getOrInsert(this.handlers, event.call, () => []).push(handler);
     } else if (event.kind === "answer") {
       const handler = this.handlers.get(event.call)?.shift();
       const method = `reply to ${this.describer.method(event.call)}`;
@@ -295,15 +296,16 @@ function metadataRecords(nodes: readonly NodeId[], servers: number): TraceRecord
     { pid: TESTER_PID, name: "tester" },
     ...nodes.map((node) => ({ pid: pidOf(node), name: nameOf(node, servers) })),
   ];
-  return processes.flatMap(({ pid, name }): TraceRecord[] => {
-    return [
-      { name: "process_name", ph: "M", ...threadOf(pid), args: { name } },
-      { name: "process_sort_index", ph: "M", ...threadOf(pid), args: { sort_index: pid } },
-      ...THREAD_NAMES.map((thread) => {
-        return { name: "thread_name", ph: "M" as const, ...threadOf(pid, thread), args: { name: THREADS[thread] } };
-      }),
-    ];
-  });
+  return processes.flatMap(({ pid, name }): TraceRecord[] => [
+    { name: "process_name", ph: "M", ...threadOf(pid), args: { name } },
+    { name: "process_sort_index", ph: "M", ...threadOf(pid), args: { sort_index: pid } },
+    ...THREAD_NAMES.map((thread): TraceRecord => ({
+      name: "thread_name",
+      ph: "M",
+      ...threadOf(pid, thread),
+      args: { name: THREADS[thread] },
+    })),
+  ]);
 }
 
 /** Converts a run to a Perfetto file, with one process for each server, each clerk and the tester. */

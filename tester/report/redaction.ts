@@ -2,8 +2,8 @@
 import type { RunReport } from "../explain/run-report";
 import { withSource } from "../explain/wording/failure";
 import { wordsOfLaw } from "../explain/law-words";
-import type { Violation } from "../run/result";
 import { line, paragraph, shown, type Shown } from "../base/text/shown";
+import type { Violation } from "../laws/violation";
 import { adviceSection } from "./failure-sections";
 
 /**

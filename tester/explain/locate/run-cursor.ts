@@ -14,6 +14,7 @@ import type { LoggedTurn } from "../replay/logged-turns";
 import { isDecisive } from "../replay/names";
 import type { RecordedHit } from "../replay/probed";
 import { endOf, type Recording } from "../replay/recording";
+import { maxBy } from "../search-lists";
 import { builds, changes, reads, type Action } from "./actions";
 import { Vocabulary, type Part, type StatePart } from "./vocabulary";
 
@@ -78,9 +79,8 @@ export class RunCursor {
 
   /** The condition or change that is most specific to the turn. Any program has one, whatever its names. */
   get mostSpecificHit(): RecordedHit | undefined {
-    const { run } = this;
     const hits = this.hits([isDecisive]).reverse();
-    return this.matchingPass(hits.sort((a, b) => run.rarityOf(b) - run.rarityOf(a)).at(0));
+    return this.matchingPass(maxBy(hits, (hit) => this.run.rarityOf(hit)));
   }
 
   /** Whether the finding or fact has one of these subcases. */
@@ -148,7 +148,7 @@ export class RunCursor {
     const nodes = subject.nodes.length > 0 ? [subject.nodes[0]] : run.ids;
     const turns = nodes.flatMap((node) => run.lastTurn(node, this.n) ?? []);
     const hits = turns.flatMap((turn) => run.lastBefore(endOf(turn), probes, fits) ?? []);
-    const hit = hits.sort((a, b) => b.turn.n - a.turn.n).at(0);
+    const hit = maxBy(hits, ({ turn }) => turn.n);
     return fits === undefined ? this.matchingPass(hit) : hit;
   }
 

@@ -14,7 +14,7 @@ import { callerOf, callersOf, fieldsBehind, readsOf, writerOf } from "../replay/
 import type { LoggedTurn } from "../replay/logged-turns";
 import { changedField } from "../replay/names";
 import type { RecordedHit } from "../replay/probed";
-import { isKind } from "../search-lists";
+import { isKind, maxBy } from "../search-lists";
 import { findBlockingHit, callChain, distinctTurns } from "../stuck/blocking-hit";
 import { findBlockingCondition } from "../stuck/conditions";
 import { NodeActivity, type Wait } from "../stuck/node-activity";
@@ -46,7 +46,7 @@ export function whyNotHere(cursor: RunCursor, action: Action, depth = 2): Blocki
   );
   const blockingHits = levels.flat().flatMap((target) => findBlockingCondition(run, [target], [turn]) ?? []);
   // The last of these conditions shows how close the turn came to the action.
-  return cursor.matchingPass(blockingHits.sort((a, b) => b.position - a.position).at(0));
+  return cursor.matchingPass(maxBy(blockingHits, ({ position }) => position));
 }
 
 /**

@@ -2,6 +2,7 @@
  * Tracks the Paxos acceptor state that one server has revealed in its messages, so that the diagnosis can tell when the
  * server later contradicts it.
  */
+import { indexBy } from "../../base/index-by";
 import type { JsonText, NodeId } from "../../engine/trace/event";
 import type { Promised, SlotCommand } from "../../protocols/px/message";
 
@@ -57,7 +58,7 @@ export class Acceptor {
     from: number,
     before: number,
   ): (Acceptance & { slot: number }) | undefined {
-    const reported = new Map(accepted.map((each) => [each.slot, each]));
+    const reported = indexBy(accepted, "slot");
     const decidedSlots = new Set(decided.map(({ slot }) => slot));
     const isReported = (slot: number, { ballot, command }: Acceptance) => {
       const known = reported.get(slot);

@@ -8,7 +8,7 @@ import type { Promised } from "../../protocols/px/message";
 
 export class Candidacy {
   /** The promises, in order of arrival. */
-  private readonly promises: { from: NodeId; promise: Promised }[] = [];
+  private readonly promises = new Map<NodeId, Promised>();
   private hasUnreadPromise = false;
 
   /** @param needed the number of promises from other servers that make a majority */
@@ -21,11 +21,11 @@ export class Candidacy {
   /** Records a promise. `isReadable` is false if we know that a promise arrived, but not what it reported. */
   recordPromise(from: NodeId, promise: Promised, isReadable: boolean): void {
     this.hasUnreadPromise ||= !isReadable;
-    if (!this.promises.some((each) => each.from === from)) this.promises.push({ from, promise });
+    if (!this.promises.has(from)) this.promises.set(from, promise);
   }
 
   get promiseCount(): number {
-    return this.promises.length;
+    return this.promises.size;
   }
 
   /**
@@ -33,7 +33,7 @@ export class Candidacy {
    * command.
    */
   allowedCommandsAt(slot: number): JsonText[] {
-    const promise = this.promises.map(({ promise: { decided, accepted } }) => {
+    const promise = [...this.promises.values()].map(({ decided, accepted }) => {
       const known = decided.find((each) => each.slot === slot);
       return known === undefined ? accepted.find((each) => each.slot === slot) : { ...known, ballot: Number.MAX_VALUE };
     });
@@ -57,9 +57,10 @@ export class Candidacy {
   ownNewerAcceptanceAt(slot: number): Acceptance | undefined {
     const own = this.own.accepted.get(slot);
     if (own === undefined || own.ballot >= this.ballot || this.hasUnreadPromise) return undefined;
-    const others = this.promises.flatMap(({ promise }) => promise.accepted.filter((each) => each.slot === slot));
-    const isDecided = this.promises.some(
-      ({ promise }) => promise.snapshot >= slot || promise.decided.some((each) => each.slot === slot),
+    const promises = [...this.promises.values()];
+    const others = promises.flatMap(({ accepted }) => accepted.filter((each) => each.slot === slot));
+    const isDecided = promises.some(
+      ({ snapshot, decided }) => snapshot >= slot || decided.some((each) => each.slot === slot),
     );
     return isDecided || others.some(({ ballot }) => ballot >= own.ballot) ? undefined : own;
   }

@@ -5,6 +5,7 @@
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import type { Violation } from "../../laws/violation";
 import type { Hint } from "../finding";
+import { maxBy } from "../search-lists";
 import { activityOfLastBoot, leadersAtEnd, RECENT_US, type TraceIndex } from "../trace-index";
 import { COMMAND_DEMANDS, isAboutProgress } from "../ranking";
 import type { PaxosWatch } from "./detector";
@@ -85,9 +86,7 @@ function lastLeader(run: TraceIndex, watch: PaxosWatch, untilUs: number): EventO
   const recentDeliveries = run.eventsOf("deliver").filter(({ atUs }) => atUs > untilUs - RECENT_US);
   const isHeard = ({ server }: EventOf<"state">) =>
     recentDeliveries.some(({ call }) => watch.calls.get(call)?.send.server === server);
-  return leadersAtEnd(run.events)
-    .filter(isHeard)
-    .sort((a, b) => b.term - a.term)[0];
+  return maxBy(leadersAtEnd(run.events).filter(isHeard), ({ term }) => term);
 }
 
 /**

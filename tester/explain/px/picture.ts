@@ -10,7 +10,6 @@ import { Servers } from "../server-tracker";
 import { numbers } from "../../protocols/px/numbers";
 
 export const picture: Picture = {
-  protocol: "px",
   numbers,
   logWords: { snapshot: "snapshot", committed: "decided" },
   servers: (count) => new Servers(count, BLANK_STATE),
@@ -31,15 +30,16 @@ function gistOf({ method, part, json }: MessageToLabel): Gist | undefined {
 }
 
 /** Returns a label such as `prepare b7`, `promises b7` or `accept b7 +2`. */
-function labelOf({ method, part, json }: MessageToLabel): string {
+function labelOf(message: MessageToLabel): string {
+  const { method, part, json } = message;
   const { ballot, promised, promise, proposals } = parseFields(json);
-  if (!method.startsWith("Replica.")) return plainLabel({ method, part, json });
+  if (!method.startsWith("Replica.")) return plainLabel(message);
   if (part === "reply") {
-    if (typeof promised !== "number") return plainLabel({ method, part, json });
+    if (typeof promised !== "number") return plainLabel(message);
     if (method !== "Replica.prepare") return `promised b${promised}`;
     return promise === undefined ? `refuses: b${promised}` : `promises b${promised}`;
   }
-  if (typeof ballot !== "number") return plainLabel({ method, part, json });
+  if (typeof ballot !== "number") return plainLabel(message);
   if (!Array.isArray(proposals)) return `${methodName(method)} b${ballot}`;
   return proposals.length === 0 ? `heartbeat b${ballot}` : `accept b${ballot} +${proposals.length}`;
 }

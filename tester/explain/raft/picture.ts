@@ -10,7 +10,6 @@ import type { Fields } from "./parsing/json";
 import { raftServers, type ObservedRaftState } from "./server-tracker";
 
 export const picture: Picture<ObservedRaftState> = {
-  protocol: "raft",
   servers: raftServers,
   factsOf(state, nameOf) {
     const vote = formatKnown(state.votedFor, (node) => (node === null ? "–" : nameOf(node)));

@@ -6,7 +6,7 @@ import { brief } from "../../engine/trace/brief";
 import { groupsIn } from "../../engine/trace/groups";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
-import { isKind } from "../search-lists";
+import { isKind, inTraceOrder } from "../search-lists";
 import type { ObservedEntry } from "../server-state";
 import type { SavedState } from "./saved-state";
 import { SNAPSHOT_INDEX, type SavedLogChange } from "./server-tracker";
@@ -24,7 +24,7 @@ export function withSavedLogs(events: readonly TraceEvent[], states: readonly In
   const hasSnapshots = events.some(isKind("snapshot", "applySnapshot"));
   if (hasField("log") && (!hasSnapshots || SNAPSHOT_INDEX.some(hasField))) return states;
   try {
-    return [...states, ...collectLogsOfGroups(events)].sort((a, b) => a.n - b.n);
+    return [...states, ...collectLogsOfGroups(events)].sort(inTraceOrder);
   } catch {
     // Reading saved state is heuristic. If it fails, the picture can still infer logs from the messages.
     return states;

@@ -81,7 +81,7 @@ export class World extends ConfirmedParse {
   majorityIndexWith(others: readonly number[]): number {
     // `fewest` is the size of the smallest majority. This server is one of them, and positions count from 0, hence the
     // 2.
-    return [...others].sort((a, b) => b - a)[this.voters.ever.fewest - 2] ?? 0;
+    return others.toSorted((a, b) => b - a)[this.voters.ever.fewest - 2] ?? 0;
   }
 
   server(id: NodeId): ObservedNode {

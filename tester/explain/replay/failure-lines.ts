@@ -1,6 +1,5 @@
 /** Finds the student's source lines that ran when a failed run broke a rule. */
-import { nameOf } from "../../engine/trace/event";
-import type { ExplainedResult } from "../explain";
+import type { InspectedResult } from "../locate/find-code";
 import { traceOf } from "../parsed-trace";
 import { RunLines, type RanEvent } from "./lines-that-ran";
 
@@ -8,12 +7,7 @@ import { RunLines, type RanEvent } from "./lines-that-ran";
  * Returns the lines that ran, by turn, most relevant first. Empty if the cause is uncertain or the run wasn't
  * inspected.
  */
-export function findLinesOfFailure({
-  runReport,
-  trace,
-  states,
-  code,
-}: Pick<ExplainedResult, "runReport" | "trace" | "states" | "code">): RanEvent[] {
+export function findLinesOfFailure({ runReport, trace, states, code }: InspectedResult): RanEvent[] {
   if (runReport?.failure?.origin?.isCertain !== true || !trace || !states || !code) return [];
   const { events } = traceOf(runReport.run, trace);
   const run = new RunLines(events, states, code);
@@ -24,8 +18,7 @@ export function findLinesOfFailure({
     if (turn === undefined || numbers.slice(0, i).some((earlier) => run.turnAt(earlier) === turn)) return [];
     const { server } = turn;
     const { atUs } = events[n];
-    const name = nameOf(server, runReport.run.stats.servers);
     const lines = run.linesOf(turn);
-    return lines.length === 0 ? [] : [{ n, atUs, server, name, lines }];
+    return lines.length === 0 ? [] : [{ n, atUs, server, lines }];
   });
 }

@@ -6,9 +6,8 @@
  * source.
  */
 import type { Branch } from "../../engine/runtime/program";
-import type { RanLine } from "./lines-that-ran";
 import type { ProbedValue, RecordedHit } from "./probed";
-import type { HitLine } from "./ran-line";
+import type { HitLine, RanLine } from "./ran-line";
 import type { Recording } from "./recording";
 import { readsOf } from "./flow";
 

@@ -4,9 +4,10 @@ import type { EventData, TraceEvent } from "../../engine/trace/event";
 import { withSubstitute } from "../../submission/substitute-file";
 import { buildListings } from "../../report/timeline/listings";
 import { findLinesOfFailure } from "./failure-lines";
-import { RunLines, type RanLine } from "./lines-that-ran";
+import { RunLines } from "./lines-that-ran";
 import { inspectLines, FORGETFUL } from "./lines.fixture";
 import { mapEventsToTurns } from "./logged-turns";
+import type { RanLine } from "./ran-line";
 
 const describeLine = ({ outcome, rare, text }: RanLine): string =>
   `${outcome ?? ""}${rare ? "*" : ""} ${text.trim()}`.trimStart();

@@ -22,26 +22,16 @@ import {
   type ProbedValue,
   type RecordedHit,
 } from "./probed";
-import { isSameFunction, type ListedLine } from "./ran-line";
+import { isSameFunction, type RanLine, type SourceLine } from "./ran-line";
 import { hasFrameAt, parseFrame } from "../../engine/trace/stack-frame";
-
-/** A line that ran. */
-export interface RanLine extends ListedLine {
-  /** Set if the line is the first line of its function, or continues a statement from an earlier line. */
-  part?: "head" | "continuation" | undefined;
-}
 
 /** The lines of one turn. Files and functions are in order of first execution, and lines are in source order. */
 export interface RanEvent {
   n: number;
   atUs: number;
   server: NodeId;
-  /** The server's name, such as `S1`. */
-  name: string;
   lines: RanLine[];
 }
-
-export type SourceLine = Pick<RanLine, "file" | "line">;
 
 const RARE_MAX = 3;
 
@@ -76,10 +66,8 @@ export class RunLines {
     this.turns = mapEventsToTurns(events, states);
     this.branches = branches;
     this.statements = new Set(branches.flatMap(({ file, lines }) => lines.map((line) => `${file}:${line}`)));
-    const times = new Map<string, number>();
-    for (const { ran = "" } of states) times.set(ran, (times.get(ran) ?? 0) + 1);
-    for (const [ran, turns] of times)
-      for (const branch of this.quotableIn(ran)) this.counts.set(branch, this.countOf(branch) + turns);
+    for (const [ran, turns] of Map.groupBy(states, ({ ran = "" }) => ran))
+      for (const branch of this.quotableIn(ran)) this.counts.set(branch, this.countOf(branch) + turns.length);
     const isOperand = ({ kind }: Branch) => Number(kind === "operand");
     for (const branch of branches.filter(({ test }) => test).sort((a, b) => isOperand(a) - isOperand(b))) {
       const place = `${branch.file}:${branch.decidedAt}`;
@@ -281,7 +269,7 @@ export class RunLines {
   private findConditionOutcome(place: string, ran: ReadonlySet<Branch>): ConditionOutcome | undefined {
     const branches = this.tests.get(place);
     if (branches === undefined) return undefined;
-    const [taken, other] = [...branches].sort(
+    const [taken, other] = branches.toSorted(
       (a, b) => Number(ran.has(b)) - Number(ran.has(a)) || this.countOf(a) - this.countOf(b),
     ) as [Branch, Branch?];
     // A loop has only one branch, its body. If the body didn't run, the condition was false.

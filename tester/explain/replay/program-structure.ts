@@ -4,8 +4,8 @@
  */
 import { getOrInsert } from "../../base/get-or-insert";
 import type { Branch, Code, Control, Probe } from "../../engine/runtime/program";
-import type { ListedLine } from "./ran-line";
 import { changedField, pathOf, endOfPath } from "./names";
+import type { SourceLine } from "./ran-line";
 
 export type ProbeFilter = (probe: Probe) => boolean;
 
@@ -50,12 +50,12 @@ export class ProgramStructure {
     return this.findProbes(field, (probe) => changedField(probe) === field);
   }
 
-  textAt({ file, line }: Pick<ListedLine, "file" | "line">): string {
+  textAt({ file, line }: SourceLine): string {
     return this.texts.get(file)?.[line - 1] ?? "";
   }
 
   /** Whether a statement of one of these kinds starts in a line. */
-  hasControl({ file, line }: Pick<ListedLine, "file" | "line">, ...kinds: Control["kind"][]): boolean {
+  hasControl({ file, line }: SourceLine, ...kinds: Control["kind"][]): boolean {
     return kinds.some((kind) => this.controls.has(`${file}:${line}:${kind}`));
   }
 
@@ -82,7 +82,7 @@ export class ProgramStructure {
   }
 
   /** Returns the innermost function with a name around a line that has code. */
-  functionAt({ file, line }: Pick<ListedLine, "file" | "line">): Branch | undefined {
+  functionAt({ file, line }: SourceLine): Branch | undefined {
     const within = this.branches.findLastIndex((branch) => branch.file === file && branch.lines.includes(line));
     return within < 0 ? undefined : this.functionAround({ within });
   }

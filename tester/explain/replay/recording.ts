@@ -6,12 +6,13 @@
 import type { Code, Probe, Branch } from "../../engine/runtime/program";
 import { serverOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
-import { RunLines, type SourceLine } from "./lines-that-ran";
+import { RunLines } from "./lines-that-ran";
 import type { LoggedTurn } from "./logged-turns";
 import { pathOf } from "./names";
 import type { RecordedHit } from "./probed";
 import type { ProgramStructure } from "./program-structure";
 import { TraceIndex } from "../trace-index";
+import type { SourceLine } from "./ran-line";
 
 /** Code on a smaller share of the paths than this is hardly any more specific. */
 const RARE_SHARE = 0.05;
@@ -153,9 +154,4 @@ export function recordingOf(events: readonly TraceEvent[], states: readonly Insp
 
 export function endOf(turn: LoggedTurn): Moment {
   return { turn, position: Infinity };
-}
-
-/** Formats a line for a sentence: `raft.ts:141`. */
-export function formatPlace({ file, line }: SourceLine): string {
-  return `${file.replace(/.*\//, "")}:${line}`;
 }

@@ -17,6 +17,7 @@ import type { Probe } from "../../engine/runtime/program";
 import { PROBE_REPORTS_MAX } from "../../engine/runtime/wire";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { languageOfFile } from "../../submission/languages";
+import { maxBy } from "../search-lists";
 import type { LoggedTurn } from "./logged-turns";
 import { pathOf, endOfPath } from "./names";
 import type { RecordedHit } from "./probed";
@@ -160,7 +161,7 @@ export class ServiceTasks {
   private findPassStart(): Probe | undefined {
     const delivering = [...this.turns.values()].filter((own) => own.some(({ effects }) => effects.some(isDelivery)));
     const firsts = delivering.flatMap((own) => this.findNewHit(own) ?? []);
-    const [most] = [...Map.groupBy(firsts, (probe) => probe).values()].sort((a, b) => b.length - a.length);
+    const most = maxBy(Map.groupBy(firsts, (probe) => probe).values(), ({ length }) => length);
     return most !== undefined && 2 * most.length > delivering.length ? most[0] : undefined;
   }
 

@@ -55,7 +55,7 @@ function listTargets(probe: Probe): Target[] {
   });
 }
 
-function changedTexts({ fields }: LoggedTurn): [field: string, text: string][] {
+export function changedTexts(fields: string): [field: string, text: string][] {
   const { all } = parseFields(fields);
   return Array.isArray(all) ? (all as [string, string][]) : [];
 }
@@ -87,7 +87,11 @@ export class WrittenFields {
     for (const turn of turns) {
       if (turn.previous === undefined) servers.delete(turn.server);
       const texts = getOrInsert(servers, turn.server, () => new Map());
-      const changes = changedTexts(turn).map(([field, after]) => ({ field, before: texts.get(field) ?? "", after }));
+      const changes = changedTexts(turn.fields).map(([field, after]) => ({
+        field,
+        before: texts.get(field) ?? "",
+        after,
+      }));
       for (const { field, after } of changes) texts.set(field, after);
       this.changes.set(turn, changes);
       if (changes.length > 0) this.showing.add(turn.server);

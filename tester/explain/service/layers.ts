@@ -13,6 +13,7 @@ import { type Broken, type Explanation, NO_EXPLANATION } from "../diagnosis";
 import { brokenRules, diagnose } from "../explainers";
 import { splitIntoGroups, type GroupTrace, includesAny, explanationInWholeRun, violationInGroup } from "../groups";
 import { isAboutProgress } from "../ranking";
+import { inTraceOrder } from "../search-lists";
 import { leadersAtEnd } from "../trace-index";
 
 /** The demands that the replicas must meet without the service's help. */
@@ -114,7 +115,7 @@ function firstCauseIn(groups: readonly GroupTrace[], violation: Violation): Brok
   const firsts = groups.flatMap((group) => diagnoseGroup(group, violation).broken.slice(0, 1));
   return firsts
     .filter(({ isHint }) => isHint !== true)
-    .sort((a, b) => a.n - b.n)
+    .sort(inTraceOrder)
     .slice(0, 1);
 }
 

@@ -5,6 +5,7 @@
  */
 import { getOrInsert } from "../../base/get-or-insert";
 import type { EventOf, NodeId } from "../../engine/trace/event";
+import { highest } from "../search-lists";
 import type { ServiceRun, Try } from "./service-run";
 
 type Entry = EventOf<"apply">;
@@ -90,7 +91,7 @@ export class RequestEntries {
       const first = this.applies.get(entry.index)!.find(({ command }) => command === entry.command)!;
       const sizeOf = ({ send }: Try) => countShared(this.scalarsOf(entry.command), this.scalarsOf(send.args));
       const fitting = this.atLeaders.filter((each) => each.arrival.n < first.n && this.isIn(entry.command, each));
-      const most = fitting.reduce((size, each) => Math.max(size, sizeOf(each)), 0);
+      const most = highest(fitting, sizeOf);
       const best = fitting.filter((each) => sizeOf(each) === most);
       const open = best.filter(({ operation }) => (operation.ok?.n ?? Infinity) > first.n);
       return open.length > 0 ? open : best;

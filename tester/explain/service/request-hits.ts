@@ -7,6 +7,7 @@
  * service, and a pass is the apply loop's iteration over it. A `Stretch` is a part of a turn (a server's handling of
  * one event) in which one task runs.
  */
+import { getOrInsert } from "../../base/get-or-insert";
 import type { TraceEvent } from "../../engine/trace/event";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { endOfPath } from "../replay/names";
@@ -50,8 +51,7 @@ export class RequestHits {
   }
 
   static of(run: Recording): RequestHits {
-    if (!cache.has(run)) cache.set(run, new RequestHits(run));
-    return cache.get(run)!;
+    return getOrInsert(cache, run, () => new RequestHits(run));
   }
 
   ofDelivery(delivery: Delivery): RecordedHit[] {

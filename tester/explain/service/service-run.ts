@@ -180,9 +180,10 @@ export class ServiceRun extends TraceIndex {
     const operation = this.byCall.get(send.call)!;
     if (event.kind === "deliver") {
       const isAtLeader = this.leaders.has(event.server) || !this.hasLog(event.server);
-      operation.tries.push({ operation, send, arrival: event, isAtLeader });
-      this.tries.set(event.n, operation.tries.at(-1)!);
-      getOrInsert(this.copies, send.call, () => []).push(operation.tries.at(-1)!);
+      const copy = { operation, send, arrival: event, isAtLeader };
+      operation.tries.push(copy);
+      this.tries.set(event.n, copy);
+      getOrInsert(this.copies, send.call, () => []).push(copy);
     }
     if (event.kind !== "answer") return;
     const open = this.copies.get(send.call)?.filter(({ answer }) => answer === undefined) ?? [];
@@ -200,9 +201,10 @@ export class ServiceRun extends TraceIndex {
   private seeClient(event: NodeEvent): void {
     if (event.kind === "invoke") {
       const isTraceable = !!event.value && this.uses.get(event.value)!.length === 1;
-      this.operations.push({ invoke: event, attempts: [], tries: [], isTraceable, entries: [] });
-      this.latest.set(event.server, this.operations.at(-1)!);
-      if (isTraceable) this.writes.set(JSON.stringify(event.value), this.operations.at(-1)!);
+      const invoked = { invoke: event, attempts: [], tries: [], isTraceable, entries: [] };
+      this.operations.push(invoked);
+      this.latest.set(event.server, invoked);
+      if (isTraceable) this.writes.set(JSON.stringify(event.value), invoked);
     }
     // A reply may arrive after its operation has returned.
     const attempt = event.kind === "return" ? this.attempts.get(event.call) : undefined;

@@ -3,7 +3,7 @@ import { sumBy } from "../../base/sum";
 import type { TraceEvent, NodeId } from "../../engine/trace/event";
 import type { Turn } from "../../engine/trace/turns";
 import type { Cited } from "../finding";
-import { isKind } from "../search-lists";
+import { isKind, maxBy } from "../search-lists";
 import type { ServiceOperation, ServiceRun } from "./service-run";
 
 /** A speed test measures at least this many operations. */
@@ -82,7 +82,7 @@ export function findSlowOperations(run: ServiceRun): SlowOperationFact[] {
     operations.flatMap((each) => findDelays(run, each)),
     ({ hit }) => hit,
   );
-  const [delays = []] = [...byStage.values()].sort((a, b) => sumBy(b, lengthOf) - sumBy(a, lengthOf));
+  const delays = maxBy(byStage.values(), (ofStage) => sumBy(ofStage, lengthOf)) ?? [];
   const mean = (total: number) => Math.round((10 * total) / operations.length) / 10;
   const totalUs = sumBy(operations, ({ invoke, ok }) => ok!.atUs - invoke.atUs);
   const requests = sumBy(operations, ({ attempts }) => attempts.length);

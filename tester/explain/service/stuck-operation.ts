@@ -4,6 +4,7 @@ import { parseFields } from "../../engine/trace/json-text";
 import type { Violation } from "../../laws/violation";
 import { SLOW_US } from "../../run/order/stuck-clerk";
 import type { Cited } from "../finding";
+import { maxBy } from "../search-lists";
 import { REFUSAL } from "./early-replies";
 import { type RpcAttempt, type ServiceOperation, type ServiceRun, stringsCarriedBy } from "./service-run";
 
@@ -81,11 +82,10 @@ function findSilence(run: ServiceRun, operation: ServiceOperation, end: Violatio
 function findLongWait(run: ServiceRun, operation: ServiceOperation, end: Violation): StuckOperationFact[] {
   const waitOf = ({ arrival, answer }: Arrived) => (answer ?? end).atUs - arrival.atUs;
   const during = ({ arrival, answer }: Arrived): TraceEvent[] => run.between(arrival.server, arrival.n, answer?.n);
-  const request = operation.attempts
+  const slow = operation.attempts
     .filter(hasArrived)
-    .filter((each) => waitOf(each) >= SLOW_US && !during(each).some(({ kind }) => FAULTS.includes(kind)))
-    .sort((a, b) => waitOf(b) - waitOf(a))
-    .at(0);
+    .filter((each) => waitOf(each) >= SLOW_US && !during(each).some(({ kind }) => FAULTS.includes(kind)));
+  const request = maxBy(slow, waitOf);
   if (request === undefined) return [];
   const { arrival, answer, isAtLeader } = request;
   const deposed = isAtLeader ? during(request).find((each) => each.kind === "state" && !each.isLeader) : undefined;

@@ -59,7 +59,7 @@ function heldAt(
 ): AnnotatedHit | undefined {
   const turn = run.lastTurn(node, n);
   if (place === undefined || turn === undefined) return undefined;
-  return { ...run.hitAtLine(turn, { file: place.file, line: place.line }), note, position: -1 };
+  return { ...run.hitAtLine(turn, place), note, position: -1 };
 }
 
 /** The functions that the tester calls and waits for, in all editions of the course. */

@@ -3,8 +3,9 @@
  * breaks, for the diagnosis. It recognizes messages by the names used in the starter code. If a program uses other
  * names, the checks that depend on those messages report nothing.
  */
+import { getOrInsert } from "../../base/get-or-insert";
 import { canonical } from "../../engine/trace/canonical";
-import type { EventOf, Naming, NodeId, TraceEvent } from "../../engine/trace/event";
+import type { EventOf, Naming, TraceEvent } from "../../engine/trace/event";
 import {
   findHighestCommitNumber,
   parseRequest,
@@ -282,7 +283,7 @@ export class VrWatch {
     if (name === "other") replica.unread.add(view);
     if (name === "startViewChange" || name === "doViewChange") {
       if (view % this.run.servers === event.server) replica.forming = view;
-      replica.viewChangeSenders.set(view, (replica.viewChangeSenders.get(view) ?? new Set<NodeId>()).add(event.from));
+      getOrInsert(replica.viewChangeSenders, view, () => new Set()).add(event.from);
       if (name === "doViewChange") replica.recordDoViewChange(view, event.from, describedLog(message));
     } else replica.recordPrimaryMessage({ ...message, view });
     // These two messages may replace the replica's log, now or soon.

@@ -61,7 +61,6 @@ class VrServers extends Servers<VrState> {
 }
 
 export const picture: Picture<VrState> = {
-  protocol: "vr",
   numbers,
   logWords: { snapshot: "checkpoint", committed: "committed" },
   servers: (count) => new VrServers(count, { ...BLANK_STATE, status: {}, opNumber: {} }),

@@ -5,7 +5,7 @@ import { parseReply } from "../../protocols/vr/message";
 import type { Hint } from "../finding";
 import { activityOfLastBoot, RECENT_US, type TraceIndex } from "../trace-index";
 import { COMMAND_DEMANDS } from "../ranking";
-import { isKind } from "../search-lists";
+import { isKind, maxBy } from "../search-lists";
 import type { VrSymptom } from "./mistakes";
 import type { VrRuleName } from "./rule";
 
@@ -43,7 +43,7 @@ export class ProgressHints {
     if (!COMMAND_DEMANDS.includes(law)) return undefined;
     const reachable = this.replicas.filter((replica) => named.includes(replica) || this.isReachable(replica));
     const primaries = reachable.filter(({ state }) => state?.isLeader === true);
-    const [primary] = primaries.sort((a, b) => b.state!.term - a.state!.term);
+    const primary = maxBy(primaries, ({ state }) => state!.term);
     if (primary === undefined) return this.guessViewChange(reachable);
     const behind = named.find(({ applied }) => applied < primary.applied);
     if (behind === undefined) return this.guessPrimary(primary, reachable);
@@ -87,7 +87,7 @@ export class ProgressHints {
   /** Finds a replica that should ask for the next view. A recovering replica must not ask, so it is never blamed. */
   private guessViewChange(replicas: readonly ReplicaSinceBoot[]): ProgressHint | undefined {
     const waiting = replicas.filter(({ isRecovering, state }) => !isRecovering && state?.isLeader === false);
-    const [latest] = waiting.sort((a, b) => b.state!.term - a.state!.term);
+    const latest = maxBy(waiting, ({ state }) => state!.term);
     if (latest === undefined || !this.isLongAgo(latest.state!) || isStillChangingViews(this.run, this.violation))
       return undefined;
     const symptom = { kind: "stays-in-view", view: latest.state!.term } as const;

@@ -1,6 +1,6 @@
 /** Words which servers the tester's faults had taken out of the cluster at an event. */
 import { listed } from "../../base/text/shown";
-import { type NodeId, nameOf, type EventOf, type TraceEvent } from "../../engine/trace/event";
+import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import { absencesAt, type Absence } from "../absent-servers";
 import { namesIn, type Names } from "./wording";
 
@@ -15,10 +15,10 @@ function describeAbsences(
   events: readonly TraceEvent[],
   from: NodeId,
 ): string | undefined {
-  const run = events[0] as EventOf<"run">;
+  const { name } = namesIn(events);
   const clauses = [...Map.groupBy(absences, ([, absence]) => absence)].map(([absence, all]) => {
-    const names = listed(all.map(([id]) => nameOf(id, run.servers)));
-    return `${names} ${all.length === 1 ? "is" : "are"} ${describeAbsence(absence, from, namesIn(events))}`;
+    const names = listed(all.map(([id]) => name(id)));
+    return `${names} ${all.length === 1 ? "is" : "are"} ${describeAbsence(absence, from, { name })}`;
   });
   return clauses.length === 0 ? undefined : clauses.join(", and ");
 }

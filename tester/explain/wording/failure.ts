@@ -116,9 +116,9 @@ function readDiagnosis(
     earlierLab: earlierLabLine(diagnosis),
     facts: facts.slice(0, isCertain ? 1 : FACTS_MAX).map(({ text }) => shown(text)),
     ...(voters !== undefined && { voters: shown(voters) }),
-    waiting: (isCertain ? [] : waiting).map((wait) => {
-      return line`${nameOf(wait.server, servers)}  since ${formatSeconds(wait.sinceUs)}  ${shown(formatWait(wait))}`;
-    }),
+    waiting: (isCertain ? [] : waiting).map(
+      (wait) => line`${nameOf(wait.server, servers)}  since ${formatSeconds(wait.sinceUs)}  ${shown(formatWait(wait))}`,
+    ),
     hidden: isCertain || isSelfExplaining ? [] : hidden,
     readAgain: !isCertain || readAgain.length === 0 ? line`` : line`Read: ${readAgain}`,
   };

@@ -4,7 +4,7 @@ import { methodName, formatSeconds, type TraceEvent } from "../../engine/trace/e
 import { THREAD } from "../../engine/trace/stalls";
 import { protocolIn } from "../../protocols/protocols";
 import type { Remark, HandledMessage, HeldLock, Visit } from "../annotated-hit";
-import { formatPlace } from "../replay/recording";
+import { formatPlace } from "../replay/ran-line";
 import type { Wait } from "../stuck/node-activity";
 import { REPLY_FACTS, describeDivergence } from "./clerks/replies";
 import { namesIn, type Names, type Wording, word, ms } from "./wording";

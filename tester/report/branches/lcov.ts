@@ -33,7 +33,7 @@ function functionRecords(functions: readonly SourceBranch[]): string[] {
  * dash means that the condition was never evaluated, because the enclosing branch (`within`) never ran.
  */
 function branchRecords(branches: readonly SourceBranch[]): string[] {
-  const sorted = [...branches].sort((a, b) => a.decidedAt - b.decidedAt);
+  const sorted = branches.toSorted((a, b) => a.decidedAt - b.decidedAt);
   const counts = sorted.map(({ count }) => count);
   let number = 0;
   const records = sorted.map(({ decidedAt, count, within }, i) => {

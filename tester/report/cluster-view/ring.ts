@@ -147,7 +147,7 @@ export function chooseVisibleClerks(
   featured: readonly NodeId[],
 ): ClerkAppearance[] {
   const weight = ({ id, place }: ClerkAppearance): number => (featured.includes(id) ? Number.MAX_VALUE : place);
-  const chosen = new Set([...clerks].sort((a, b) => weight(b) - weight(a)).slice(0, clientPositions.length));
+  const chosen = new Set(clerks.toSorted((a, b) => weight(b) - weight(a)).slice(0, clientPositions.length));
   return clerks.filter((clerk) => chosen.has(clerk));
 }
 

@@ -2,6 +2,7 @@
  * The model behind the cluster view, the animated picture of a run. It grows as trace events are appended, and can give
  * the servers' states, the messages in flight, the timers and the cut links at any of them.
  */
+import { getOrInsert } from "../../base/get-or-insert";
 import { groupsIn } from "../../engine/trace/groups";
 import { nameOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { partOf } from "../../engine/trace/turns";
@@ -265,8 +266,7 @@ export class RunAnimation {
   }
 
   private recordClerkEvent({ kind, server }: TraceEvent & { server: NodeId }, place: number): void {
-    const operations = this.clerks.get(server) ?? new Changes<LatestOperation | undefined>(undefined);
-    this.clerks.set(server, operations);
+    const operations = getOrInsert(this.clerks, server, () => new Changes(undefined));
     if (kind === "invoke") operations.set(place, { invoked: place });
     else if (operations.last !== undefined) operations.set(place, { ...operations.last, returned: place });
   }

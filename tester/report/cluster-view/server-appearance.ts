@@ -1,6 +1,7 @@
 /** Works out what the cluster view shows of each server at one event. A `place` is an index into the run's events. */
 import type { NodeId } from "../../engine/trace/event";
 import { roleWord, type PeerProgress } from "../../explain/picture";
+import { maxBy } from "../../explain/search-lists";
 import type { ObservedState, ServerRole } from "../../explain/server-state";
 import { isSeparated, type Reach } from "./cuts";
 import { buildLogRow, isInferenceWrong, type LogRow } from "./log-row";
@@ -67,7 +68,7 @@ export function collectServers(animation: RunAnimation, place: number, atUs: num
 
 function findNewestLeader(states: readonly ObservedState[]): ObservedState | undefined {
   const leaders = states.filter(({ isUp, isKilled, role }) => isUp && !isKilled && role.value === "leader");
-  return leaders.sort((a, b) => (b.term.value ?? 0) - (a.term.value ?? 0)).at(0);
+  return maxBy(leaders, ({ term }) => term.value ?? 0);
 }
 
 /** Returns the note for a server that is paused or can't reach a majority, or "". */

@@ -3,6 +3,7 @@
  * script. Each picture is a list of sprites (keyed groups of shapes).
  */
 import { escape } from "html-escaper";
+import { getOrInsert } from "../../base/get-or-insert";
 import { shownLine } from "../../base/text/shown";
 import { roundToTenth, type Shape, type Sprite } from "./sprite";
 
@@ -43,8 +44,7 @@ export class SvgWriter {
       for (const sprite of sprites) {
         const { key, className, shapes, x, y, spent = 0 } = sprite;
         const signature = JSON.stringify([key, className, shapes]);
-        const track = this.tracks.get(signature) ?? { layer, sprite, poses: new Map<number, Pose>() };
-        this.tracks.set(signature, track);
+        const track = getOrInsert(this.tracks, signature, () => ({ layer, sprite, poses: new Map() }));
         track.poses.set(this.pictures, [x, y, spent]);
       }
     });

@@ -3,11 +3,12 @@
  * vote request, "probe" for a pre-vote, and "support" for a request that counts as a granted vote.
  */
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
+import { isKind } from "../../explain/search-lists";
 import { isUnprompted, type Action } from "./actions";
 import { isArrival, type Arrival, type NarratedRun } from "./narrated-run";
 
 export function findElectionWin({ effects }: Action): EventOf<"state"> | undefined {
-  return effects.filter((effect) => effect.kind === "state").find(({ isLeader }) => isLeader);
+  return effects.filter(isKind("state")).find(({ isLeader }) => isLeader);
 }
 
 /**
@@ -16,7 +17,7 @@ export function findElectionWin({ effects }: Action): EventOf<"state"> | undefin
  */
 export function isPartOfElection(run: NarratedRun, action: Action, win: EventOf<"state">): boolean {
   const { cause, node, effects } = action;
-  if (!run.groupOf(win.server).includes(node) || effects.some(({ kind }) => kind === "stall")) return false;
+  if (!run.groupOf(win.server).includes(node) || effects.some(isKind("stall"))) return false;
   if (isUnprompted(action))
     return node === win.server && effects.some((each) => each.kind === "state" && each.term === win.term);
   if (!isArrival(cause) || run.isLate(cause) || run.eventsOfCall("deliver", cause).length > 1) return false;

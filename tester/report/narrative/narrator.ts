@@ -15,6 +15,7 @@ import type { EventOf, TraceEvent } from "../../engine/trace/event";
 import { clauseOf, formatBriefValue, VALUE_MAX } from "../../engine/trace/sentences";
 import { formatConfiguration } from "../../engine/trace/configurations";
 import { parseVoterChange } from "../../engine/trace/voters";
+import { isKind } from "../../explain/search-lists";
 import { leadersAtEnd } from "../../explain/trace-index";
 import { groupNote } from "../cluster-view/captions";
 import { delayedRequestsOf, isUnprompted, type Action, type Passage } from "./actions";
@@ -189,8 +190,8 @@ export class Narrator {
   }
 
   private describeCommands({ cause, effects }: Action): string {
-    const starts = [cause, ...effects].filter((event) => event.kind === "start");
-    const results = effects.filter((event) => event.kind === "started");
+    const starts = [cause, ...effects].filter(isKind("start"));
+    const results = effects.filter(isKind("started"));
     const large = starts.every(({ command }) => command.length > 1_000) ? "large " : "";
     const isKey = [cause, ...effects].some((event) => this.keyEvents.has(event));
     const one = isKey && !large ? `the command ${formatBriefValue(starts[0].command)}` : `a ${large}command`;
@@ -213,7 +214,7 @@ export class Narrator {
 
   /** In the trace, a `stall` event comes before the effects that happened before the stall. So its clause goes last. */
   private describeEffects(action: Action): string[] {
-    const firstApply = action.effects.find(({ kind }) => kind === "apply");
+    const firstApply = action.effects.find(isKind("apply"));
     const clauses = action.effects.flatMap((effect) => {
       if (effect === firstApply) return this.describeApplies(action);
       if (effect.kind === "state") return this.state(effect, action);
@@ -221,7 +222,7 @@ export class Narrator {
       if (effect.kind === "applySnapshot" || effect.kind === "ok") return clauseOf(effect, this.run);
       return this.isKeyOutput(effect) ? this.describeSendOrSave(effect) : [];
     });
-    const stalls = action.effects.filter(({ kind }) => kind === "stall");
+    const stalls = action.effects.filter(isKind("stall"));
     return condenseClauses([...clauses, ...stalls.map((stall) => clauseOf(stall, this.run))]);
   }
 
@@ -249,7 +250,7 @@ export class Narrator {
    */
   private describeApplies({ node, effects }: Action): string[] {
     const { run } = this;
-    const ownApplies = effects.filter((effect) => effect.kind === "apply");
+    const ownApplies = effects.filter(isKind("apply"));
     const last = ownApplies.at(-1);
     if (last === undefined) return [];
     const others = last === run.events.at(-1) ? run.eventsOf("apply") : [];

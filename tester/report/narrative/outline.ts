@@ -6,6 +6,7 @@ import { serverOf, type EventOf, type TraceEvent } from "../../engine/trace/even
 import { formatResult } from "../../engine/trace/operations";
 import { formatBriefCall, formatBriefValue, sentenceOf } from "../../engine/trace/sentences";
 import { isTrigger, partOf } from "../../engine/trace/turns";
+import { isKind } from "../../explain/search-lists";
 import { isUnprompted, type Action, type Passage } from "./actions";
 import { buildDrawing } from "./drawing";
 import { Narrator } from "./narrator";
@@ -116,7 +117,7 @@ export class Outline {
       const node = start.kind === "step" && this.isWhole ? (start.slows ?? start.hastens) : undefined;
       return { kind: "plain", actions: node === undefined ? [] : [{ node, cause: start, effects: [] }] };
     }
-    const answers = run.turnOf(start)?.effects.filter(({ kind }) => kind === "answer") ?? [];
+    const answers = run.turnOf(start)?.effects.filter(isKind("answer")) ?? [];
     // A turn may send many requests and answer many clients. Most of that has nothing to do with the failure.
     const isRoutine = (effect: TraceEvent): boolean =>
       effect.kind === "answer" ? answers.length > 1 && effect.call !== callOf(start) : effect.kind === "send";
@@ -151,7 +152,7 @@ export class Outline {
   private describeCompletedOperation(actions: readonly Action[]): string | undefined {
     const { run } = this;
     const { cause, effects = [] } = actions.at(-1) ?? {};
-    const ok = effects.find((effect) => effect.kind === "ok");
+    const ok = effects.find(isKind("ok"));
     const invoke = ok && run.eventsOf("invoke", ok.server, -1, ok.n).at(-1);
     if (invoke === undefined) return undefined;
     const result = formatResult(ok!);
@@ -170,7 +171,7 @@ export class Outline {
     const name = run.name(start.server);
     const isTimer = arm !== undefined && isUnprompted({ node: start.server, cause: start, effects });
     const opening = isTimer ? `${name}'s timer of ${Math.round(arm.delayUs / 1_000)} ms fires` : `${name} runs`;
-    const sends = effects.filter((effect) => effect.kind === "send");
+    const sends = effects.filter(isKind("send"));
     if (sends.length === 0) return `${opening}, but it sends nothing.`;
     return `${opening}, and it sends its ${run.request(sends[0]).text} to ${run.names(sends.map(({ to }) => to))}.`;
   }

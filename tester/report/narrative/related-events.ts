@@ -5,6 +5,7 @@
 import type { TraceEvent } from "../../engine/trace/event";
 import { findStallSpans } from "../../engine/trace/stalls";
 import type { RunReport } from "../../explain/run-report";
+import { inTraceOrder } from "../../explain/search-lists";
 import type { NarratedRun } from "./narrated-run";
 
 const EVENTS_MAX = 12;
@@ -20,7 +21,7 @@ const HOPS_MAX = 4;
 export function findRelatedEvents(run: NarratedRun, report: RunReport, followsRequest: boolean): TraceEvent[] {
   if (report.diagnosis === undefined) return [];
   const events = report.run.stalls ? eventsOfStalls(run) : rankEvents(run, report, followsRequest);
-  return [...new Set(events)].slice(0, EVENTS_MAX).sort((a, b) => a.n - b.n);
+  return [...new Set(events)].slice(0, EVENTS_MAX).sort(inTraceOrder);
 }
 
 /** Returns the events around the first broken rule and the violation, the most important first. */

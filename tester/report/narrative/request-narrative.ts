@@ -10,6 +10,7 @@ import { listed } from "../../base/text/shown";
 import type { EventOf, TraceEvent } from "../../engine/trace/event";
 import { formatBriefValue } from "../../engine/trace/sentences";
 import type { Turn } from "../../engine/trace/turns";
+import { isKind, inTraceOrder } from "../../explain/search-lists";
 import { findFailingRequest } from "../../explain/service/failing-request";
 import { RequestEntries } from "../../explain/service/request-entries";
 import { ServiceRun, type ServiceOperation, type Try } from "../../explain/service/service-run";
@@ -67,7 +68,7 @@ export class RequestNarrative {
     if (!("call" in event)) return false;
     const operation = this.service.operationOf(event);
     if (operation === undefined) return false;
-    if (event.kind === "return") return !this.run.turnOf(event)?.effects.some(({ kind }) => kind === "ok");
+    if (event.kind === "return") return !this.run.turnOf(event)?.effects.some(isKind("ok"));
     const send = this.run.sendOf(event);
     if (operation === this.unserved || !this.service.hasLog(send.to)) return false;
     return !this.service.triesOf(send).some(({ isAtLeader }) => isAtLeader);
@@ -100,9 +101,7 @@ export class RequestNarrative {
 
   /** Returns one apply for each entry of a request: the first at a server that had the request, or else the first. */
   private chooseApplies(attempt: Try): EventOf<"apply">[] {
-    const applies = this.service.ids
-      .flatMap((server) => this.entries.appliedBy(server, attempt))
-      .sort((a, b) => a.n - b.n);
+    const applies = this.service.ids.flatMap((server) => this.entries.appliedBy(server, attempt)).sort(inTraceOrder);
     const hadRequest = ({ server, n }: EventOf<"apply">): boolean =>
       attempt.operation.tries.some(
         ({ isAtLeader, arrival }) => isAtLeader && arrival.server === server && arrival.n < n,
@@ -118,7 +117,7 @@ export class RequestNarrative {
     const request = describeRequest(deciding, this.service);
     const arrived = tries.find(({ arrival }) => arrival === turn.trigger || turn.waited.includes(arrival));
     const answered = tries.findLast(({ answer }) => answer !== undefined && turn.effects.includes(answer));
-    const applies = turn.effects.filter((effect) => effect.kind === "apply");
+    const applies = turn.effects.filter(isKind("apply"));
     const holdsRequest = (entry: EventOf<"apply">): boolean => this.entries.holds(entry, deciding);
     const appliedBeforeReply = applies.filter(({ n }) => n < (answered?.answer!.n ?? Infinity));
     const matching = appliedBeforeReply.filter(holdsRequest);
@@ -146,7 +145,7 @@ export class RequestNarrative {
     const number = tries.indexOf(attempt) + 1;
     const what = `${attempt.arrival.copy > 0 ? "a duplicate of " : ""}${describeRequest(attempt, this.service)}`;
     const savedBytes = this.run.eventsOf("save", trigger.server, -1, trigger.n).at(-1)?.sizeBytes ?? 0;
-    const save = effects.filter((each) => each.kind === "save").findLast(({ sizeBytes }) => sizeBytes > savedBytes);
+    const save = effects.filter(isKind("save")).findLast(({ sizeBytes }) => sizeBytes > savedBytes);
     const sent = effects.flatMap((each) => (each.kind === "send" ? each.args : []));
     const isLogged = [...sent, save?.state ?? ""].some((text) => this.entries.isIn(text, attempt));
     const loggingClauses = isLogged ? ["logs it"] : save ? ["logs an entry"] : [];
@@ -185,7 +184,7 @@ export class RequestNarrative {
   private describeReply({ trigger, effects }: Turn, attempt: Try, isNamed: boolean, isMentioned: boolean): string {
     const { arrival, answer } = attempt;
     const replies = `replies ${formatBriefValue(answer!.reply)}`;
-    const isQuiet = !effects.some(({ kind }) => kind === "save" || kind === "send" || kind === "apply");
+    const isQuiet = !effects.some(isKind("save", "send", "apply"));
     if (trigger === arrival && isQuiet && this.service.hasLog(arrival.server))
       return `${replies} at once, without a new entry`;
     if (isNamed) return replies;
@@ -195,7 +194,7 @@ export class RequestNarrative {
 
   private describeMissingReply({ arrival, answer }: Try): string | undefined {
     if (answer !== undefined) return undefined;
-    const end = this.run.between(arrival.server, arrival.n).find(({ kind }) => kind === "crash" || kind === "kill");
+    const end = this.run.between(arrival.server, arrival.n).find(isKind("crash", "kill"));
     if (end !== undefined) return `It ${end.kind === "crash" ? "crashes" : "is killed"} before it replies.`;
     const isOverdue = this.run.events.at(-1)!.atUs - arrival.atUs > UNDER_WAY_US;
     return isOverdue && !this.run.isPausedAtEnd(arrival.server) ? "It never replies." : undefined;

@@ -5,7 +5,9 @@
 import { shouldThrowHiddenErrors } from "../../base/fault";
 import { serverOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { isTrigger } from "../../engine/trace/turns";
+import type { FoundCode } from "../../explain/locate/find-code";
 import type { Site } from "../../explain/locate/site";
+import { isKind } from "../../explain/search-lists";
 import { messagePhrasesIn } from "../../explain/wording/story/message-phrases";
 import type { Failure, RunReport } from "../../explain/run-report";
 import { isAboutReplicas } from "../../explain/service/layers";
@@ -35,18 +37,6 @@ export interface RunNarrative {
   textsWithout?: ((skipped: number) => string[]) | undefined;
 }
 
-/** What an inspected replay adds to a run. */
-interface Context {
-  /** The line of the student's code that the report's code frame shows. */
-  site?: Site | undefined;
-  /**
-   * The sentences that say who is stuck where. `isLocked` is set if the cause is a lock that is never released, or a
-   * reader of applyCh that has stopped.
-   */
-  stuck?: readonly string[] | undefined;
-  isLocked?: true | undefined;
-}
-
 /**
  * An overtaken message is called late only if it took this long, because quicker ones overtake each other harmlessly.
  * The limit doesn't apply to a counterexample, which reorders messages on purpose.
@@ -65,7 +55,7 @@ const LANES_MAX = 7;
 export function buildRunNarrative(
   runReport: RunReport,
   events: readonly TraceEvent[],
-  context: Context = {},
+  context: FoundCode = {},
 ): RunNarrative {
   const { violation } = runReport.run;
   try {
@@ -100,7 +90,7 @@ function narratePassingRun(run: NarratedRun, whole: readonly TraceEvent[] | unde
 function narrateFailingRun(
   run: NarratedRun,
   runReport: RunReport,
-  context: Context,
+  context: FoundCode,
   whole: readonly TraceEvent[] | undefined,
 ): RunNarrative {
   const blame = findBlame(run, runReport, context.site);
@@ -188,7 +178,7 @@ function findSuspectEvent(run: NarratedRun, { n, isUnmarked }: Site, end: TraceE
 type IndexedNarrative = RunNarrative & { indexOf: (event: TraceEvent) => number };
 
 /** Adds events, the most important first, as long as the narrative fits on a screen. */
-function narrateSelectedEvents(run: NarratedRun, blame: Blame, context: Context): IndexedNarrative {
+function narrateSelectedEvents(run: NarratedRun, blame: Blame, context: FoundCode): IndexedNarrative {
   const { end, cause, code } = blame;
   const request = blame.followsRequest ? new RequestNarrative(run, blame.violation, code) : undefined;
   const texts = collectTextOverrides(blame, request, context);
@@ -221,7 +211,7 @@ function narrateSelectedEvents(run: NarratedRun, blame: Blame, context: Context)
  */
 function shouldFollowRequest({ events }: NarratedRun, { run, diagnosis }: RunReport): boolean {
   const isCertain = diagnosis?.broken[0] !== undefined && diagnosis.broken[0].isHint !== true;
-  return !isCertain && events.some(({ kind }) => kind === "invoke") && !isAboutReplicas(events, run.violation!);
+  return !isCertain && events.some(isKind("invoke")) && !isAboutReplicas(events, run.violation!);
 }
 
 /**
@@ -239,7 +229,7 @@ function quoteLaw(text: string | undefined): string | undefined {
 function collectTextOverrides(
   { violation, end, code }: Blame,
   request: RequestNarrative | undefined,
-  { stuck, isLocked }: Context,
+  { stuck, isLocked }: FoundCode,
 ): Map<number, string | undefined> {
   const texts = new Map(violation.evidenceAt?.map((n, i) => [n, quoteLaw(violation.evidence?.[i])]));
   // A law about a reply may notice it only at the server's next input, which has nothing to do with it.
@@ -285,7 +275,7 @@ function narrateWholeRun(
   const outline = new Outline(run, check ? [...events, check] : events, texts, true);
   const steps = outline.steps();
   const opening = check ? `Until step ${outline.indexOf(check) + 1}, no` : "No";
-  const hasPauses = run.events.slice(0, check?.n).some(({ kind }) => kind === "pause");
+  const hasPauses = run.events.slice(0, check?.n).some(isKind("pause"));
   const legend = `${opening} other message arrives${hasPauses ? ", and idle servers are paused" : ""}.`;
   return { steps, lanes: chooseLanes(run, steps), legend, indexOf: (event) => outline.indexOf(event) };
 }

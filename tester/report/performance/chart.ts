@@ -88,8 +88,8 @@ ${lines.map((line) => drawLine(line, axis)).join("\n")}
 <p class="axis">seconds without a leader</p>`;
 }
 
-function drawLegend(rows: readonly LegendRow[], [first, ...columns]: readonly string[]): string {
-  const head = `<th scope="col">${first}</th>${columns.map((title) => `<th scope="col">${title}</th>`).join("")}`;
+function drawLegend(rows: readonly LegendRow[], columns: readonly string[]): string {
+  const head = columns.map((title) => `<th scope="col">${title}</th>`).join("");
   const drawRow = ({ series, label, detail, tag, values }: LegendRow): string => {
     const sample = `<svg aria-hidden="true"><line class="series-${series}" x2="100%" y1="50%" y2="50%"/></svg>`;
     const cells = values.map((value) => `<td>${escape(value)}</td>`);

@@ -44,8 +44,11 @@ export function passesAll({ verdicts }: Pick<Version, "verdicts">, tests: readon
   return tests.every((test) => verdicts.passed.includes(test));
 }
 
+/** A version before it joins a series. */
+type TestedVersion = Omit<Version, "series">;
+
 /** Returns the version with the shortest median among those that pass all of `tests`. In a tie, the newest wins. */
-export function findBestVersion<V extends Omit<Version, "series">>(
+export function findBestVersion<V extends TestedVersion>(
   versions: readonly V[],
   tests: readonly string[],
 ): V | undefined {
@@ -73,7 +76,7 @@ function hasSameTimes(a: Curve, b: Curve): boolean {
 }
 
 /** Joins what two commands have found about one program. */
-function joinTests(earlier: Version, tested: Omit<Version, "series">): Omit<Version, "series"> {
+function joinTests(earlier: Version, tested: TestedVersion): TestedVersion {
   const untested = earlier.curves.filter(({ links }) => !tested.curves.some((curve) => curve.links === links));
   return {
     ...tested,
@@ -91,11 +94,7 @@ function joinTests(earlier: Version, tested: Omit<Version, "series">): Omit<Vers
  *
  * @param tests the names of the tests that a version must pass to be the best
  */
-export function addVersion(
-  versions: readonly Version[],
-  tested: Omit<Version, "series">,
-  tests: readonly string[],
-): Version[] {
+export function addVersion(versions: readonly Version[], tested: TestedVersion, tests: readonly string[]): Version[] {
   const earlier = versions.find(({ program }) => program === tested.program);
   const latest = earlier === undefined ? tested : joinTests(earlier, tested);
   const best = findBestVersion([latest, ...versions.filter((version) => version !== earlier)], tests);
@@ -113,7 +112,7 @@ export function addVersion(
 /** Returns the older version that makes way for the latest. */
 function chooseDropped(
   older: readonly Version[],
-  latest: Omit<Version, "series">,
+  latest: TestedVersion,
   best: Measured | undefined,
 ): Version | undefined {
   const isSuperseded = (version: Version): boolean =>

@@ -2,7 +2,7 @@
  * Tells a student what to write first when a run reaches a gap: a `todo` call that the starter code has in place of
  * missing code.
  */
-import type { Violation } from "../../run/result";
+import type { Violation } from "../../laws/violation";
 import { fitToWidth, WIDTH } from "./wrap";
 import { line, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
 import type { Paint } from "./paint";

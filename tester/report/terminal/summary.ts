@@ -20,7 +20,19 @@ import { LAB_POINTS } from "../../score/round-points";
 import { hasRunAllTests, scoreLabs, type LabScore } from "../lab-scores";
 import { isStepListRun } from "../narrative/whole-run";
 
-export interface SummaryOptions extends NextStepOptions {
+export interface SummaryOptions {
+  /** The submission's folder, as the user typed it. */
+  impl: string;
+  /** The failed or not-started test that the student should look at first. */
+  first?: ScenarioResult | undefined;
+  /** Returns the lab part that follows this one in the course, if any. */
+  after?: ((lab: string) => string | undefined) | undefined;
+  /** Returns the lines that say how to rehearse these lab parts, which have passed, and to submit the last one. */
+  rehearsal?: ((labs: readonly string[]) => Shown[]) | undefined;
+  /** The lab numbers of the student's course, if it uses a different handout. */
+  numbers?: LabNumbers | undefined;
+  /** Returns the names of a lab part's optional tests, which check more than the student's course requires. */
+  beyond?: ((lab: string) => readonly string[]) | undefined;
   paint: Paint;
   width?: number;
   /** Returns the number of a lab part's tests. */
@@ -181,27 +193,12 @@ function isUnfinished({ verdict, isComplete }: ScenarioResult): boolean {
   return verdict === "unknown" && !isComplete;
 }
 
-interface NextStepOptions {
-  /** The submission's folder, as the user typed it. */
-  impl: string;
-  /** The failed or not-started test that the student should look at first. */
-  first?: ScenarioResult | undefined;
-  /** Returns the lab part that follows this one in the course, if any. */
-  after?: ((lab: string) => string | undefined) | undefined;
-  /** Returns the lines that say how to rehearse these lab parts, which have passed, and to submit the last one. */
-  rehearsal?: ((labs: readonly string[]) => Shown[]) | undefined;
-  /** The lab numbers of the student's course, if it uses a different handout. */
-  numbers?: LabNumbers | undefined;
-  /** Returns the names of a lab part's optional tests, which check more than the student's course requires. */
-  beyond?: ((lab: string) => readonly string[]) | undefined;
-}
-
 /**
  * Tells a student what to do after a test command. A test's `shown` run is the one that its report is about.
  *
  * Suggests the next step: rerun the first failing test, or rehearse and start the next lab part.
  */
-function nextLines(suite: SuiteResult, scores: readonly LabScore[], options: NextStepOptions): Shown[] {
+function nextLines(suite: SuiteResult, scores: readonly LabScore[], options: SummaryOptions): Shown[] {
   const { first, impl, beyond } = options;
   if (first === undefined) return afterPassLines(scores, options);
   // The report of a `todo` has already said what to write.
@@ -212,7 +209,7 @@ function nextLines(suite: SuiteResult, scores: readonly LabScore[], options: Nex
   return [line`Fix ${shownLine(token)} first. To run that test again:`, line`  ${testCommand(token, impl)}`];
 }
 
-function afterPassLines(scores: readonly LabScore[], { after, numbers, rehearsal }: NextStepOptions): Shown[] {
+function afterPassLines(scores: readonly LabScore[], { after, numbers, rehearsal }: SummaryOptions): Shown[] {
   const last = scores.at(-1);
   const isDone =
     last !== undefined && hasRunAllTests(last) && scores.every(({ earned, pointsRun }) => earned === pointsRun);

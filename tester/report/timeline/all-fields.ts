@@ -3,10 +3,10 @@
  * any event. A `place` is an index into the run's events.
  */
 import { getOrInsert } from "../../base/get-or-insert";
-import { parseFields } from "../../engine/trace/json-text";
 import type { Inspected } from "../../engine/trace/inspected";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import { overlap } from "../../explain/replay/field-path";
+import { changedTexts } from "../../explain/replay/written-fields";
 import { Changes } from "../cluster-view/changes";
 
 export class AllFields {
@@ -36,12 +36,9 @@ export class AllFields {
   }
 
   private take({ server, fields }: Inspected, place: number): void {
-    const { all } = parseFields(fields);
     const serverFields = this.fieldsOf(server);
-    for (const [name, text] of Array.isArray(all) ? (all as [string, string][]) : []) {
-      if (!serverFields.has(name)) serverFields.set(name, new Changes(""));
-      serverFields.get(name)!.set(place, text);
-    }
+    for (const [name, text] of changedTexts(fields))
+      getOrInsert(serverFields, name, () => new Changes("")).set(place, text);
   }
 
   /** Returns a server's fields after the event at index `place`. A service's come first. */

@@ -2,9 +2,11 @@
  * Collects the values that each source line read in each event, for the timeline page's "All code" tab. The values come
  * from probes (instrumentation in a replay), and a budget keeps the page small and quick to write.
  */
+import { getOrInsert } from "../../base/get-or-insert";
 import type { LoggedTurn } from "../../explain/replay/logged-turns";
-import type { RunLines, SourceLine } from "../../explain/replay/lines-that-ran";
+import type { RunLines } from "../../explain/replay/lines-that-ran";
 import type { RecordedHit } from "../../explain/replay/probed";
+import type { SourceLine } from "../../explain/replay/ran-line";
 import { formatValues } from "../html-frame";
 import { NOT_RECORDED, TURN_LOST, VALUES_LEFT_OUT, type Listings } from "./timeline-data";
 
@@ -76,8 +78,7 @@ export function collectLineValues(
   const indexByTurn = new Map<LoggedTurn | undefined, number>();
   for (const place of [...events.keys()].sort((a, b) => distances[a] - distances[b])) {
     const turn = run.turnAt(events[place].n);
-    if (!indexByTurn.has(turn)) indexByTurn.set(turn, valuesIndexOf(turn));
-    valuesOfEvents[place] = indexByTurn.get(turn)!;
+    valuesOfEvents[place] = getOrInsert(indexByTurn, turn, () => valuesIndexOf(turn));
   }
   return { values, valuesOfEvents };
 }

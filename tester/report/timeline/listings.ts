@@ -4,8 +4,8 @@
  */
 import { getOrInsert } from "../../base/get-or-insert";
 import type { TraceEvent } from "../../engine/trace/event";
-import { conditionNote, isSameFunction } from "../../explain/replay/ran-line";
-import type { RanLine, RunLines } from "../../explain/replay/lines-that-ran";
+import { conditionNote, isSameFunction, type RanLine } from "../../explain/replay/ran-line";
+import type { RunLines } from "../../explain/replay/lines-that-ran";
 import type { CodeContext } from "../code-context";
 import { frameLook, formatValues } from "../html-frame";
 import { collectLineValues } from "./line-values";

@@ -2,6 +2,7 @@
  * Writes the short notes, such as "● applies 3 to 5", that the timeline draws beside a turn (a node's handling of one
  * event).
  */
+import { isKind } from "../../explain/search-lists";
 import type { ObservedState } from "../../explain/server-state";
 import { perMethod } from "../../engine/trace/method-calls";
 import type { EventDescriber } from "../../engine/trace/event-describer";
@@ -63,7 +64,7 @@ export function buildNotes(
   for (const event of events) {
     // Skip a change of term if the note for the server's new role already states it.
     if (event.kind === "state" && !event.isLeader && (hasBecomeCandidate || event.term === 0)) continue;
-    if (event.kind === "save" && notes.some(({ kind }) => kind === "save")) continue;
+    if (event.kind === "save" && notes.some(isKind("save"))) continue;
     const note = noteOf(event, describer);
     if (note !== undefined) notes.push(note);
   }
@@ -72,7 +73,7 @@ export function buildNotes(
 
 function progressNotes(events: readonly TraceEvent[], before?: ObservedState, after?: ObservedState): Note[] {
   const notes: Note[] = [];
-  const applies = events.filter((event) => event.kind === "apply");
+  const applies = events.filter(isKind("apply"));
   const commit = after?.commitIndex.value;
   const hasCommitted = commit !== undefined && commit > 0 && commit !== before?.commitIndex.value;
   if (hasCommitted && events.every(({ kind }) => kind !== "boot"))

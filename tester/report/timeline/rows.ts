@@ -3,6 +3,7 @@
  *
  * By default each turn gets a row, because at true scale a message is a flat line with no room for a label.
  */
+import { indexBy } from "../../base/index-by";
 import type { Span } from "../../engine/trace/turns";
 import type { Fold } from "./folds";
 
@@ -42,7 +43,7 @@ export function layOutRows(
   spacing: Spacing = {},
 ): Rows {
   const { folds = [], waitUs } = spacing;
-  const foldsByFirst = new Map(folds.map((fold) => [fold.first, fold]));
+  const foldsByFirst = indexBy(folds, "first");
   const at = new Float64Array(turns.length);
   const shown: number[] = [];
   let y = 0;

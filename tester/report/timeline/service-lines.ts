@@ -4,9 +4,8 @@
  * that belong to other requests.
  */
 import type { TraceEvent } from "../../engine/trace/event";
-import type { RanLine } from "../../explain/replay/lines-that-ran";
 import type { LoggedTurn } from "../../explain/replay/logged-turns";
-import { briefConditionNote } from "../../explain/replay/ran-line";
+import { briefConditionNote, type RanLine } from "../../explain/replay/ran-line";
 import type { Recording } from "../../explain/replay/recording";
 import { RequestHits } from "../../explain/service/request-hits";
 import { formatValues, type FrameLine } from "../html-frame";

@@ -4,6 +4,7 @@
  */
 import type { Inspected } from "../../engine/trace/inspected";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
+import type { SourceLine } from "../../explain/replay/ran-line";
 import type { FrameLine } from "../html-frame";
 import type { RunNarrative } from "../narrative/run-narrative";
 import type { NarrativeStep } from "../narrative/step";
@@ -13,14 +14,8 @@ export function isBad({ kind }: Pick<NarrativeStep, "kind">): boolean {
   return kind !== "event";
 }
 
-export interface FileLine {
-  file: string;
-  /** Counts from 1. */
-  line: number;
-}
-
 /** A line that ran in an event. */
-export interface MarkedLine extends FileLine {
+export interface MarkedLine extends SourceLine {
   /** A fact about the line, such as "this was true". */
   note?: string | undefined;
   /** The name of the line's function, if this is the first of its lines that ran. */
@@ -32,7 +27,7 @@ export interface Listings {
   /** All lines of each file in which something ran. */
   files: Record<string, string[]>;
   /** The line that the terminal's code frame marks, and the number of the event in which it ran. */
-  site?: (FileLine & { n: number } & Pick<FrameLine, "values" | "look">) | undefined;
+  site?: (SourceLine & { n: number } & Pick<FrameLine, "values" | "look">) | undefined;
   lines: MarkedLine[];
   /** Lists of indexes into `lines`. The first list is empty. */
   lists: number[][];
@@ -63,7 +58,7 @@ export interface Write {
 
 export interface FieldWrites {
   /** The lines that write. A `target` is what one assigns to, or the method that it calls: `this.log.push`. */
-  lines: (FileLine & { text: string; target: string })[];
+  lines: (SourceLine & { text: string; target: string })[];
   /** The field that a member such as `this.log` stands for in a file. In a method, it may stand for several. */
   members: { text: string; file: string; field: string }[];
   /** The writes of a node to a field such as `Raft.log`, oldest first. */

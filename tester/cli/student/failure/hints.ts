@@ -9,10 +9,11 @@
 import { joinShown, line, shownLine, type Shown } from "../../../base/text/shown";
 import { nameOf, formatSeconds, type TraceEvent } from "../../../engine/trace/event";
 import { changedField, pathOf } from "../../../explain/replay/names";
-import { RunLines, type RanLine } from "../../../explain/replay/lines-that-ran";
+import { RunLines } from "../../../explain/replay/lines-that-ran";
 import { findCode } from "../../../explain/locate/find-code";
 import { traceOf } from "../../../explain/parsed-trace";
 import type { ExplainedResult } from "../../../explain/explain";
+import type { RanLine } from "../../../explain/replay/ran-line";
 import { buildCodeContext, type CodeContext } from "../../../report/code-context";
 import { fitCodeFrame } from "../../../report/code-frame";
 import { renderFailure } from "../../../report/failure";

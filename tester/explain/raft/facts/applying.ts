@@ -1,6 +1,7 @@
 /** Finds an entry that is stuck after it was sent: the leader doesn't commit it, or a follower doesn't apply it. */
 import type { NodeId, EventOf } from "../../../engine/trace/event";
 import type { Cited } from "../../finding";
+import { highest } from "../../search-lists";
 import { type SentNumber, endOf } from "../message";
 import { type ObservedCall, type ObservedNode, appliedBy } from "../observed-node";
 import { REPEATS_MIN, type Ending, confirmedBy, type FollowerCalls, findAccepted } from "./ending";
@@ -134,11 +135,6 @@ export function findWaitingServer(
   return [
     { kind: "follower-waits", leader: id, applied, follower: follower.id, next: appliedBy(follower) + 1, ...cited },
   ];
-}
-
-/** Returns the maximum, or NaN if any number is unreadable. Comparisons with NaN are false, so nothing is found. */
-function highest(calls: readonly ObservedCall[], numberOf: (call: ObservedCall) => number): number {
-  return calls.reduce((most, call) => Math.max(most, numberOf(call)), 0);
 }
 
 /** Returns the last index that a request carries. It is 0 for a heartbeat, and NaN if it can't be read. */

@@ -2,8 +2,10 @@
  * A view of the end of a failed Raft run, shared by the functions that collect facts for its report. A fact is an
  * observation from the trace that names no cause.
  */
+import { indexBy } from "../../../base/index-by";
 import type { NodeId, TraceEvent, EventOf } from "../../../engine/trace/event";
 import type { Violation } from "../../../laws/violation";
+import { maxBy } from "../../search-lists";
 import { RECENT_US, TraceIndex } from "../../trace-index";
 import type { ObservedNode, ObservedCall } from "../observed-node";
 import type { World } from "../world";
@@ -44,7 +46,7 @@ export class Ending extends TraceIndex {
 
   /** Returns the event at which a call's reply reached its sender. */
   returnOf({ send }: ObservedCall): TraceEvent | undefined {
-    this.returns ??= new Map(this.eventsOf("return").map((event) => [event.call, event]));
+    this.returns ??= indexBy(this.eventsOf("return"), "call");
     return this.returns.get(send.call);
   }
 }
@@ -60,10 +62,8 @@ export interface FollowerCalls {
 
 /** Gathers what the newest leader of a Raft run has sent to each follower, and reads the numbers in those RPCs. */
 export function findNewestLeader(ending: Ending): ObservedNode | undefined {
-  return ending.up
-    .filter(({ isLeader }) => isLeader)
-    .sort((a, b) => b.term - a.term)
-    .at(0);
+  const leaders = ending.up.filter(({ isLeader }) => isLeader);
+  return maxBy(leaders, ({ term }) => term);
 }
 
 /** Returns the leader's RPCs to each other running server. */

@@ -4,6 +4,7 @@
  */
 import type { EventOf, TraceEvent } from "../../../engine/trace/event";
 import type { Cited } from "../../finding";
+import { maxBy } from "../../search-lists";
 import { endOf } from "../message";
 import type { ObservedCall } from "../observed-node";
 import type { SavedState } from "../saved-state";
@@ -37,7 +38,7 @@ function countedCalls(ending: Ending): readonly ObservedCall[] {
 export function trafficFacts(ending: Ending): (ExcessFact | RefusalFact)[] {
   const recent = countedCalls(ending).filter(({ send }) => ending.isRecent(send));
   const links = Map.groupBy(recent, ({ send }) => `${send.server} ${send.to} ${send.method}`);
-  const [busiest = []] = [...links.values()].sort((a, b) => b.length - a.length);
+  const busiest = maxBy(links.values(), ({ length }) => length) ?? [];
   if (busiest.length < REPEATS_MIN) return [];
   const { server, to, method } = busiest[0].send;
   const onLink = ending.rpcs.filter(({ send }) => send.server === server && send.to === to && send.method === method);

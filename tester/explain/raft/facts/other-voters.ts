@@ -88,9 +88,8 @@ function checkStuckLeader(ending: Ending, member: Member): Deviation | undefined
   if (ending.hasJustChanged(server)) return undefined;
   // A leader may wait for a reply before it sends again.
   const receivers = receiversOf(sent.filter(({ send, isSettled }) => ending.isRecent(send) || !isSettled));
-  const missingVoters = savedVoters.voters.filter((id) => id !== server.id && !receivers.includes(id));
-  if (missingVoters.length > 0 && receivers.length > 0)
-    return { kind: "voters-not-called", missing: missingVoters, called: receivers };
+  const missing = savedVoters.voters.filter((id) => id !== server.id && !receivers.includes(id));
+  if (missing.length > 0 && receivers.length > 0) return { kind: "voters-not-called", missing, called: receivers };
   const index = Math.max(0, ...sent.filter(({ send }) => !ending.isRecent(send)).map(confirmedBy));
   const holders = holdersOf(member, index);
   const isDue = index > appliedBy(server) && termOfEntry(server.savedLog!, index) === server.term;
@@ -108,8 +107,8 @@ function checkStuckCandidate(ending: Ending, member: Member): Deviation | undefi
   if (last === undefined || server.led.has(last.request.term)) return undefined;
   const { term } = last.request;
   const receivers = receiversOf(sent.filter(({ request }) => request?.kind === "vote" && request.term === term));
-  const missingVoters = savedVoters.voters.filter((id) => id !== server.id && !receivers.includes(id));
-  if (missingVoters.length > 0) return { kind: "voters-not-asked", term, missing: missingVoters, called: receivers };
+  const missing = savedVoters.voters.filter((id) => id !== server.id && !receivers.includes(id));
+  if (missing.length > 0) return { kind: "voters-not-asked", term, missing, called: receivers };
   const votes = votesOf(ending, member, term);
   return savedVoters.isMadeBy(votes) ? { kind: "majority-not-won", term, votes } : undefined;
 }

@@ -5,6 +5,7 @@
 import type { NodeId, EventOf } from "../../../engine/trace/event";
 import { parseFields } from "../../../engine/trace/json-text";
 import type { Subcase, Cited } from "../../finding";
+import { highest } from "../../search-lists";
 import { endOf, type AppendRequest, type LogEnd, type SentNumber, previousOf } from "../message";
 import type { ObservedNode, ObservedCall } from "../observed-node";
 import { lastIndex, termOfEntry } from "../saved-state";
@@ -99,7 +100,7 @@ function findOwnEntry(
     const confirmed = ending.rpcs.filter(
       ({ send, request, reply }) => send.to === id && request?.term === term && reply?.isSuccess === true,
     );
-    const upTo = confirmed.reduce((most, { request }) => Math.max(most, endOf(request) ?? 0), 0);
+    const upTo = highest(confirmed, ({ request }) => endOf(request) ?? 0);
     return { kind: upTo >= prev ? "confirmed" : "unconfirmed" };
   }
   const own = termOfEntry(disk, prev);

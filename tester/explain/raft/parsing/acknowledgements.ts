@@ -83,7 +83,7 @@ function findCandidates(
     const unanswered = unansweredByLink.get(`${event.to} ${event.server}`);
     if (unanswered === undefined || unanswered.ends.size === 0 || unanswered.term !== evidence.at(event.n).term)
       continue;
-    candidates.set(event.call, stageSubmission(event, messages.formOf(event.call)!, unanswered.ends));
+    candidates.set(event.call, toPossibleAcknowledgement(event, messages.formOf(event.call)!, unanswered.ends));
   }
   return candidates;
 }
@@ -112,7 +112,7 @@ function noteDelivery(
   if (unanswered.term === request.term && !isReplied) unanswered.ends.set(end, call);
 }
 
-function stageSubmission(
+function toPossibleAcknowledgement(
   { call, args }: EventOf<"send">,
   form: string,
   ends: ReadonlyMap<number, number>,

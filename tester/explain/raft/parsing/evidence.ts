@@ -3,6 +3,7 @@
  * Students choose their own formats for messages and saved state, and the parsers in this folder infer those formats by
  * matching them against this evidence.
  */
+import { getOrInsert } from "../../../base/get-or-insert";
 import { canonical, canonicalOf } from "../../../engine/trace/canonical";
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../engine/trace/event";
 import type { Turn } from "../../../engine/trace/turns";
@@ -96,11 +97,10 @@ export class Evidence {
   private recordCommand(command: JsonText | undefined, { index, term }: { index: number; term?: number }): void {
     if (command === undefined || command.length < COMMAND_LENGTH_MIN || command === "null") return;
     const key = canonical(command);
-    const known = this.knownIndices.get(key) ?? new Set();
-    this.knownIndices.set(key, known.add(index));
+    getOrInsert(this.knownIndices, key, () => new Set()).add(index);
     if (term === undefined) return;
     this.termsByIndexAndCommand.set(`${index} ${key}`, term);
-    this.termsOfIndices.set(index, (this.termsOfIndices.get(index) ?? new Set()).add(term));
+    getOrInsert(this.termsOfIndices, index, () => new Set()).add(term);
   }
 
   /** Records a `TurnContext` for every effect of every turn, by event number. */

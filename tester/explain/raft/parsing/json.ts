@@ -1,5 +1,6 @@
 /** Finds numbers, strings and lists in JSON whose structure the submission chose. */
 import { getOrInsert } from "../../../base/get-or-insert";
+import { maxBy } from "../../search-lists";
 
 /** A list in a JSON value: an array, or an object whose keys are numbers. */
 export interface List {
@@ -110,10 +111,9 @@ export function nameAt(path: string): string {
 
 /** Returns the most frequent value and the fraction of items that have it, or undefined for an empty list. */
 export function mostCommon<T>(values: readonly T[]): { value: T; share: number } | undefined {
-  const counts = new Map<T, number>();
-  for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1);
-  const [best] = [...counts].sort((a, b) => b[1] - a[1]);
-  return best && { value: best[0], share: best[1] / values.length };
+  const groups = Map.groupBy(values, (value) => value).values();
+  const largest = maxBy(groups, (group) => group.length);
+  return largest && { value: largest[0], share: largest.length / values.length };
 }
 
 /** Whether the items don't all have the same value. */

@@ -8,6 +8,7 @@
  * first entry. `evidence` knows the true indices of commands and snapshots.
  */
 import type { NodeId } from "../../../engine/trace/event";
+import { maxBy } from "../../search-lists";
 import { commandOf, parseEntry, inferShift, type EntryShape } from "./entries";
 import { MIN_SHARE, type Evidence } from "./evidence";
 import { mostCommon, isInteger, isObject, listUnder, nameAt, scalarsIn, valueAt, type Fields, type List } from "./json";
@@ -103,7 +104,7 @@ export class IndexMapper {
    */
   first(): number | undefined {
     const early = this.logs.filter(({ sample }) => this.evidence.isBeforeSnapshots(sample.n));
-    const shifts = early.flatMap(({ shift }) => (shift === undefined ? [] : [shift]));
+    const shifts = early.flatMap(({ shift }) => shift ?? []);
     const proven = mostCommon(shifts.slice(0, EARLY_SAVES));
     if (proven !== undefined) return proven.share >= MIN_SHARE ? proven.value : undefined;
     const filled = early.find(({ list }) => list.items.length > 0);
@@ -130,7 +131,7 @@ export class IndexMapper {
     // Otherwise, look for a saved number that differs from the shift by a constant, and prefer one with the usual name.
     const fitting =
       movedLogs.length === 0 ? [] : paths.flatMap((path) => (isTerm(path) ? [] : (this.fitOf(path, proven) ?? [])));
-    const best = fitting.find(({ path }) => path === usual) ?? fitting.sort((a, b) => b.share - a.share)[0];
+    const best = fitting.find(({ path }) => path === usual) ?? maxBy(fitting, ({ share }) => share);
     if (best !== undefined) return { path: best.path, add: best.add, uncompactedShift: initialShift };
     // Otherwise, the entries may store their own indices, so that the first entry says where the log starts.
     const indexField = this.logs.every(({ list }) => list.items.length > 0) ? this.findIndexField() : undefined;

@@ -9,6 +9,7 @@
  */
 import { parseJson } from "../../../engine/trace/json-text";
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../engine/trace/event";
+import { maxBy } from "../../search-lists";
 import { endOf, type RaftReply, type RaftRequest } from "../message";
 import { MIN_SHARE, type Evidence } from "./evidence";
 import { mostCommon, isInteger, scalarsIn, isId, varies } from "./json";
@@ -82,7 +83,7 @@ export class Replies {
       const { term, termBefore } = evidence.at(n);
       const scalars = this.scalarsOf(reply);
       const isYes = verdicts.get(call);
-      const requestFields = { requestTerm: request.term, end: endOf(request), candidate: stageSubmission(request) };
+      const requestFields = { requestTerm: request.term, end: endOf(request), candidate: candidateOf(request) };
       return [{ call, server, scalars, isYes, term, termBefore, ...requestFields }];
     });
     const byForm = Map.groupBy(replies, ({ call }) => requests.formOf(call)!);
@@ -116,7 +117,7 @@ export class Replies {
       term: isInteger(term) && term >= 0 ? term : undefined,
       isSuccess:
         verdictOf(scalars, isOfLaterTerm ? withoutNumericYes(shape) : shape) ??
-        isVoteFor(stageSubmission(request), scalars, shape) ??
+        isVoteFor(candidateOf(request), scalars, shape) ??
         verdictFromIndex(scalars, shape, request),
       upTo: upToOf(scalars, shape),
     };
@@ -140,7 +141,7 @@ function isVoteFor(candidate: NodeId | undefined, scalars: Scalars, { voted }: R
   return scalars.has(voted.path) ? scalars.get(voted.path) === candidate + voted.offset : undefined;
 }
 
-function stageSubmission(request: RaftRequest | undefined): NodeId | undefined {
+function candidateOf(request: RaftRequest | undefined): NodeId | undefined {
   return request?.kind === "vote" ? request.candidate : undefined;
 }
 
@@ -260,7 +261,7 @@ function inferShape(replies: readonly ObservedReply[]): ReplyShape {
   const shares = paths
     .filter((path) => !outrunsTerm(path, known))
     .map((path) => ({ path, count: known.filter((each) => each.scalars.get(path) === each.term).length }));
-  const [best] = shares.sort((a, b) => b.count - a.count);
+  const best = maxBy(shares, ({ count }) => count);
   const term = best !== undefined && best.count >= MIN_SHARE * known.length ? best.path : undefined;
   const verdictPaths = paths.filter(
     (path) => path !== term && !mayBeTerm(path, replies) && !mayBeServerId(path, replies),

@@ -8,6 +8,7 @@
  * samples that must agree with it.
  */
 import type { EventOf } from "../../../engine/trace/event";
+import { maxBy } from "../../search-lists";
 import type { RaftRequest } from "../message";
 import { lastIndex, logEnd, type SavedState } from "../saved-state";
 import { inferEntryShape, inferShift, type EntryShape } from "./entries";
@@ -190,7 +191,7 @@ export class RequestReader {
       });
       return { path, share: values.size > 1 ? share : 0 };
     });
-    const [best] = shares.sort((a, b) => b.share - a.share);
+    const best = maxBy(shares, ({ share }) => share);
     return best !== undefined && best.share >= MIN_SHARE ? best.path : undefined;
   }
 

@@ -9,6 +9,7 @@
 import { parseJson } from "../../../engine/trace/json-text";
 import type { EventOf, NodeId } from "../../../engine/trace/event";
 import { fromBase64 } from "../../../base/text/base64";
+import { maxBy } from "../../search-lists";
 import type { SavedState } from "../saved-state";
 import { parseEntry, inferEntryShape, isSupported, type EntryShape } from "./entries";
 import { MIN_SHARE, type Evidence } from "./evidence";
@@ -124,7 +125,7 @@ function inferLogPath(samples: readonly SaveSample[], evidence: Evidence): strin
       hits.set(path, (hits.get(path) ?? 0) + items.filter(isKnown).length);
     }
   }
-  const [best] = [...hits].sort((a, b) => b[1] - a[1]);
+  const best = maxBy(hits, ([, count]) => count);
   if (best !== undefined && best[1] > 0) return best[0];
   return [...hits.keys()].find((path) => LOG_NAME.test(nameAt(path)));
 }

@@ -2,6 +2,7 @@
  * Words Multi-Paxos's messages, and a new leader's choice of commands, for the report's narrative (its numbered account
  * of a failed run).
  */
+import { indexBy } from "../../../base/index-by";
 import { counted } from "../../../base/text/counted";
 import { listed } from "../../../base/text/shown";
 import { brief } from "../../../engine/trace/brief";
@@ -98,7 +99,7 @@ function describeChoice(win: EventOf<"state">, run: TraceIndex): string | undefi
     const isAtOnce = run.turnOf(send) === run.turnOf(win);
     return parsed.proposals.filter(({ slot }) => isAtOnce || reported.some((each) => each.slot === slot));
   });
-  const firsts = [...new Map(proposals.toReversed().map((each) => [each.slot, each])).values()];
+  const firsts = [...indexBy(proposals.toReversed(), "slot").values()];
   const descriptions = firsts
     .sort((a, b) => a.slot - b.slot)
     .map((proposal) => {

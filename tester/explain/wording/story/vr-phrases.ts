@@ -2,6 +2,7 @@
  * Words Viewstamped Replication's messages, and a new primary's choice of log, for the report's narrative (its numbered
  * account of a failed run).
  */
+import { indexBy } from "../../../base/index-by";
 import { listed } from "../../../base/text/shown";
 import { canonicalOf } from "../../../engine/trace/canonical";
 import type { EventOf } from "../../../engine/trace/event";
@@ -70,7 +71,7 @@ function describeChoice({ server, term, n }: EventOf<"state">, run: TraceIndex):
   if (run.between(server, n, start.n).some(isKind("start", "deliver"))) return undefined;
   const received = run.eventsOf("deliver", server, 0, n).map(({ call }) => run.calls.get(call)!.send);
   const offers = received.filter((send) => send.server !== server && isOfView(send, "doViewChange"));
-  const latest = [...new Map(offers.map((send) => [send.server, send])).values()];
+  const latest = [...indexBy(offers, "server").values()];
   const others = latest.filter((send) => (messageIn(send).opNumber ?? end) !== end || logIn(send) !== logIn(start));
   const same = latest.find((send) => !others.includes(send) && end > 0 && logIn(send) !== undefined);
   const describeOffer = (send: EventOf<"send">) => `${run.name(send.server)}'s log${describeRank(messageIn(send))}`;

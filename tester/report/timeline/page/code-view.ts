@@ -1,17 +1,12 @@
 /**
  * The timeline page's "All code" tab. It shows a whole source file, and marks the lines that ran in the selected event.
  */
+import { indexBy } from "../../../base/index-by";
 import { shownLine } from "../../../base/text/shown";
+import type { SourceLine } from "../../../explain/replay/ran-line";
 import { button, find } from "../../element";
 import { renderSourceItems, type FrameLine } from "../../html-frame";
-import {
-  NOT_RECORDED,
-  TURN_LOST,
-  VALUES_LEFT_OUT,
-  type FileLine,
-  type Listings,
-  type MarkedLine,
-} from "../timeline-data";
+import { NOT_RECORDED, TURN_LOST, VALUES_LEFT_OUT, type Listings, type MarkedLine } from "../timeline-data";
 import { linkFieldsInCode } from "./field-links";
 import type { PageRun, TimelineSelection } from "./run";
 
@@ -43,7 +38,7 @@ export class CodeView {
     const { run } = this;
     this.place = place;
     const isAtSite = site !== undefined && run.turnOf[run.placeOf(site.n)] === run.turnOf[place];
-    const isSite = ({ file, line }: FileLine): boolean => file === site?.file && line === site.line;
+    const isSite = ({ file, line }: SourceLine): boolean => file === site?.file && line === site.line;
     // A line may run several times in an event. For the failure's line, show the values of the same execution as the
     // terminal does.
     this.lines = lists[ofEvents[place]].map((index, i) => ({
@@ -65,7 +60,7 @@ export class CodeView {
     else this.goTo(first);
   }
 
-  private goTo({ file, line }: FileLine): void {
+  private goTo({ file, line }: SourceLine): void {
     this.draw(file);
     const target = this.source.children[line - 1] as HTMLElement;
     target.ariaCurrent = "location";
@@ -73,7 +68,10 @@ export class CodeView {
   }
 
   private draw(file: string): void {
-    const ran = new Map(this.lines.filter((each) => each.file === file).map((each) => [each.line, each]));
+    const ran = indexBy(
+      this.lines.filter((each) => each.file === file),
+      "line",
+    );
     const lines = this.listings.files[file].map((text, i): FrameLine => {
       const { note, values, look } = ran.get(i + 1) ?? {};
       return { label: String(i + 1), text, note, values, look };

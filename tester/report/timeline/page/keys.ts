@@ -3,6 +3,7 @@
  * node's handling of one event). A `place` is an index into the run's events.
  */
 import { nodeOf } from "../../../engine/trace/turns";
+import { maxBy } from "../../../explain/search-lists";
 import { find } from "../../element";
 import type { ClusterViewer } from "../../cluster-view/page/cluster-view";
 import { findCauseIndex } from "../../cluster-view/player";
@@ -39,12 +40,9 @@ function findInNextLane({ run, chart: { view }, selection }: KeyboardTarget, dir
   const currentTurn = run.turnOf[selection.place];
   const lane = view.lanes.indexOf(nodeOf(run.events[selection.place]));
   const node = view.lanes[lane < 0 ? 0 : lane + direction];
-  let best: number | undefined;
-  for (const turn of view.rows.shown) {
-    if (run.turns[turn].node !== node) continue;
-    if (best === undefined || Math.abs(turn - currentTurn) < Math.abs(best - currentTurn)) best = turn;
-  }
-  return best === undefined ? undefined : run.turns[best].first;
+  const inLane = view.rows.shown.filter((turn) => run.turns[turn].node === node);
+  const nearest = maxBy(inLane, (turn) => -Math.abs(turn - currentTurn));
+  return nearest === undefined ? undefined : run.turns[nearest].first;
 }
 
 /** Returns the index of the event at the other end of the selected event's message. */

@@ -7,6 +7,7 @@
  * The script has its own bundle and tsconfig, because the DOM's types would clash with Node's `setTimeout`.
  */
 import { fromBase64 } from "../../../base/text/base64";
+import type { SourceLine } from "../../../explain/replay/ran-line";
 import { find } from "../../element";
 import { unpackTimeline } from "../packing";
 import { ClusterViewer } from "../../cluster-view/page/cluster-view";
@@ -23,7 +24,6 @@ import { StepCodeView } from "./step-code-view";
 import { NarrativeView } from "./narrative-view";
 import { Tabs, readBookmark, writeBookmark } from "./tabs";
 import { listenForFields } from "./writes-view";
-import type { FileLine } from "../timeline-data";
 
 async function readEmbeddedRun(): Promise<PageRun> {
   const bytes = fromBase64(find("data").textContent!.trim());
@@ -121,7 +121,7 @@ class TimelinePage {
   }
 
   /** Shows a write to a field: its line if the page has whole files, or else its step, or its row in the chart. */
-  private openWrite(place: number, line: FileLine | undefined): void {
+  private openWrite(place: number, line: SourceLine | undefined): void {
     this.select({ place, ...(line && { line }) }, "centre");
     if (this.code !== undefined) return this.openCode();
     const tab = this.cluster.player.step === undefined ? "lines" : "story";

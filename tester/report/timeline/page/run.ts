@@ -5,6 +5,7 @@
  * A turn is a node's handling of one event, and is one row of the timeline. A `place` is an index into `events`. It
  * differs from the event's number `n` only if the page omits the beginning of a long run.
  */
+import type { SourceLine } from "../../../explain/replay/ran-line";
 import type { ObservedState } from "../../../explain/server-state";
 import type { StateFact } from "../../../explain/picture";
 import { EventDescriber } from "../../../engine/trace/event-describer";
@@ -18,7 +19,7 @@ import { nodesIn } from "../../nodes";
 import { AllFields } from "../all-fields";
 import { collectBars, type Bar } from "../bars";
 import { toPlayerSteps } from "../steps";
-import type { FileLine, TimelineData } from "../timeline-data";
+import type { TimelineData } from "../timeline-data";
 import { WriteHistory } from "../write-history";
 
 /** The selection in the timeline: an event's index, and optionally one of its messages. */
@@ -26,7 +27,7 @@ export interface TimelineSelection {
   place: number;
   message?: DrawnMessage;
   /** The line of code to scroll to. */
-  line?: FileLine;
+  line?: SourceLine;
 }
 
 export class PageRun {

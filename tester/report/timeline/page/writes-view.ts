@@ -3,14 +3,15 @@ import { shown } from "../../../base/text/shown";
 import { brief } from "../../../engine/trace/brief";
 import { formatSeconds, type NodeId } from "../../../engine/trace/event";
 import { lastNameOf } from "../../../explain/replay/field-path";
+import { formatPlace, type SourceLine } from "../../../explain/replay/ran-line";
 import { button, element, find } from "../../element";
 import { renderSourceItems } from "../../html-frame";
-import { NOT_RECORDED, type FileLine } from "../timeline-data";
+import { NOT_RECORDED } from "../timeline-data";
 import type { HistoryRow } from "../write-history";
 import { fieldButton, linkFieldsInCode } from "./field-links";
 import type { PageRun } from "./run";
 
-type OnOpen = (place: number, line?: FileLine) => void;
+type OnOpen = (place: number, line?: SourceLine) => void;
 
 const MESSAGE_MAX = 80;
 const ROWS_MAX = 1_000;
@@ -45,7 +46,7 @@ function renderRow(run: PageRun, field: string, row: HistoryRow, onOpen: OnOpen)
   if (source === undefined)
     return element("li", "", head, element("p", "foot", "It has this value after this step. No line is known."));
   const code = element("ol", "src");
-  const label = `${source.file.replace(/.*\//, "")}:${source.line}`;
+  const label = formatPlace(source);
   code.innerHTML = renderSourceItems([{ label, text: source.text, values: reads, look: "ran" }]);
   linkFieldsInCode(run, code, source.file, run.placeOf(n));
   return element("li", "", head, code);

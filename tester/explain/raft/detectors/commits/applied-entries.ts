@@ -2,6 +2,7 @@
  * Checks that a server applies each entry once, in order, and only when it can know that the entry is committed (Raft
  * §5.3).
  */
+import { getOrInsert } from "../../../../base/get-or-insert";
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import { isOfTurn, type ObservedNode } from "../../observed-node";
 import type { RaftFindings } from "../../rule";
@@ -89,8 +90,7 @@ export class AppliedEntries extends Detector {
   }
 
   private knowledgeOf({ id, booted }: ObservedNode): CommitKnowledge {
-    if (!this.knowledge.has(id)) this.knowledge.set(id, new CommitKnowledge(booted?.base ?? 0));
-    return this.knowledge.get(id)!;
+    return getOrInsert(this.knowledge, id, () => new CommitKnowledge(booted?.base ?? 0));
   }
 
   private checkOrder(apply: EventOf<"apply">, { id, applied, incarnation, bootAt, booted }: ObservedNode): void {

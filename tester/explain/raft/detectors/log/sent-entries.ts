@@ -1,4 +1,5 @@
 /** Checks that a leader sends entries from its own log, which it never truncates during its term (Raft §5.3). */
+import { getOrInsert } from "../../../../base/get-or-insert";
 import { canonical } from "../../../../engine/trace/canonical";
 import type { EventOf, JsonText, NodeId } from "../../../../engine/trace/event";
 import type { ObservedEntry } from "../../message";
@@ -49,8 +50,7 @@ export class SentEntries extends Detector {
     world: World,
   ): LogMistake | undefined {
     if (command === undefined || world.timesStarted(command) !== 1) return undefined;
-    const first = this.sentAt.get(`${leaderAndTerm} ${command}`) ?? place.index;
-    this.sentAt.set(`${leaderAndTerm} ${command}`, first);
+    const first = getOrInsert(this.sentAt, `${leaderAndTerm} ${command}`, () => place.index);
     return first === place.index ? undefined : { kind: "command-sent-twice", ...place, command, first };
   }
 }

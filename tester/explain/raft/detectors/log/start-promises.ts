@@ -2,6 +2,7 @@
  * Checks that `start` accepts a command only on a leader, and that the entry gets the returned index and term (Raft
  * §5.3).
  */
+import { getOrInsert } from "../../../../base/get-or-insert";
 import type { EventOf, JsonText, NodeId } from "../../../../engine/trace/event";
 import { lastIndex, type SavedState } from "../../saved-state";
 import { Detector, firstEffectOf, type Scene } from "../detector";
@@ -54,8 +55,7 @@ export class StartPromises extends Detector {
     // Two entries with the same command can't be told apart.
     if (scene.world.timesStarted(trigger.command) !== 1) return;
     this.returned.set(trigger.command, started);
-    const unsavedStarts = this.unsavedStartsByServer.get(started.server) ?? new Map<JsonText, EventOf<"started">>();
-    this.unsavedStartsByServer.set(started.server, unsavedStarts.set(trigger.command, started));
+    getOrInsert(this.unsavedStartsByServer, started.server, () => new Map()).set(trigger.command, started);
   }
 
   /**
