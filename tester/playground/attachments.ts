@@ -7,9 +7,8 @@ import { fromBase64, toBase64 } from "../base/text/base64";
 import { foldName } from "../submission/file-name";
 import type { SubmittedFile } from "../submission/file-selection";
 import type { Path } from "../submission/tree";
+import type { FileTexts } from "./file-texts";
 import { withNumber } from "./numbered-name";
-
-type Files = Readonly<Record<string, string>>;
 
 /** The entry that says in which folder of the zip the editor's files belong. */
 const SOURCE_FOLDER = "/";
@@ -32,7 +31,7 @@ export function shownName(name: string): string {
 }
 
 /** Returns the stored names of the attachments among these files. */
-export function listAttachments(files: Files): string[] {
+export function listAttachments(files: FileTexts): string[] {
   return Object.keys(files).filter((name) => isAttachment(name) && name !== SOURCE_FOLDER);
 }
 
@@ -40,7 +39,7 @@ export function listAttachments(files: Files): string[] {
  * Returns the contents of the zip that gives back all stored files. An attachment from one zip may have the same path
  * as a file from another. It then gets a number.
  */
-export function zipContents({ [SOURCE_FOLDER]: folder = "", ...files }: Files): Record<string, Uint8Array> {
+export function zipContents({ [SOURCE_FOLDER]: folder = "", ...files }: FileTexts): Record<string, Uint8Array> {
   const contents = new Map<string, [path: string, bytes: Uint8Array]>();
   const add = (path: string, bytes: Uint8Array): void => {
     let free = path;

@@ -11,7 +11,7 @@ import { decodeSource, FILE_BYTES_MAX } from "../submission/source-text";
 import { isEntryFile, isMainFile, takeFiles, whyInvalidName } from "../submission/take";
 import type { SubmittedFile } from "../submission/file-selection";
 import { attach, isAttachment, recordSourceFolder, shownName } from "./attachments";
-import { openZip } from "./browser-zip";
+import { BrowserZip } from "./browser-zip";
 
 interface ChosenFile {
   name: string;
@@ -154,7 +154,7 @@ function fromZip(
 ): OpenedFiles {
   const refuse = (why: string): OpenedFiles => ({ files: [], notes: [`${name} ${why}`] });
   try {
-    const tree = openZip(bytes);
+    const tree = new BrowserZip(bytes);
     const place = findSourceFolder(tree, protocol, entries);
     const { files: found, notes } = readFolder(tree, place.folder, entries);
     const files = moveToSubfolder(found, known);

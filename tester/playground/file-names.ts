@@ -4,9 +4,8 @@ import { MemoryTree } from "../submission/memory-tree";
 import { findSourceFolder } from "../submission/source-folder";
 import { whyInvalidName } from "../submission/take";
 import type { ExpectedFiles } from "./chosen-files";
+import type { FileTexts } from "./file-texts";
 import { withNumber } from "./numbered-name";
-
-type Files = Readonly<Record<string, string>>;
 
 /** Whether the tester may load a file of this name. Any other file, such as a note, is only kept. */
 export function isCode(name: string): boolean {
@@ -28,7 +27,7 @@ export function spellLike(known: readonly string[], path: string): string {
  * Returns the files under the names that they get among the known ones. Of two whose names differ only in case, the
  * second gets a number.
  */
-export function nameAmong(known: readonly string[], files: Files): { files: Files; notes: string[] } {
+export function nameAmong(known: readonly string[], files: FileTexts): { files: FileTexts; notes: string[] } {
   const named = new Map<string, string>();
   const notes: string[] = [];
   const names = Object.keys(files).sort((a, b) => Number(known.includes(b)) - Number(known.includes(a)));
@@ -43,7 +42,7 @@ export function nameAmong(known: readonly string[], files: Files): { files: File
 }
 
 /** Returns why these files can't get a new one of this name, or undefined if they can. */
-export function whyNotNew(files: Files, name: string, { protocol, entries }: ExpectedFiles): string | undefined {
+export function whyNotNew(files: FileTexts, name: string, { protocol, entries }: ExpectedFiles): string | undefined {
   const invalid = whyInvalidName(name);
   if (invalid !== undefined) return invalid;
   const clash = Object.keys(files).find((each) => each.startsWith(`${name}/`) || name.startsWith(`${each}/`));

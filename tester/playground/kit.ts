@@ -1,10 +1,9 @@
 /** The course data that the playground page loads. */
 import type { HandRules } from "../course/hand-rules";
 import type { ExpectedFiles } from "./chosen-files";
+import type { FileTexts } from "./file-texts";
 import type { ListedTest } from "./messages";
 import type { DemoScene } from "./scenes/scene";
-
-type KitFiles = Readonly<Record<string, string>>;
 
 export interface ListedLab extends ExpectedFiles {
   lab: string;
@@ -26,11 +25,11 @@ export interface Kit {
   /** The course's default lab parts come first. */
   labs: readonly ListedLab[];
   /** The starter files, keyed by {@link ListedLab.starter}. */
-  starters: Readonly<Record<string, KitFiles>>;
+  starters: Readonly<Record<string, FileTexts>>;
   /** Example programs for a lecture, by name. The students' site has none. */
-  examples: Readonly<Record<string, KitFiles>>;
+  examples: Readonly<Record<string, FileTexts>>;
   /** Files that the tester reads while it runs, by path. */
-  files: KitFiles;
+  files: FileTexts;
   /** The recorded scenes that the Cluster tab can play. The page opens with the first one. */
   scenes: readonly DemoScene[];
 }

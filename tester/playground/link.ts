@@ -3,12 +3,14 @@
  * links. Browsers never send the fragment to a server.
  */
 import { deflateSync, inflateSync, strFromU8, strToU8 } from "fflate";
+import { isObject } from "../course/definition";
 import { whyInvalidName } from "../submission/take";
 import { fromBase64url, toBase64url } from "../base/text/base64";
+import type { FileTexts } from "./file-texts";
 
 export interface LinkedRun {
   token: string;
-  files: Readonly<Record<string, string>>;
+  files: FileTexts;
 }
 
 /** Returns `#run=2a/initial-election/7&code=…`. The code is JSON, deflated and encoded as URL-safe Base64. */
@@ -30,7 +32,7 @@ export function parseFragment(fragment: string): LinkedRun | undefined {
 }
 
 function isFiles(value: unknown): value is Record<string, string> {
-  if (typeof value !== "object" || value === null || Array.isArray(value)) return false;
+  if (!isObject(value)) return false;
   const texts = Object.entries(value);
   return (
     texts.length > 0 && texts.every(([name, text]) => whyInvalidName(name) === undefined && typeof text === "string")

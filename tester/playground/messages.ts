@@ -12,6 +12,7 @@ import type { Site } from "../explain/locate/site";
 import type { FromChild, RunRequest } from "../run/child/child-messages";
 import type { RunOutcome, Verdict } from "../run/outcome";
 import type { SeedChoice } from "../course/tiers";
+import type { FileTexts } from "./file-texts";
 
 /** The files that the workers need. The page loads them once. */
 export interface Assets {
@@ -19,11 +20,11 @@ export interface Assets {
   quickjs: WebAssembly.Module;
   esbuild: WebAssembly.Module;
   /** The kit's files that the tester reads at run time, by path. */
-  kit: Readonly<Record<string, string>>;
+  kit: FileTexts;
 }
 
 export interface TestRequest {
-  files: Readonly<Record<string, string>>;
+  files: FileTexts;
   lab: string;
   /** The test's name, or "" for all tests. */
   test: string;

@@ -1,6 +1,14 @@
 /** The paths in a zip or a tarball, as folders and files. An entry's name is never used as a path on this machine. */
 import { showName } from "./file-name";
-import { Refusal, makeTooManyFilesError, type TreeItem, type Path } from "./tree";
+import {
+  Refusal,
+  makeTooManyFilesError,
+  makeTooLargeError,
+  Unreadable,
+  type TreeItem,
+  type Path,
+  type Tree,
+} from "./tree";
 
 /** Path separators. Windows PowerShell writes backslashes. */
 const SEPARATOR = /[/\\]/;
@@ -25,7 +33,12 @@ interface Outsider {
   why: string;
 }
 
-export class ArchiveIndex<Entry extends TreeItem> {
+export interface ArchiveEntry extends TreeItem {
+  /** The size of the unpacked contents. */
+  bytes: number;
+}
+
+export abstract class ArchiveTree<Entry extends ArchiveEntry> implements Tree {
   readonly outsiders: Outsider[] = [];
   /** Keyed by slash-separated path. A folder's path ends in a slash. */
   private readonly entries = new Map<string, Entry>();
@@ -76,13 +89,21 @@ export class ArchiveIndex<Entry extends TreeItem> {
   }
 
   /** @throws Refusal if two different files have this path */
-  at(file: Path): Entry | undefined {
-    if (!this.isAmbiguous(file)) return this.entries.get(file.join("/"));
-    throw new Refusal(
-      `The ${this.format} contains ${showName(file.join("/"))} twice, so it is unclear which one counts.`,
-      `Create a new ${this.format}.`,
-    );
+  read(file: Path, maxBytes: number): Uint8Array {
+    if (this.isAmbiguous(file))
+      throw new Refusal(
+        `The ${this.format} contains ${showName(file.join("/"))} twice, so it is unclear which one counts.`,
+        `Create a new ${this.format}.`,
+      );
+    const entry = this.entries.get(file.join("/"));
+    if (entry?.kind !== "file") throw new Unreadable("not a file");
+    if (entry.bytes > maxBytes) throw makeTooLargeError(maxBytes);
+    return this.contentsOf(entry);
   }
+
+  abstract close(): void;
+
+  protected abstract contentsOf(file: Entry): Uint8Array;
 
   private addEntry(entry: Entry): void {
     const path = splitPath(entry.name).join("/") + (entry.kind === "folder" ? "/" : "");

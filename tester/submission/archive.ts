@@ -13,10 +13,14 @@ const INNER_BYTES_MAX = 32 * 1_048_576;
 /** @throws Refusal if the archive is damaged, too large or in another format */
 export function openArchive(name: string, file: Bytes): Tree {
   const start = file.read(0, 2);
-  if (String.fromCharCode(...start) === "PK" || (isZip(name) && !isGzip(start))) return new ZipTree(file);
-  if (isGzip(start) || isReadableArchive(name)) return new TarTree(file);
-  file.close();
-  throw new Refusal(`The file is a ${archiveEnding(name)} archive, which raftlab can't read.`, "Submit a zip.");
+  try {
+    if (String.fromCharCode(...start) === "PK" || (isZip(name) && !isGzip(start))) return new ZipTree(file);
+    if (isGzip(start) || isReadableArchive(name)) return new TarTree(file);
+    throw new Refusal(`The file is a ${archiveEnding(name)} archive, which raftlab can't read.`, "Submit a zip.");
+  } catch (error) {
+    file.close();
+    throw error;
+  }
 }
 
 /** Opens an archive that is a file of a tree. @throws Refusal */

@@ -1,6 +1,6 @@
 /** Says what to write in place of a global, or a member of one, that Node has and a submission can't have. */
 
-const ADVICE: readonly (readonly [names: RegExp, instead: string])[] = [
+const ADVICE: Advice = [
   [/^Temporal$|^toTemporalInstant$/, "use Date.now() for the time, and new Date().toISOString() to print it"],
   [/^Intl$/, "format with toFixed, padStart or toISOString"],
   [/^(WeakRef|FinalizationRegistry)$/, "keep an ordinary reference, or use a WeakMap"],
@@ -28,8 +28,11 @@ const ADVICE: readonly (readonly [names: RegExp, instead: string])[] = [
   [/^(Math\.)?sumPrecise$/, "write numbers.reduce((a, b) => a + b, 0)"],
 ];
 
-function adviceFor(name: string): string | undefined {
-  return ADVICE.find(([names]) => names.test(name))?.[1];
+/** Pairs of a pattern of names and what to do instead. The first match counts. */
+export type Advice = readonly (readonly [names: RegExp, instead: string])[];
+
+export function adviceFor(name: string, advice = ADVICE): string | undefined {
+  return advice.find(([names]) => names.test(name))?.[1];
 }
 
 /** @param name such as `Temporal` or `process.exit` */

@@ -3,11 +3,9 @@
  * words.
  */
 import { NODE_MODULES, withoutPrefix } from "../engine/runtime/node-modules/names";
-import { describeUnavailable, isLeftOut } from "./global-advice";
+import { describeUnavailable, isLeftOut, adviceFor, type Advice } from "./global-advice";
 
 export const IMPORT_RULE = `a submission may import only "raftlab", its own files, and Node's ${NODE_MODULES.slice(0, -1).join(", ")} and ${NODE_MODULES.at(-1)}`;
-
-type Advice = readonly (readonly [names: RegExp, instead: string])[];
 
 const FOR_MODULES: Advice = [
   [/^(fs|fs-extra|path|sqlite3?|level)$/, "save state with the persister"],
@@ -44,10 +42,6 @@ const FOR_MEMBERS: Readonly<Record<string, Advice | undefined>> = {
     [/^formatWithOptions$/, "use format and inspect"],
   ],
 };
-
-function adviceFor(name: string, advice: Advice): string | undefined {
-  return advice.find(([names]) => names.test(name))?.[1];
-}
 
 /** Returns the error for an import that is neither relative nor one of those allowed. */
 export function describeRefusedImport(specifier: string): string {

@@ -7,6 +7,7 @@
  */
 import { foldName } from "./file-name";
 import type { SubmittedFile } from "./file-selection";
+import { byName } from "./tree";
 
 /** The marker shares the file's first line, so that line numbers don't change. Stored files have this text. */
 const MARK = "/* raftlab: lent by the course */ ";
@@ -57,7 +58,7 @@ export function withSubstitute(files: readonly SubmittedFile[], substitute: Subs
   const others = files.filter(({ name }) => foldName(name) !== substitute.name);
   const head = `${MARK}/* public: ${substitute.members.join(",")} */ `;
   const marked = { name: substitute.name, text: head + substitute.text.replace(/^\ufeff/, "") };
-  return [...others, marked].sort((a, b) => (a.name < b.name ? -1 : 1));
+  return [...others, marked].sort(byName);
 }
 
 /** Wraps a function that the service assigns to a field, so that it doesn't receive the course's object as `this`. */

@@ -9,6 +9,7 @@
  * limits and the hash.
  */
 import { isAscii } from "../base/text/ascii";
+import { few } from "../base/text/few";
 import { findAmbientFiles } from "./ambient";
 import { archiveEnding, foldName, isPortable, isSimpleName, isTestFile, showName } from "./file-name";
 import { findGapsInFile } from "./gaps";
@@ -96,7 +97,10 @@ class FileSelector {
       ({ name }) => isEntryFile(name) || [this.main, ...this.entries].includes(foldName(name)),
     );
     for (const name of new Set(this.entries)) if (name.includes("/")) entries.push(...this.takeNested(name));
-    if (entries.length === 0) return this.selectInOtherLanguage() ?? this.emptySelection();
+    if (entries.length === 0)
+      return (
+        this.selectInOtherLanguage() ?? { files: [], ignored: this.listIgnored(), notes: [], problem: this.whyEmpty() }
+      );
     for (const entry of entries) this.takeEntry(entry);
     for (const item of top)
       if (item.name.endsWith(".ts") && isSimpleName(item.name) && !isTestFile(item.name)) this.take(item);
@@ -246,30 +250,15 @@ class FileSelector {
     return `There is no ${language.entryFile} in the submission. Give that name to the main file of your Raft.`;
   }
 
-  /**
-   * Returns the result for a folder without an entry file. The message lists the files that the student may have meant.
-   */
-  private emptySelection(): FileSelection {
-    const ignored = this.listIgnored();
+  /** Explains why the submission has no entry file. */
+  private whyEmpty(): string {
     const other = this.main === "raft.ts" ? this.describeMissingEntryFile() : undefined;
-    if (other !== undefined) return { files: [], ignored, notes: [], problem: other };
+    if (other !== undefined) return other;
     const javaScriptFile = [this.main, ...ENTRY_FILES].map((name) => this.findJavaScriptTwin(name)).find(Boolean);
-    if (javaScriptFile !== undefined)
-      return {
-        files: [],
-        ignored,
-        notes: [],
-        problem: `${describeJavaScriptFile(javaScriptFile.name)} ${TYPESCRIPT_ADVICE}`,
-      };
+    if (javaScriptFile !== undefined) return `${describeJavaScriptFile(javaScriptFile.name)} ${TYPESCRIPT_ADVICE}`;
     const candidates = this.listIgnored(NOT_TYPESCRIPT);
-    const more = candidates.length > NAMED_MAX ? `, and ${candidates.length - NAMED_MAX} more` : "";
-    const hint = candidates.length === 0 ? "" : ` Ignored: ${candidates.slice(0, NAMED_MAX).join(", ")}${more}.`;
-    return {
-      files: [],
-      ignored,
-      notes: [],
-      problem: `There is no ${this.main}, server.ts or client.ts in the submission.${hint}`,
-    };
+    const hint = candidates.length === 0 ? "" : ` Ignored: ${few(candidates, NAMED_MAX).join(", ")}.`;
+    return `There is no ${this.main}, server.ts or client.ts in the submission.${hint}`;
   }
 }
 

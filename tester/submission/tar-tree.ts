@@ -7,10 +7,10 @@
  */
 import { Header, Pax } from "tar/core/raw";
 import { decodeText } from "../base/text/decode";
-import { ArchiveIndex, splitPath } from "./archive-index";
+import { ArchiveTree, splitPath } from "./archive-tree";
 import { FILE_BYTES_MAX } from "./source-text";
 import { makeLimitError, makeDamageError, TarStream } from "./tar-stream";
-import { makeTooLargeError, Unreadable, type Bytes, type TreeItem, type Path, type Tree } from "./tree";
+import type { Bytes, TreeItem } from "./tree";
 import { LIST_BYTES_MAX } from "./zip-directory";
 
 const MIB = 1_048_576;
@@ -36,47 +36,28 @@ const KINDS: Readonly<Partial<Record<Header["type"], TreeItem["kind"]>>> = {
 interface Body {
   /** The position in the unpacked tarball. */
   offset: number;
-  size: number;
+  bytes: number;
   /** Undefined for a file that is too large to be a source. */
-  bytes: Buffer | undefined;
+  contents: Buffer | undefined;
 }
 
-interface TarEntry extends TreeItem {
-  body: Body;
-}
+type TarEntry = TreeItem & Body;
 
-export class TarTree implements Tree {
-  readonly strays: readonly string[];
-  private readonly index: ArchiveIndex<TarEntry>;
-
+export class TarTree extends ArchiveTree<TarEntry> {
   /** @throws Refusal if the file isn't a tarball, is damaged, or exceeds a limit */
   constructor(private readonly file: Bytes) {
-    try {
-      this.index = new ArchiveIndex("tarball", readEntries(new TarStream(file)));
-      this.strays = this.index.strays;
-    } catch (error) {
-      this.close();
-      throw error;
-    }
-  }
-
-  list(folder: Path, max: number): TreeItem[] {
-    return this.index.list(folder, max);
-  }
-
-  read(file: Path, maxBytes: number): Uint8Array {
-    const entry = this.index.at(file);
-    if (entry?.kind !== "file") throw new Unreadable("not a file");
-    const { offset, size, bytes } = entry.body;
-    if (size > maxBytes) throw makeTooLargeError(maxBytes);
-    if (bytes !== undefined) return bytes;
-    const tar = new TarStream(this.file);
-    tar.skip(offset);
-    return tar.read(size);
+    super("tarball", readEntries(new TarStream(file)));
   }
 
   close(): void {
     this.file.close();
+  }
+
+  protected contentsOf({ offset, bytes, contents }: TarEntry): Uint8Array {
+    if (contents !== undefined) return contents;
+    const tar = new TarStream(this.file);
+    tar.skip(offset);
+    return tar.read(bytes);
   }
 }
 
@@ -113,10 +94,10 @@ function nameAt(header: Buffer, at: number, asUtf8: string): string {
 /** Reads or skips an entry's contents, and their padding. */
 function readBody(tar: TarStream, size: number): Body {
   const offset = tar.position;
-  const bytes = size <= FILE_BYTES_MAX ? tar.read(size) : undefined;
+  const contents = size <= FILE_BYTES_MAX ? tar.read(size) : undefined;
   tar.skip(offset + BLOCK_BYTES * Math.ceil(size / BLOCK_BYTES) - tar.position);
   if (tar.position < offset + size) throw makeDamageError();
-  return { offset, size, bytes };
+  return { offset, bytes: size, contents };
 }
 
 /** Yields each header with its body. */
@@ -128,7 +109,7 @@ function* readRecords(tar: TarStream): Generator<TarRecord> {
     if (count === HEADERS_MAX) throw makeLimitError(`${HEADERS_MAX} entries`);
     if (!cksumValid || !(size >= 0)) throw makeDamageError();
     const body = readBody(tar, size);
-    retainedBytes += body.bytes?.length ?? 0;
+    retainedBytes += body.contents?.length ?? 0;
     if (retainedBytes > RETAINED_BYTES_MAX) throw makeLimitError(`${RETAINED_BYTES_MAX / MIB} MiB of small files`);
     yield { type, path: nameAt(header, 0, path), linkpath: nameAt(header, LINK_NAME_AT, linkpath), body };
   }
@@ -145,7 +126,7 @@ function paxNameIn(body: Buffer, key: keyof Names): string | undefined {
 }
 
 /** Returns the long or accented names that a record gives to the next entry, or undefined if it is an entry itself. */
-function longNamesIn({ type, body: { bytes: body = Buffer.alloc(0) } }: TarRecord): Partial<Names> | undefined {
+function longNamesIn({ type, body: { contents: body = Buffer.alloc(0) } }: TarRecord): Partial<Names> | undefined {
   if (type === "NextFileHasLongPath") return { path: decodeField(body) };
   if (type === "NextFileHasLongLinkpath") return { linkpath: decodeField(body) };
   if (type !== "ExtendedHeader") return type === "GlobalExtendedHeader" ? {} : undefined;
@@ -161,7 +142,7 @@ function* readNamedRecords(tar: TarStream): Generator<TarRecord> {
   for (const record of readRecords(tar)) {
     const names = longNamesIn(record);
     if (names === undefined) yield { ...record, ...long };
-    else listBytes += record.body.size;
+    else listBytes += record.body.bytes;
     if (listBytes > LIST_BYTES_MAX) throw makeLimitError(`${LIST_BYTES_MAX / MIB} MiB of names`);
     long = names === undefined ? {} : { ...long, ...names };
   }
@@ -178,7 +159,7 @@ function readEntries(tar: TarStream): Iterable<TarEntry> {
     const target = type === "Link" ? entries.get(keyOf(linkpath)) : undefined;
     entries.set(
       keyOf(name),
-      target?.kind === "file" ? { ...target, name } : { name, kind: KINDS[type] ?? "other", body },
+      target?.kind === "file" ? { ...target, name } : { name, kind: KINDS[type] ?? "other", ...body },
     );
   }
   return entries.values();

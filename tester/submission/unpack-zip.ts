@@ -7,11 +7,11 @@ import { join, posix } from "node:path";
 import { isFile, isFolder } from "../base/disk";
 import { systemCode, withFile } from "../base/machine-error";
 import { makeFolder } from "../base/make-folder";
-import { splitPath } from "./archive-index";
+import { splitPath } from "./archive-tree";
 import { storableName } from "./disk-name";
 import { isSystemFile, showName } from "./file-name";
 import { openBytes } from "./folder-tree";
-import { Refusal, Unreadable, type Path } from "./tree";
+import { Refusal, Unreadable, type Path, type Bytes } from "./tree";
 import type { ZipEntry } from "./zip-directory";
 import { ZipTree } from "./zip-tree";
 
@@ -119,7 +119,7 @@ class Unpacker {
 
   private fill(file: number, entry: PlacedEntry): void {
     if (entry.kind !== "file") throw new Unreadable("it isn't a regular file");
-    if (this.zip.index.isAmbiguous(splitPath(entry.name)))
+    if (this.zip.isAmbiguous(splitPath(entry.name)))
       throw new Unreadable("the zip has two different files of this name");
     if (entry.bytes > this.remainingBytes) throw new Unreadable(`with it, the zip unpacks to more than ${GIB_MAX} GiB`);
     this.remainingBytes -= entry.bytes;
@@ -150,14 +150,15 @@ function pathInside(name: string): Path {
  * @throws Refusal if the zip's table of contents is damaged, or none of its files can be unpacked
  */
 export function unpackZip(file: string, folder: string): Unpacked {
-  const zip = new ZipTree(openBytes(file));
+  const bytes = openBytes(file);
   try {
+    const zip = new ZipTree(bytes);
     makeFolder(folder);
-    const entries = zip.index.all().map(placeEntry);
+    const entries = zip.all().map(placeEntry);
     const failures = new Unpacker(zip, folder).unpack(entries);
     const skipped = [
       ...[...failures].map(([entry, why]) => toSkipped(entry, why)),
-      ...zip.index.outsiders.map(({ name, why }) => toSkipped({ name, path: pathInside(name) }, `it has ${why}`)),
+      ...zip.outsiders.map(({ name, why }) => toSkipped({ name, path: pathInside(name) }, `it has ${why}`)),
     ];
     if (skipped.length > 0 && entries.every((entry) => entry.kind === "folder" || failures.has(entry)))
       throw new Refusal(skipped[0].sentence);
@@ -167,27 +168,28 @@ export function unpackZip(file: string, folder: string): Unpacked {
       hasLegacyNames: entries.some(({ hasLegacyName }) => hasLegacyName),
     };
   } finally {
-    zip.close();
+    bytes.close();
   }
 }
 
 /** Whether every file of a zip is in `folder` already, with the same bytes. An unreadable zip never is. */
 export function isUnpackedIn(file: string, folder: string): boolean {
-  let zip: ZipTree | undefined;
+  let bytes: Bytes | undefined;
   try {
-    const tree = (zip = new ZipTree(openBytes(file)));
-    const files = tree.index.all().filter(({ name, kind }) => kind !== "folder" && !splitPath(name).some(isSystemFile));
-    return files.length > 0 && files.every((entry) => hasCopyAt(tree, entry, join(folder, ...splitPath(entry.name))));
+    bytes = openBytes(file);
+    const zip = new ZipTree(bytes);
+    const files = zip.all().filter(({ name, kind }) => kind !== "folder" && !splitPath(name).some(isSystemFile));
+    return files.length > 0 && files.every((entry) => hasCopyAt(zip, entry, join(folder, ...splitPath(entry.name))));
   } catch (error) {
     if (error instanceof Refusal || error instanceof Unreadable) return false;
     throw error;
   } finally {
-    zip?.close();
+    bytes?.close();
   }
 }
 
 function hasCopyAt(zip: ZipTree, entry: ZipEntry, path: string): boolean {
-  if (entry.kind !== "file" || zip.index.isAmbiguous(splitPath(entry.name)) || !isFile(path)) return false;
+  if (entry.kind !== "file" || zip.isAmbiguous(splitPath(entry.name)) || !isFile(path)) return false;
   const copy = openBytes(path);
   try {
     let isSame = copy.size === entry.bytes;

@@ -1,8 +1,8 @@
 /** Reads the files of a zip. */
 import { crc32 } from "node:zlib";
 import { Inflate } from "fflate";
-import { ArchiveIndex } from "./archive-index";
-import { readInPieces, makeTooLargeError, Unreadable, type Bytes, type TreeItem, type Path, type Tree } from "./tree";
+import { ArchiveTree } from "./archive-tree";
+import { readInPieces, Unreadable, type Bytes } from "./tree";
 import { ZipDirectory, type ZipEntry } from "./zip-directory";
 
 const STORED = 0;
@@ -14,35 +14,21 @@ const PACKING_MAX = 1_024;
  * A tree backed by a zip. Unpacks only the requested files, in memory, and never beyond the requested size. Nothing is
  * written to disk, so an entry's name is never used as a path on this machine.
  */
-export class ZipTree implements Tree {
-  readonly strays: readonly string[];
-  readonly index: ArchiveIndex<ZipEntry>;
+export class ZipTree extends ArchiveTree<ZipEntry> {
   private readonly directory: ZipDirectory;
 
   /** @throws Refusal if the file isn't a zip, or is damaged */
   constructor(private readonly zip: Bytes) {
-    try {
-      this.directory = new ZipDirectory(zip);
-      this.index = new ArchiveIndex(
-        "zip",
-        this.directory.entries,
-        (one, other) => one.kind === other.kind && one.bytes === other.bytes && one.record.crc32 === other.record.crc32,
-      );
-      this.strays = this.index.strays;
-    } catch (error) {
-      this.close();
-      throw error;
-    }
+    const directory = new ZipDirectory(zip);
+    super(
+      "zip",
+      directory.entries,
+      (one, other) => one.kind === other.kind && one.bytes === other.bytes && one.record.crc32 === other.record.crc32,
+    );
+    this.directory = directory;
   }
 
-  list(folder: Path, max: number): TreeItem[] {
-    return this.index.list(folder, max);
-  }
-
-  read(file: Path, maxBytes: number): Uint8Array {
-    const entry = this.index.at(file);
-    if (entry?.kind !== "file") throw new Unreadable("not a file");
-    if (entry.bytes > maxBytes) throw makeTooLargeError(maxBytes);
+  protected contentsOf(entry: ZipEntry): Uint8Array {
     const bytes = new Uint8Array(entry.bytes);
     this.unpack(entry, (piece, at) => bytes.set(piece, at));
     return bytes;

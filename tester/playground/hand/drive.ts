@@ -10,10 +10,13 @@ import type { RunAnimation } from "../../report/cluster-view/run-animation";
 /** How long a run continues after the last move. This is enough for an election with slow timers. */
 export const AFTERWARDS_US = 2_000_000;
 
+/** A move that does something, as opposed to a wait. */
+export type Action = Exclude<Move, { kind: "wait" }>;
+
 /** A move other than a wait, and its virtual time. */
 export interface TimedMove {
   atUs: number;
-  move: Exclude<Move, { kind: "wait" }>;
+  move: Action;
 }
 
 /**
@@ -53,7 +56,7 @@ export class Drive {
   }
 
   /** Returns a copy in which these moves are made at `atUs`, and all later moves are discarded. */
-  with(atUs: number, moves: readonly TimedMove["move"][]): Drive {
+  with(atUs: number, moves: readonly Action[]): Drive {
     const timed = [...this.upTo(atUs), ...moves.map((move) => ({ atUs, move }))];
     return new Drive(timed, Math.min(BY_HAND_MAX_US, atUs + AFTERWARDS_US));
   }

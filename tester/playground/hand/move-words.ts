@@ -1,8 +1,8 @@
 /** Describes a move of a hand-driven run, such as "cut S0 ↔ S1", for the playground's list of moves. */
 import type { NodeId } from "../../engine/trace/event";
-import type { TimedMove } from "./drive";
+import type { Action } from "./drive";
 
-export function describeMove(move: TimedMove["move"], name: (node: NodeId) => string): string {
+export function describeMove(move: Action, name: (node: NodeId) => string): string {
   switch (move.kind) {
     case "timeOut":
       return `fire ${name(move.node)}'s timer`;

@@ -8,12 +8,12 @@ import type { RunAnimation } from "../../report/cluster-view/run-animation";
 import type { Moment } from "../../report/cluster-view/moment";
 import type { ServerAppearance } from "../../report/cluster-view/server-appearance";
 import type { SpriteTarget } from "../../report/cluster-view/sprite";
-import { eventIndexAt, type Drive, type TimedMove } from "./drive";
+import { eventIndexAt, type Drive, type Action } from "./drive";
 
 /** One menu item. Its move is computed only if the user chooses it. */
 export interface Offer {
   label: string;
-  move: () => TimedMove["move"];
+  move: () => Action;
 }
 
 type LinkDirection = { from: NodeId; to: NodeId };
@@ -27,7 +27,7 @@ interface MessageClaim {
   hold: number | undefined;
 }
 
-const offer = (label: string, move: TimedMove["move"]): Offer => ({ label, move: () => move });
+const offer = (label: string, move: Action): Offer => ({ label, move: () => move });
 
 /** The menus of one run. `drive` is the list of the user's timed moves, and `animation` holds the run's events. */
 export class Offers {
@@ -86,7 +86,7 @@ export class Offers {
     ];
   }
 
-  private atLink([from, to]: [NodeId, NodeId], earlierMoves: readonly TimedMove["move"][]): Offer[] {
+  private atLink([from, to]: [NodeId, NodeId], earlierMoves: readonly Action[]): Offer[] {
     const { name } = this.animation;
     const directions = [
       { from, to },
@@ -104,7 +104,7 @@ export class Offers {
   private atMessage(
     { message, isHeld }: Extract<SpriteTarget, { kind: "message" }>,
     nowUs: number,
-    earlierMoves: readonly TimedMove["move"][],
+    earlierMoves: readonly Action[],
   ): Offer[] {
     const { from, to } = message;
     if (from === to) return [];
@@ -134,7 +134,7 @@ export class Offers {
   }
 }
 
-function connectionOffer(node: NodeId, earlierMoves: readonly TimedMove["move"][]): Offer {
+function connectionOffer(node: NodeId, earlierMoves: readonly Action[]): Offer {
   const last = earlierMoves.findLast(
     (move) => move.kind === "heal" || (/connect$/.test(move.kind) && "node" in move && move.node === node),
   );
@@ -143,7 +143,7 @@ function connectionOffer(node: NodeId, earlierMoves: readonly TimedMove["move"][
 }
 
 /** Whether the latest move that affects this direction of a link has cut it. */
-function isCut({ from, to }: LinkDirection, earlierMoves: readonly TimedMove["move"][]): boolean {
+function isCut({ from, to }: LinkDirection, earlierMoves: readonly Action[]): boolean {
   const last = earlierMoves.findLast((move) => {
     if (!("from" in move) || "newer" in move) return move.kind === "heal";
     return (

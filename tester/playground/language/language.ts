@@ -13,6 +13,7 @@ import { OWN_FOLDER, createResolver } from "../../submission/type-check/type-hos
 import { Sources } from "../../submission/sources";
 import type { Problem } from "../../submission/compiler/problem";
 import type { Role } from "../../submission/compiler/compile";
+import type { FileTexts } from "../file-texts";
 import type { Declarations } from "./declarations";
 import { useMemory } from "./typescript-system";
 
@@ -22,7 +23,7 @@ const GLOBALS = "/tester/realm/globals.d.ts";
 const RANK_MAX = 99;
 
 export interface EditedSubmission {
-  files: Readonly<Record<string, string>>;
+  files: FileTexts;
   protocol: string;
 }
 

@@ -2,8 +2,8 @@
 import { counted } from "../../base/text/counted";
 import { button, element, find, onClick } from "../../report/element";
 import { listAttachments, shownName } from "../attachments";
+import type { FileTexts } from "../file-texts";
 import type { FileChanges } from "./file-set";
-import type { EditorFiles } from "./zip";
 
 /** Base64 has four characters for three bytes. */
 function formatSize(base64: string): string {
@@ -17,7 +17,7 @@ export class AttachmentList {
     onClick("detach-all", () => this.remove(this.names));
   }
 
-  show(files: EditorFiles): void {
+  show(files: FileTexts): void {
     this.names = listAttachments(files);
     find("attachments").hidden = this.names.length === 0;
     find("attached-count").textContent = `${counted(this.names.length, "attachment")} in your zip`;

@@ -1,10 +1,10 @@
 /** One set of files in the editor, such as the user's Raft or an example, and the replacements that can be undone. */
+import type { FileTexts } from "../file-texts";
 import { PageStorage, type StoredGroup } from "./storage";
 import { StoredStack } from "./stored-stack";
-import type { EditorFiles } from "./zip";
 
 /** New texts by name. `undefined` removes a file. */
-export type FileChanges = Partial<EditorFiles>;
+export type FileChanges = Partial<FileTexts>;
 
 /** Texts that were replaced. `null` stands for a file that didn't exist. */
 type Replaced = Record<string, string | null>;
@@ -20,7 +20,7 @@ export class FileSet {
    * @param storage by default, the changes last only as long as the tab
    */
   constructor(
-    readonly first: EditorFiles,
+    readonly first: FileTexts,
     private readonly storage = new PageStorage(),
     name = "",
   ) {
@@ -30,7 +30,7 @@ export class FileSet {
     this.stacks = { undo: stack("undo"), redo: stack("redo") };
   }
 
-  load(): EditorFiles {
+  load(): FileTexts {
     return { ...this.first, ...this.changed.load() };
   }
 

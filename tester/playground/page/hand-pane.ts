@@ -12,7 +12,8 @@ import { button, find, onClick } from "../../report/element";
 import { ClusterViewer } from "../../report/cluster-view/page/cluster-view";
 import type { MenuAction } from "../../report/cluster-view/page/menu";
 import type { RunOutcome } from "../../run/outcome";
-import { AFTERWARDS_US, cursorAt, Drive, type TimedMove } from "../hand/drive";
+import type { FileTexts } from "../file-texts";
+import { AFTERWARDS_US, cursorAt, Drive, type Action } from "../hand/drive";
 import { Offers } from "../hand/offers";
 import { testNameFor } from "../hand/test-name";
 import type { ListedLab } from "../kit";
@@ -21,7 +22,7 @@ import type { DemoScene } from "../scenes/scene";
 import { HandRecord } from "./hand-record";
 import { OperationForm, type TypedOperation } from "./operation-form";
 import type { RunHistory } from "./run-history";
-import { isSameCode, saveAs, type EditorFiles } from "./zip";
+import { isSameCode, saveAs } from "./zip";
 
 /** Figure 8 of the Raft paper needs five servers. */
 const USUAL_SERVERS = 5;
@@ -29,7 +30,7 @@ const USUAL_SERVERS = 5;
 const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 
 export interface PageServices {
-  files(): EditorFiles;
+  files(): FileTexts;
   run(request: DriveRequest): Promise<DriveResult>;
   /** Shows the report and the timeline of a run. */
   explain(token: string): void;
@@ -319,7 +320,7 @@ export class HandPane {
   }
 
   /** Makes moves at the cursor. They replace all later moves. */
-  private makeMoves(movesAt: (atUs: number, current: CurrentRun) => TimedMove["move"][]): void {
+  private makeMoves(movesAt: (atUs: number, current: CurrentRun) => Action[]): void {
     this.view.pause();
     this.enqueueForRun(async (current) => {
       if (this.cannotMove) return;

@@ -6,11 +6,11 @@ import { shownLines } from "../../base/text/shown";
 import { formatSeconds, type NodeId } from "../../engine/trace/event";
 import { button, element, find } from "../../report/element";
 import type { RunOutcome } from "../../run/outcome";
+import type { FileTexts } from "../file-texts";
 import { gapsIn } from "../gaps";
 import type { Drive } from "../hand/drive";
 import { describeMove } from "../hand/move-words";
 import { encodeFragment } from "../link";
-import type { EditorFiles } from "./zip";
 
 export class HandRecord {
   private items: { atUs: number; item: HTMLElement }[] = [];
@@ -36,7 +36,7 @@ export class HandRecord {
   /**
    * Tells the user that the servers reach a `todo` before any move can be made, and lists the lab part's `todo` calls.
    */
-  showGaps({ lab, what }: { lab: string; what: string }, files: EditorFiles): void {
+  showGaps({ lab, what }: { lab: string; what: string }, files: FileTexts): void {
     const gaps = gapsIn(files, lab);
     const missing = gaps.length === 0 ? `${what}.` : `the missing parts of Lab ${lab.toUpperCase()}:`;
     this.say(`To drive your own servers, first write ${missing}`, "not-started");
@@ -46,7 +46,7 @@ export class HandRecord {
   }
 
   /** Updates the list of `todo` calls after an edit, and removes any other message. */
-  updateGaps(files: EditorFiles): void {
+  updateGaps(files: FileTexts): void {
     const lab = this.unwrittenLab ?? "";
     const [first] = gapsIn(files, lab);
     if (first === undefined) this.say("");
@@ -57,7 +57,7 @@ export class HandRecord {
     this.say(describeVerdict(outcome), outcome.verdict);
   }
 
-  show(drive: Drive, outcome: RunOutcome, files: EditorFiles, name: (node: NodeId) => string): void {
+  show(drive: Drive, outcome: RunOutcome, files: FileTexts, name: (node: NodeId) => string): void {
     const { token, traceHash } = outcome;
     this.showVerdict(outcome);
     find("token").textContent = token;

@@ -4,20 +4,12 @@
  * The originals stay, since an open tab or another course's site at the same address may still use them. If such a page
  * changes a file later, that version is taken over too, and Undo brings back the one that it replaces.
  */
+import { tryParseJson } from "../../base/text/json";
 import { FileSet } from "./file-set";
 import type { PageStorage } from "./storage";
 import { StoredStack } from "./stored-stack";
 
 type Texts = Readonly<Record<string, string>>;
-
-/** Returns the value of a text in JSON, or undefined if it is damaged. */
-function parse(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
-}
 
 /** Returns the texts by `group:name`. In 0.13 each had such a key. Before that, a group was one object, which wins. */
 function listTexts(local: Texts): Texts {
@@ -26,7 +18,7 @@ function listTexts(local: Texts): Texts {
   const combined = own
     .filter(([key]) => !key.includes(":"))
     .flatMap(([key, json]) =>
-      Object.entries((parse(json) ?? {}) as Texts).map(([name, text]) => [`${key}:${name}`, text]),
+      Object.entries((tryParseJson(json) ?? {}) as Texts).map(([name, text]) => [`${key}:${name}`, text]),
     );
   return Object.fromEntries([...single, ...combined].map(([key, text]) => [key.slice("raftlab.".length), text]));
 }
@@ -40,7 +32,7 @@ function takeStack(storage: PageStorage, key: string, json: string): string[] {
   const stack = new StoredStack(storage.group<object>(key.replace(":", ".")));
   const partsOf = (entry: Texts): object[] =>
     key.startsWith("history.") ? Object.entries(entry).map(([name, text]) => ({ [name]: text })) : [entry];
-  return ((parse(json) ?? []) as Texts[]).flatMap((entry) => stack.push(...partsOf(entry)));
+  return ((tryParseJson(json) ?? []) as Texts[]).flatMap((entry) => stack.push(...partsOf(entry)));
 }
 
 function takeText(storage: PageStorage, key: string, text: string): void {

@@ -5,6 +5,7 @@ import { find, onClick } from "../../report/element";
 import { isAttachment, shownName } from "../attachments";
 import { readChosenFiles } from "../chosen-files";
 import { isCode, nameAmong, spellLike, whyNotNew } from "../file-names";
+import type { FileTexts } from "../file-texts";
 import { gapsIn } from "../gaps";
 import type { Kit, ListedLab } from "../kit";
 import type { MarkedLine } from "../messages";
@@ -14,23 +15,23 @@ import { FileSet, type Direction, type FileChanges } from "./file-set";
 import type { AskLanguage } from "./language-help";
 import type { PageStorage } from "./storage";
 import { Tabs } from "./tabs";
-import { download, type EditorFiles } from "./zip";
+import { download } from "./zip";
 
 const DIRECTIONS: readonly Direction[] = ["undo", "redo"];
 
 /** The most files that the bar above the editor names. A question names them all. */
 const NAMED_MAX = 4;
 
-function withoutAttachments(files: EditorFiles): EditorFiles {
+function withoutAttachments(files: FileTexts): FileTexts {
   return Object.fromEntries(Object.entries(files).filter(([name]) => !isAttachment(name)));
 }
 
 export class Workspace {
   lab!: ListedLab;
-  private files: EditorFiles = {};
+  private files: FileTexts = {};
   private readonly editor: Editor;
   /** Each set of files that has been open, by its first files. */
-  private readonly sets = new Map<EditorFiles, FileSet>();
+  private readonly sets = new Map<FileTexts, FileSet>();
   private readonly tabs = new Tabs(find("files"), (name) => this.open(name));
   private readonly attachments = new AttachmentList((removals) => this.replace(removals));
   private readonly example = find<HTMLSelectElement>("example");
@@ -42,7 +43,7 @@ export class Workspace {
   constructor(
     private readonly kit: Kit,
     private readonly storage: PageStorage,
-    private readonly linked: EditorFiles | undefined,
+    private readonly linked: FileTexts | undefined,
     ask: AskLanguage,
     private readonly onChange: () => void,
   ) {
@@ -54,7 +55,7 @@ export class Workspace {
   }
 
   /** The files that the tester and a link get. Notes stay in the editor. */
-  get code(): EditorFiles {
+  get code(): FileTexts {
     return Object.fromEntries(Object.entries(this.files).filter(([name]) => isCode(name)));
   }
 
@@ -88,7 +89,7 @@ export class Workspace {
     this.editor.mark(site.line, site.isUnmarked);
   }
 
-  private get starter(): EditorFiles {
+  private get starter(): FileTexts {
     return this.kit.starters[this.lab.starter];
   }
 
@@ -153,7 +154,7 @@ export class Workspace {
   }
 
   /** Returns the names of the files that would lose something that the user has written. */
-  private listReplacedBy(files: EditorFiles): string {
+  private listReplacedBy(files: FileTexts): string {
     const stored = this.set.load();
     const isLost = (name: string): boolean => ![undefined, files[name], this.set.first[name]].includes(stored[name]);
     return Object.keys(files).filter(isLost).map(shownName).join(", ");

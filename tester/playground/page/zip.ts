@@ -2,15 +2,14 @@
 import { zip } from "fflate";
 import { find } from "../../report/element";
 import { zipContents } from "../attachments";
+import type { FileTexts } from "../file-texts";
 
-export type EditorFiles = Readonly<Record<string, string>>;
-
-export function isSameCode(a: EditorFiles, b: EditorFiles): boolean {
+export function isSameCode(a: FileTexts, b: FileTexts): boolean {
   return Object.keys({ ...a, ...b }).every((name) => a[name] === b[name]);
 }
 
 /** Downloads the files as a zip that `raftlab submit-check` accepts. fflate compresses large files in workers. */
-export async function download(files: EditorFiles): Promise<void> {
+export async function download(files: FileTexts): Promise<void> {
   const progress = find("zipping");
   if (!progress.hidden) return;
   progress.hidden = false;

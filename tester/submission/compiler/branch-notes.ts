@@ -93,11 +93,11 @@ export class BranchNotes {
    * @param positions maps places in the script back to the submission's files
    */
   constructor(
-    tree: Node,
+    tree: AnyNode,
     private readonly name: string,
     private readonly positions: Positions,
   ) {
-    this.visit(tree as AnyNode, undefined, false);
+    this.visit(tree, undefined, false);
   }
 
   /**
@@ -126,7 +126,7 @@ export class BranchNotes {
   }
 
   private visitChildren(node: AnyNode, enclosingBranch: number | undefined, isInQuote: boolean): void {
-    const children = childrenOf(node) as [string, AnyNode][];
+    const children = childrenOf(node);
     let currentBranch = enclosingBranch;
     for (const [field, child] of children) {
       const kind = branchKindAt(node, field, child);

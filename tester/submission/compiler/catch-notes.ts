@@ -3,14 +3,17 @@
  * frozen JavaScript context, the kit must know of a failed write to a built-in, even if the submission catches the
  * error (inside/freeze.ts).
  */
-import type { Node, TryStatement } from "acorn";
-import { childrenOf, type Insertion } from "./insertions";
+import type { AnyNode } from "acorn";
+import { childrenOf, insertAt, type Insertion } from "./insertions";
 
 /** Returns the insertions that pass each error from a `try` block through `${name}Caught`, and throw it again. */
-export function collectCatchInsertions(node: Node, name: string): Insertion[] {
+export function collectCatchInsertions(node: AnyNode, name: string): Insertion[] {
   const inner = childrenOf(node).flatMap(([, child]) => collectCatchInsertions(child, name));
   if (node.type !== "TryStatement") return inner;
-  const { start, end } = (node as TryStatement).block;
-  const put = (at: number, text: string): Insertion => ({ from: at, to: at, text, opensAt: node.start });
-  return [...inner, put(start, "{try"), put(end, `catch(${name}E){throw ${name}Caught(${name}E)}}`)];
+  const { start, end } = node.block;
+  return [
+    ...inner,
+    insertAt(start, "{try", node.start),
+    insertAt(end, `catch(${name}E){throw ${name}Caught(${name}E)}}`, node.start),
+  ];
 }

@@ -32,7 +32,8 @@ export function checksumOf(files: Iterable<HashedFile>): string {
 }
 
 /** Returns a clause that describes how a folder changed, or undefined if it still matches the checksum. */
-export function describeMismatch(folder: string, checksum: string): string | undefined {
+export function describeMismatch(folder: string, checksum: string | undefined): string | undefined {
+  if (checksum === undefined) return undefined;
   try {
     return checksumOf(readFiles(folder)) === checksum ? undefined : "its files have changed";
   } catch (error) {
@@ -86,11 +87,10 @@ export async function withVerifiedFiles<T>(
   checksum: string | undefined,
   work: () => T | Promise<T>,
 ): Promise<T | ChecksumMismatch> {
-  const mismatch = (): string | undefined => (checksum === undefined ? undefined : describeMismatch(folder, checksum));
-  const before = mismatch();
+  const before = describeMismatch(folder, checksum);
   if (before !== undefined) return { filesChanged: before };
   const [done] = await Promise.allSettled([Promise.resolve().then(work)]);
-  const after = mismatch();
+  const after = describeMismatch(folder, checksum);
   if (after !== undefined) return { filesChanged: after };
   if (done.status === "rejected") throw done.reason;
   return done.value;

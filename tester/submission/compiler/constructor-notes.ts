@@ -4,15 +4,15 @@
  *
  * A program may have other channels, so the replica's fields or the order of messages would give only a guess.
  */
-import type { MethodDefinition, Node } from "acorn";
-import { childrenOf, type Insertion } from "./insertions";
+import type { AnyNode } from "acorn";
+import { childrenOf, insertAt, type Insertion } from "./insertions";
 
 const NOTE = 'globalThis[Symbol.for("raftlab.onNew")]?.(new.target,arguments[3]);';
 
-export function collectConstructorInsertions(node: Node): Insertion[] {
+export function collectConstructorInsertions(node: AnyNode): Insertion[] {
   const inner = childrenOf(node).flatMap(([, child]) => collectConstructorInsertions(child));
-  if (node.type !== "MethodDefinition" || (node as MethodDefinition).kind !== "constructor") return inner;
-  const { params, body } = (node as MethodDefinition).value;
+  if (node.type !== "MethodDefinition" || node.kind !== "constructor") return inner;
+  const { params, body } = node.value;
   if (params.length < 4 && params.at(-1)?.type !== "RestElement") return inner;
-  return [...inner, { from: body.start + 1, to: body.start + 1, text: NOTE, opensAt: node.start }];
+  return [...inner, insertAt(body.start + 1, NOTE, node.start)];
 }

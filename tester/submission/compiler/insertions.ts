@@ -1,5 +1,5 @@
 /** Inserts text into a compiled script, and reports how far the insertions shift the code after them. */
-import type { Node } from "acorn";
+import type { AnyNode, Node } from "acorn";
 import type { Shifts } from "../../engine/runtime/source-map";
 
 /** A single line of text that replaces the range between two offsets of the script. */
@@ -11,6 +11,11 @@ export interface Insertion {
    * The start of the node that the text belongs to. If two insertions share an offset, the inner node's comes first.
    */
   opensAt: number;
+}
+
+/** Returns an insertion that replaces nothing. */
+export function insertAt(at: number, text: string, opensAt: number): Insertion {
+  return { from: at, to: at, text, opensAt };
 }
 
 const LINE_BREAK = /\r\n?|[\n\u2028\u2029]/;
@@ -35,13 +40,13 @@ export function withInsertions(script: string, insertions: Insertion[]): { text:
 }
 
 /** Returns a node's direct children, each with the name of its field. */
-export function childrenOf(node: Node): [field: string, child: Node][] {
-  const children: [string, Node][] = [];
+export function childrenOf(node: Node): [field: string, child: AnyNode][] {
+  const children: [string, AnyNode][] = [];
   for (const field in node) {
     const value: unknown = node[field as keyof Node];
     if (typeof value !== "object" || field === "loc") continue;
     for (const each of Array.isArray(value) ? (value as unknown[]) : [value])
-      if (typeof each === "object" && each !== null && "type" in each) children.push([field, each as Node]);
+      if (typeof each === "object" && each !== null && "type" in each) children.push([field, each as AnyNode]);
   }
   return children;
 }

@@ -1,8 +1,7 @@
 /** Adds Node's modules, and the globals that few programs need, to the programs that use them. */
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { builtPath } from "../../base/outputs";
+import { readText } from "../../base/read-text";
 import { NODE_BUNDLE, NODE_GLOBALS } from "../../engine/runtime/node-modules/names";
 import type { Program } from "../../engine/runtime/program";
 
@@ -30,7 +29,7 @@ const setEnvironment = (json: string): string => `${NODE_BUNDLE}.process.env=${j
 export function nodeCodeFor(modules: string): string {
   const readsLastMatch = LAST_MATCH.test(modules);
   if (!readsLastMatch && !modules.includes(NODE_BUNDLE)) return "";
-  const bundle = readFileSync(join(kitRoot(), builtPath("node-modules.js")), "utf8").trim();
+  const bundle = readText(kitRoot(), builtPath("node-modules.js")).trim();
   return bundle + setEnvironment("{}") + (readsLastMatch ? `${NODE_BUNDLE}.addLastMatch();` : "");
 }
 

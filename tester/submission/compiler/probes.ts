@@ -9,7 +9,7 @@
 import type { AnyNode, Node, ObjectExpression } from "acorn";
 import type { Probe } from "../../engine/runtime/program";
 import type { Positions } from "../../engine/runtime/source-map";
-import { childrenOf, type Insertion } from "./insertions";
+import { childrenOf, insertAt, type Insertion } from "./insertions";
 import { isExportList, isQuoted } from "./syntax";
 
 /** A typical Raft needs about 1,500 probes. */
@@ -90,14 +90,14 @@ export class Probes {
    * @param holders for each syntax node, the number of the branch that contains it
    */
   constructor(
-    tree: Node,
+    tree: AnyNode,
     private readonly script: string,
     private readonly name: string,
     private readonly positions: Positions,
     private readonly files: ReadonlySet<string>,
     private readonly holders: ReadonlyMap<Node, number | undefined>,
   ) {
-    this.visit(tree as AnyNode, false);
+    this.visit(tree, false);
   }
 
   private visit(node: AnyNode, isInQuote: boolean, parent?: AnyNode): void {
@@ -108,7 +108,7 @@ export class Probes {
     // function's body, nor a call's arguments, nor the operand of an `await`.
     const endsQuote = node.type.includes("Function") || node.type === "AwaitExpression";
     const thisClass = classInside(node, parent, this.thisClass);
-    for (const [field, child] of childrenOf(node) as [string, AnyNode][]) {
+    for (const [field, child] of childrenOf(node)) {
       this.thisClass = thisClass;
       const isChildQuoted = !endsQuote && field !== "arguments" && (isInQuote || isQuoted(node, field));
       if (!isChildQuoted) this.probeChild(node, field, child);
@@ -165,7 +165,7 @@ export class Probes {
       this.sourceText(value) === "__proto__" ? [] : [this.addProbe("field", value), this.addProbe("read", value)];
     if (numbers[1] === undefined) return;
     const text = `:${this.name}Probe.write(${numbers[0]},${this.name}Probe.read(${numbers[1]},${this.sourceText(value)}))`;
-    this.insertions.push({ from: value.end, to: value.end, text, opensAt: value.start });
+    this.insertions.push(insertAt(value.end, text, value.start));
   }
 
   /**
@@ -181,8 +181,8 @@ export class Probes {
 
   private surround({ start, end }: Node, before: string, after: string): void {
     // The call opens after everything else that is inserted at its start, because that belongs to an enclosing node.
-    this.insertions.push({ from: start, to: start, text: before, opensAt: -1 });
-    this.insertions.push({ from: end, to: end, text: after, opensAt: start });
+    this.insertions.push(insertAt(start, before, -1));
+    this.insertions.push(insertAt(end, after, start));
   }
 
   /** Adds a probe and returns its number, or undefined for code that may not be shown. */

@@ -10,7 +10,7 @@
  */
 import type { AnyNode, MemberExpression, Program } from "acorn";
 import { NODE_BUNDLE } from "../../engine/runtime/node-modules/names";
-import { childrenOf, type Insertion } from "./insertions";
+import { childrenOf, insertAt, type Insertion } from "./insertions";
 import { analyzeTopLevel, type TopLevel } from "./top-level";
 
 /** The variable that holds the bundle's exports. The submission's code is in its scope. */
@@ -40,7 +40,7 @@ class NameUses {
     if (node.type === "Identifier") (isWritten ? this.written : this.passed).add(node.name);
     if (node.type === "MethodDefinition") this.methods.add(nameOf(node.key) ?? "");
     for (const [field, child] of childrenOf(node))
-      this.visit(child as AnyNode, isWritten || isWrittenAt(node, field), field === "callee");
+      this.visit(child, isWritten || isWrittenAt(node, field), field === "callee");
   }
 
   private visitMember(node: MemberExpression, isWritten: boolean, isCalled: boolean): void {
@@ -74,7 +74,5 @@ export function collectSharingInsertions(tree: Program, script: string, name: st
   if (topLevel === undefined) return [];
   const { declared, endsAt } = topLevel;
   if ([...declared.values()].some(({ kind, node }) => kind === "code" && mayChange(node, topLevel))) return [];
-  return [
-    { from: endsAt, to: endsAt, text: `${name}TopLevel?.push([${[...declared.keys()].join()}]);`, opensAt: endsAt },
-  ];
+  return [insertAt(endsAt, `${name}TopLevel?.push([${[...declared.keys()].join()}]);`, endsAt)];
 }

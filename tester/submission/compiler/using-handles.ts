@@ -7,11 +7,10 @@ import {
   type AnyNode,
   type ForOfStatement,
   type Identifier,
-  type Node,
   type VariableDeclaration,
   type VariableDeclarator,
 } from "acorn";
-import { childrenOf, withInsertions, type Insertion } from "./insertions";
+import { childrenOf, withInsertions, insertAt, type Insertion } from "./insertions";
 
 function isUsing(node: AnyNode | null | undefined): node is VariableDeclaration {
   return node?.type === "VariableDeclaration" && node.kind.endsWith("using");
@@ -20,10 +19,6 @@ function isUsing(node: AnyNode | null | undefined): node is VariableDeclaration 
 /** Replaces a range, after all other insertions at its start. */
 function put(from: number, to: number, text: string): Insertion {
   return { from, to, text, opensAt: -1 };
-}
-
-function closeBlock(opensAt: number, end: number): Insertion {
-  return { from: end, to: end, text: "}", opensAt };
 }
 
 class UsingRewriter {
@@ -39,7 +34,7 @@ class UsingRewriter {
     if (node.type === "LabeledStatement") return this.visit(node.body, start);
     if (node.type === "ForOfStatement" && isUsing(node.left)) this.rewriteForOf(node.left, node);
     else if (node.type === "ForStatement" && isUsing(node.init)) this.rewriteFor(start, node.init, node.end);
-    for (const [field, child] of childrenOf(node) as [string, AnyNode][]) {
+    for (const [field, child] of childrenOf(node)) {
       if (isUsing(child) && field !== "left" && field !== "init") this.rewrite(child);
       this.visit(child);
     }
@@ -64,14 +59,14 @@ class UsingRewriter {
     this.insertions.push(
       put(declaration.start, variable.start, "const "),
       put(headEnd, headEnd + 1, `){${this.hold(declaration, variable)};`),
-      closeBlock(start, body.end),
+      insertAt(body.end, "}", start),
     );
   }
 
   /** `for (using a = f(); ; ) body` becomes `{ const a = f(); HOLD a; for (; ; ) body }`. */
   private rewriteFor(start: number, declaration: VariableDeclaration, end: number): void {
     this.rewrite(declaration, start, "{", `;${this.script.slice(start, declaration.start)}`);
-    this.insertions.push(closeBlock(start, end));
+    this.insertions.push(insertAt(end, "}", start));
   }
 
   private hold({ kind }: VariableDeclaration, { id }: VariableDeclarator): string {
@@ -81,9 +76,9 @@ class UsingRewriter {
 }
 
 /** @param name a prefix that appears nowhere in the script */
-export function collectUsingInsertions(tree: Node, script: string, name: string): Insertion[] {
+export function collectUsingInsertions(tree: AnyNode, script: string, name: string): Insertion[] {
   const rewriter = new UsingRewriter(script, name);
-  rewriter.visit(tree as AnyNode);
+  rewriter.visit(tree);
   return rewriter.insertions;
 }
 

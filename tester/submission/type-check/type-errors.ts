@@ -31,6 +31,10 @@ export interface TypeErrors {
   fault?: string;
 }
 
+function onlyDiagnostics(diagnostics: Problem[]): TypeErrors {
+  return { diagnostics, contract: [], warnings: [] };
+}
+
 /** Checks the service's own types. A misspelled type would count as `any` and let everything pass. */
 function findServiceTypeError(program: ts.Program, role: RoleInterface): string | undefined {
   const source = program.getSourceFile(INTERFACES_FILE)!;
@@ -249,7 +253,7 @@ export function findTypeErrors(
 ): TypeErrors {
   const files = entriesOf(required, replica);
   const sources = typeof submission === "string" ? new Sources(submission, replica.file, files) : submission;
-  if (sources.problem !== undefined) return { diagnostics: [{ text: sources.problem }], contract: [], warnings: [] };
+  if (sources.problem !== undefined) return onlyDiagnostics([{ text: sources.problem }]);
   const role = withoutMissingClasses(required, sources);
   const requiredClassesFile = join(kit, "tester", "submission", "type-check", "required-classes.ts");
   const entries = entriesOf(role, replica).map((file) => OWN_FOLDER + actualFileName(file, sources));
@@ -268,7 +272,7 @@ export function findTypeErrors(
   if (found.diagnostics.length === 0) return found;
   // If the errors come from untyped JavaScript, replace them with one message that says so.
   const javaScript = withJavaScriptFirst(found.diagnostics, sources.files);
-  return javaScript === undefined ? found : { diagnostics: javaScript, contract: [], warnings: [] };
+  return javaScript === undefined ? found : onlyDiagnostics(javaScript);
 }
 
 /** Parses and binds the standard library, which all checks of this process share. */
@@ -291,11 +295,11 @@ function collectErrors(
   requiredClassesFile: string,
 ): TypeErrors {
   const fault = findServiceTypeError(program, role);
-  if (fault !== undefined) return { diagnostics: [], contract: [], warnings: [], fault };
+  if (fault !== undefined) return { ...onlyDiagnostics([]), fault };
   const submissionFiles = program.getSourceFiles().filter(({ fileName }) => fileName.startsWith(OWN_FOLDER));
   // One missing bracket causes errors throughout a file, so only the first is worth reporting.
   const syntax = submissionFiles.flatMap((source) => program.getSyntacticDiagnostics(source).slice(0, 1));
-  if (syntax.length > 0) return { diagnostics: syntax.map((each) => toProblem(each)), contract: [], warnings: [] };
+  if (syntax.length > 0) return onlyDiagnostics(syntax.map(toProblem));
   const found = submissionFiles
     .flatMap((source) => program.getSemanticDiagnostics(source))
     .filter(({ code }) => code !== NEEDLESS_EXPECTATION);

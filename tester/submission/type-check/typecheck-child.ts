@@ -16,11 +16,6 @@ import { Sources } from "../sources";
 import type { TypecheckReply, TypecheckRequest } from "./messages";
 import { checkUncached, loadCompiler, typecheck, type TypeErrors } from "./typecheck";
 
-/** Whether an error is the kit's fault, such as a missing or unreadable compiler. */
-function isKitError(error: Error): boolean {
-  return "code" in error;
-}
-
 function treeOf(files: Record<string, string>): MemoryTree {
   const decoded = Object.entries(files).map(([name, base64]) => [name, Buffer.from(base64, "base64")] as const);
   return new MemoryTree(Object.fromEntries(decoded));
@@ -32,7 +27,8 @@ function check(cacheMode: string, { role, protocol: { replica }, origin }: Typec
       return checkUncached(new Sources(treeOf(origin), replica.file, entriesOf(role, replica)), role, replica);
     return cacheMode === "kept" ? typecheck(origin, role, replica) : checkUncached(origin, role, replica);
   } catch (error) {
-    if (!(error instanceof Error) || isKitError(error)) throw error;
+    // An error with a code is the kit's fault, such as a missing or unreadable compiler.
+    if (!(error instanceof Error) || "code" in error) throw error;
     return { broken: error.message.split("\n", 1)[0]!.slice(0, 200) };
   }
 }

@@ -7,11 +7,11 @@
  * some programs, so with version 7 as a fast path, one program could earn all points on one machine and none on
  * another.
  */
-import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { builtPath } from "../../base/outputs";
 import { WARMED_UP } from "../../base/platform/code-cache";
 import { sha256 } from "../../base/platform/sha256";
+import { readJson, readText } from "../../base/read-text";
 import { writeWholeFile } from "../../base/whole-file";
 import { Sources } from "../sources";
 import { entriesOf, type ReplicaClass, type RoleInterface } from "../../engine/runtime/entries";
@@ -24,17 +24,17 @@ export type { TypeErrors } from "./type-errors";
 
 function keyOf({ files, notes, problem }: Sources, role: RoleInterface, replica: ReplicaClass, kit: string): string {
   const compiler = require.resolve("typescript/package.json");
-  const { version } = JSON.parse(readFileSync(compiler, "utf8")) as { version: string };
-  const declarations = DECLARATIONS.map((name) => readFileSync(join(kit, name), "utf8"));
+  const { version } = readJson(compiler) as { version: string };
+  const declarations = DECLARATIONS.map((name) => readText(kit, name));
   // Include the checker's code in the key, because another version of the kit may give a different result.
-  const checker = readFileSync(join(kit, builtPath("typecheck-child.js")), "utf8");
+  const checker = readText(kit, builtPath("typecheck-child.js"));
   const all = [checker, version, role, replica, declarations, files, notes, problem];
   return sha256([JSON.stringify(all)]);
 }
 
 function readCache(path: string): TypeErrors | undefined {
   try {
-    return JSON.parse(readFileSync(path, "utf8")) as TypeErrors;
+    return readJson(path) as TypeErrors;
   } catch {
     return undefined; // The cache file is missing or truncated, so run the check again.
   }
