@@ -12,7 +12,7 @@ import { findChoices } from "../run/choices";
 import { CONTROL } from "../run/control/scenario";
 import { measureRunSize } from "../run/run-size";
 import type { Notice, RunReply, RunRequest } from "../run/child/child-messages";
-import type { HeldRun, RunHolder } from "../run/child/passed-runs";
+import type { HeldRun, PassedRuns } from "../run/child/passed-runs";
 import { findScenario } from "../course/registry";
 import { tokenOf } from "../course/token";
 import { runFollowUps } from "./phases";
@@ -60,7 +60,7 @@ export async function handleRequest(
   rawRequest: RunRequest,
   watch?: RunMonitor,
   notify?: (notice: Notice) => void,
-  holder?: RunHolder,
+  holder?: PassedRuns,
 ): Promise<RunReply> {
   const request = resolveRequest(rawRequest, program);
   const { lab, scenario: name, seed, edits, guess, followUpPlan } = request;
@@ -104,7 +104,7 @@ async function playOrTakeCached(
   scenario: Scenario,
   request: ResolvedRequest,
   options: RunOptions,
-  holder: RunHolder | undefined,
+  holder: PassedRuns | undefined,
 ): Promise<HeldRun> {
   const held = request.followUpPlan && holder?.take(keyOf(request));
   if (held !== undefined) return held;

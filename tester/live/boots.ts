@@ -2,7 +2,8 @@
  * Counts the boots of each node (server or clerk) of a live cluster in a file, so that the numbering continues when the
  * whole cluster restarts.
  */
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
+import { readJson } from "../base/read-text";
 import { writeWholeFile } from "../base/whole-file";
 import type { NodeId } from "../engine/trace/event";
 
@@ -15,7 +16,7 @@ export class Boots {
   private readonly nodes: Record<NodeId, BootCount> = {};
 
   constructor(private readonly file: string) {
-    if (existsSync(file)) this.nodes = JSON.parse(readFileSync(file, "utf8")) as Record<NodeId, BootCount>;
+    if (existsSync(file)) this.nodes = readJson(file) as Record<NodeId, BootCount>;
   }
 
   get up(): NodeId[] {

@@ -2,7 +2,7 @@
  * Starts the child processes of a live cluster on this machine, and accepts the TCP connection that each opens back to
  * the tester.
  */
-import { createServer, type Server as Listener, type Socket } from "node:net";
+import { createServer, type Socket } from "node:net";
 import type { FromNode, Hello } from "./node-messages";
 import { LiveProcess, type JoinOptions } from "./live-process";
 import { listen, onJson } from "./sockets";
@@ -11,7 +11,7 @@ export class Launcher {
   /** The running processes, by the ID that each one sends in its hello. */
   private readonly running = new Map<string, LiveProcess>();
   private readonly spares = new Map<string, LiveProcess>();
-  private readonly listener: Listener;
+  private readonly listener = createServer({ noDelay: true }, (socket) => this.acceptConnection(socket));
   private port = 0;
   private isClosed = false;
   private count = 0;
@@ -19,9 +19,7 @@ export class Launcher {
   constructor(
     private readonly joinOptions: Omit<JoinOptions, "port">,
     private readonly onOutput: (output: FromNode) => void,
-  ) {
-    this.listener = createServer({ noDelay: true }, (socket) => this.acceptConnection(socket));
-  }
+  ) {}
 
   async open(): Promise<number> {
     this.port = await listen(this.listener, 0);

@@ -2,13 +2,12 @@
 import { mkdirSync } from "node:fs";
 import type { Socket } from "node:net";
 import { join } from "node:path";
-import type { Readable } from "node:stream";
 import { kitRoot } from "../base/kit-root";
 import { system } from "../base/platform/system";
 import { limitsOf, MEMORY_LIMIT_MB } from "../run/limits";
 import { describeProcessEnd, type ProcessEnd } from "../run/sandbox/process-end";
 import { buildChildLaunch } from "../run/sandbox/launch";
-import { liveCommand } from "../run/sandbox/child-command";
+import { runCommand } from "../run/sandbox/child-command";
 import { ProcessGroup } from "../run/sandbox/process-group";
 import { SECRET, type ToNode } from "./node-messages";
 import { sendJson } from "./sockets";
@@ -43,13 +42,15 @@ export interface ServerProcess {
  * run.
  */
 export function childLaunch(args: string[], memoryMb = 2 * MEMORY_LIMIT_MB): ReturnType<typeof buildChildLaunch> {
-  return buildChildLaunch(liveCommand(kitRoot(), args, limitsOf(memoryMb)), { kind: "none" });
+  const command = runCommand(kitRoot(), args, limitsOf(memoryMb));
+  // The process writes to its own folder, so it can't be sandboxed.
+  return buildChildLaunch({ ...command, script: "live-child.js" }, { kind: "none" });
 }
 
 export class LiveProcess implements ServerProcess {
   private readonly group: ProcessGroup;
   private socket: Socket | undefined;
-  private stderrTail = "";
+  private readonly stderr: () => string;
   private readonly joining = Promise.withResolvers<void>();
   /** Resolves when the process has connected to the switchboard. */
   readonly joined = this.joining.promise;
@@ -62,10 +63,7 @@ export class LiveProcess implements ServerProcess {
     // Pass the secret in the environment, because any user on this machine can read a command line.
     launch.env[SECRET] = secret;
     this.group = new ProcessGroup(launch, ["ignore", "ignore", "pipe"]);
-    if (this.group.isStarted) {
-      const errors = this.group.pipe<Readable>(2).setEncoding("utf8");
-      errors.on("data", (text: string) => (this.stderrTail = (this.stderrTail + text).slice(-STDERR_TAIL_MAX)));
-    }
+    this.stderr = this.group.collect(2, STDERR_TAIL_MAX);
     this.gone = this.group.ended.then((end) => this.describeExit(end));
   }
 
@@ -101,7 +99,7 @@ export class LiveProcess implements ServerProcess {
   private async describeExit(end: ProcessEnd): Promise<string> {
     const { socket } = this;
     if (socket !== undefined && !socket.destroyed) await new Promise((resolve) => socket.once("close", resolve));
-    const stderrText = this.stderrTail.trim();
+    const stderrText = this.stderr().trim();
     return stderrText === "" ? describeProcessEnd(end) : `${describeProcessEnd(end)}: ${stderrText}`;
   }
 }

@@ -11,7 +11,7 @@ import { unreachableMaxMs } from "../run/limits";
 import type { Scenario } from "../course/scenario";
 import { Edits } from "../engine/trace/edits";
 import type { EventData, NodeId } from "../engine/trace/event";
-import { LiveCluster } from "./live-cluster";
+import { LiveCluster, type LiveOptions } from "./live-cluster";
 import { mergeRecords } from "./record/merged-record";
 import { loopback } from "./networks";
 import { RealHost } from "./real-host";
@@ -29,7 +29,7 @@ function refuseRealm(): never {
   throw new Error("a real server runs in its own process, so it has no realm here");
 }
 
-type LiveSetting = Pick<ConstructorParameters<typeof LiveCluster>[0], "program" | "disk" | "facts" | "network">;
+type LiveSetting = Pick<LiveOptions, "program" | "disk" | "facts" | "network">;
 
 function liveSettingOf(program: Program, scenario: Scenario, seed: number): LiveSetting {
   const { lab, name, servers, network, maxRaftState = -1 } = scenario;

@@ -2,11 +2,12 @@
  * Lets other commands find and control the cluster that is running in a data folder. Only one cluster can run in a
  * folder.
  */
-import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, rmSync, writeFileSync } from "node:fs";
 import { request, type IncomingMessage, type RequestOptions } from "node:http";
 import { join } from "node:path";
 import { text as readStream } from "node:stream/consumers";
 import { systemCode, withFile } from "../base/machine-error";
+import { readJson } from "../base/read-text";
 
 /** The HTTP port of a running cluster, and the secret that its control routes require. */
 export interface RunningCluster {
@@ -28,7 +29,7 @@ export function removeRunningFile(data: string): void {
 /** Returns the port and secret that a data folder's cluster stored. The cluster may have crashed since then. */
 export function readRunningFile(data: string): RunningCluster | undefined {
   const file = join(data, FILE);
-  return existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as RunningCluster) : undefined;
+  return existsSync(file) ? (readJson(file) as RunningCluster) : undefined;
 }
 
 /** Sends a command to a data folder's cluster. Returns undefined if no cluster is running. */

@@ -47,10 +47,11 @@ export function buildOutcome(
 ): RunOutcome {
   const goals = reportGoals(scenario, last);
   const spentMs = cpuMs() - startCpuMs;
-  const { failure: violation, cluster } = last;
+  const { failure: violation, cluster, warnings } = last;
   const { lab, name } = scenario;
   const { protocol, isHunt } = loaded.program;
   const language = languageOf(loaded.program);
+  const reworded = violation && language?.reword(violation, trace.events);
   const failovers = sampleOf(cluster, last.trace.events);
   return {
     token: formatToken(scenario, { protocol, seed, edits }),
@@ -58,9 +59,9 @@ export function buildOutcome(
     scenario: name,
     seed,
     edits,
-    ...describeEnding(reword(violation, trace, language), trace, cluster, isHunt),
+    ...describeEnding(reworded ?? violation, trace, cluster, isHunt),
     ...collectOutput(violation, trace, cluster, language),
-    ...languageOfFailure(violation, language),
+    ...(reworded && { language: language!.id }),
     ...(breaksSafetyLaw(violation, scenario, protocol) && { breaksSafety: true }),
     // The trace is a shortened copy only if the run went on after breaking an "unchecked" law: an invariant that the
     // course's original tests don't check.
@@ -75,7 +76,7 @@ export function buildOutcome(
     auditedAtUs: first.takenOverAtUs ?? last.takenOverAtUs,
     ...(last.plan.playback && { skippedSteps: last.plan.playback.skippedCount(violation !== undefined) }),
     ...summarizePrints(last.trace),
-    ...warningsOf(last),
+    ...(warnings.length > 0 && { warnings }),
     traceHash: options.skipsHash && violation === undefined ? "" : trace.hash(),
     cpuMs: spentMs,
   };
@@ -99,14 +100,6 @@ function measurePerformance({ network }: Scenario, played: Played): Pick<RunOutc
   return { performance: { limits, budgets: cluster.budgetPeaks, costs: isHealthy ? measureCosts(trace.events) : [] } };
 }
 
-function languageOfFailure(violation: LawResult | undefined, language?: Language): Pick<RunOutcome, "language"> {
-  return violation && language ? { language: language.id } : {};
-}
-
-function warningsOf({ warnings }: Played): Pick<RunOutcome, "warnings"> {
-  return warnings.length === 0 ? {} : { warnings };
-}
-
 /** Matches a position such as `raft.ts:12:3`. */
 const SOURCE_POSITION = /\.(m?[jt]s|json):\d+:\d+/i;
 
@@ -121,10 +114,6 @@ function breaksSafetyLaw(violation: LawResult | undefined, { laws }: Scenario, p
   return classifyCheck(violation!.law, lawsOf(protocolOf(protocol), laws)).isSafety;
 }
 
-function reword(violation: LawResult | undefined, { events }: Trace, language?: Language): LawResult | undefined {
-  return violation && language ? language.reword(violation, events) : violation;
-}
-
 function collectOutput(
   violation: LawResult | undefined,
   { events }: Trace,
@@ -133,10 +122,10 @@ function collectOutput(
 ): Pick<RunOutcome, "logs" | "lastPrint"> {
   if (violation === undefined) return { logs: [] };
   const studentEvents = language ? withoutKitWarnings(events) : events;
-  const logs = formatLastPrints({ events: studentEvents }, size);
+  const logs = formatLastPrints(studentEvents, size);
   if (violation.error?.kind !== "exit") return { logs };
   const own = studentEvents.filter((event) => serverOf(event) === violation.servers[0]);
-  return { logs, lastPrint: formatLastPrints({ events: own }, size).at(-1) };
+  return { logs, lastPrint: formatLastPrints(own, size).at(-1) };
 }
 
 function describeEnding(

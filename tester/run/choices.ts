@@ -2,6 +2,7 @@
  * Lists the points at which a run could have gone differently: a message lost, delayed or duplicated, a crash, or a
  * timer fired early. A systematic search tries each of them as an edit to the run.
  */
+import { getOrInsert } from "../base/get-or-insert";
 import { sha256 } from "../base/platform/sha256";
 import type { Edit } from "../engine/trace/edit";
 import type { NodeId, TraceEvent } from "../engine/trace/event";
@@ -68,9 +69,7 @@ function hashShape(trace: Trace): string {
     else if (event.kind === "answer") replies.set(event.call, event.reply);
     const input = describeInput(event, requests, replies);
     if (input === undefined || !("server" in event)) continue;
-    const own = inputs.get(event.server);
-    if (own === undefined) inputs.set(event.server, [input]);
-    else own.push(input);
+    getOrInsert(inputs, event.server, () => []).push(input);
   }
   const servers = [...inputs].sort(([a], [b]) => a - b).map(([server, texts]) => `${server}\n${texts.join("\n")}`);
   return sha256([servers.join("\n")], "base64");

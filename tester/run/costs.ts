@@ -2,7 +2,7 @@
  * Reads from a trace what single commands and operations have cost in time and messages. It counts only those that had
  * a healthy cluster to themselves: they came before the run's first fault, and overlapped with no other.
  */
-import type { NodeId, TraceEvent } from "../engine/trace/event";
+import type { NodeId, TraceEvent, EventOf } from "../engine/trace/event";
 
 /** The most costs that one run reports. */
 export const COSTS_MAX = 10;
@@ -66,7 +66,7 @@ function* commandCosts(events: readonly TraceEvent[], servers: number): Generato
 function* operationCosts(events: readonly TraceEvent[]): Generator<Cost> {
   const answered = new Set<NodeId>();
   let open = 0;
-  let alone: Extract<TraceEvent, { kind: "invoke" }> | undefined;
+  let alone: EventOf<"invoke"> | undefined;
   for (const event of events) {
     if (FAULTS.has(event.kind)) return;
     if (event.kind === "invoke") alone = open++ === 0 && answered.has(event.server) ? event : undefined;

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { builtPath, type OutputName } from "../base/outputs";
 import { kitRoot } from "../base/kit-root";
+import { readJson } from "../base/read-text";
 import type { KitIdentity } from "./result";
 
 /** The hashes that tester/build/kit-hashes.ts writes, all hex SHA-256. */
@@ -35,12 +36,11 @@ export function readBuiltFile(name: OutputName): Buffer {
 }
 
 export function kitVersion(): string {
-  const manifest = readFileSync(join(kitRoot(), "package.json"), "utf8");
-  return (JSON.parse(manifest) as { version: string }).version;
+  return (readJson(kitRoot(), "package.json") as { version: string }).version;
 }
 
 export function kitHashes(): KitHashes {
-  return JSON.parse(readBuiltFile("hashes.json").toString("utf8")) as KitHashes;
+  return readJson(builtFilePath("hashes.json")) as KitHashes;
 }
 
 /** Returns one of the two hashes of each lab part, by the part's name. */

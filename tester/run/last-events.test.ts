@@ -85,14 +85,14 @@ test("entries applied at the same time share one line, and the service's snapsho
 });
 
 test("keeps the last 40 lines of server output", () => {
-  expect(formatLastPrints(traceOf(EVENTS), 3)).toEqual(["11.000 s  S1: printed"]);
+  expect(formatLastPrints(traceOf(EVENTS).events, 3)).toEqual(["11.000 s  S1: printed"]);
   const lines = Array.from({ length: 50 }, (_, i): EventData => ({
     kind: "log",
     server: 0,
     level: "log",
     text: `${i}`,
   }));
-  expect(formatLastPrints(traceOf(lines), 3)).toHaveLength(40);
+  expect(formatLastPrints(traceOf(lines).events, 3)).toHaveLength(40);
 });
 
 test("lists restarts, mid-event crashes, snapshots and the requests of the clerks involved", () => {
@@ -123,7 +123,7 @@ test("a print loses its colors in a failure, in a passing run's output and in th
   const describer = new EventDescriber(trace.events, 3);
   const [event] = trace.events;
   const texts = [
-    ...formatLastPrints(trace, 3),
+    ...formatLastPrints(trace.events, 3),
     ...collectServerOutput(trace),
     describer.line(event),
     describer.label(event),

@@ -77,8 +77,8 @@ export function withoutKitWarnings(events: readonly TraceEvent[]): TraceEvent[] 
   return events.filter((event) => event.kind !== "log" || event.level !== "warn");
 }
 
-export function formatLastPrints({ events }: { events: readonly TraceEvent[] }, servers: number): string[] {
-  const logs = events.filter((event): event is EventOf<"log"> => event.kind === "log").slice(-LOG_LINES);
+export function formatLastPrints(events: readonly TraceEvent[], servers: number): string[] {
+  const logs = events.filter((event) => event.kind === "log").slice(-LOG_LINES);
   return logs.map(({ atUs, server, text }) => {
     const indented = withoutColors(text).replaceAll("\n", "\n    ");
     return `${formatSeconds(atUs)}  ${nameOf(server, servers)}: ${indented}`;

@@ -1,5 +1,5 @@
 import { limitsOf } from "./limits";
 
 test("memory limits for Node are rounded to whole megabytes", () => {
-  expect(limitsOf(733)).toEqual({ memoryMb: 733, heapMb: 366, retireMb: 366 });
+  expect(limitsOf(733)).toEqual({ memoryMb: 733, heapMb: 366 });
 });

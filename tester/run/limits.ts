@@ -52,16 +52,11 @@ export interface Limits {
   memoryMb: number;
   /** V8's heap (`--max-old-space-size`). */
   heapMb: number;
-  /**
-   * A child that still uses more than this after a run is replaced, so that leftovers don't count against the next run.
-   */
-  retireMb: number;
 }
 
 export function limitsOf(memoryMb: number): Limits {
   // Node accepts only whole megabytes.
-  const half = Math.floor(memoryMb / 2);
-  return { memoryMb, heapMb: half, retireMb: half };
+  return { memoryMb, heapMb: Math.floor(memoryMb / 2) };
 }
 
 /**

@@ -7,7 +7,6 @@ import type { RunOutcome, Verdict } from "./outcome";
 import type { TestScore } from "../score/test-score";
 
 export type { Problem } from "../submission/compiler/problem";
-export type { Violation } from "../laws/violation";
 
 /** Identifies everything other than the submission that a run's trace depends on. */
 export interface KitIdentity {

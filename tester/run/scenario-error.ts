@@ -23,7 +23,7 @@ const MESSAGE_CHARS_MAX = 200;
 export function blameProgram(cluster: ClusterEngine, { list }: Scenario, error: unknown): boolean {
   // The code that plays a list of steps must cope with any program, so its exceptions are the kit's own bugs.
   if (list !== undefined && !(error instanceof PreconditionError)) return false;
-  const missedMark = cluster.marks.all.filter((mark) => mark.missed > 0).at(-1);
+  const missedMark = cluster.marks.all.findLast((mark) => mark.missed > 0);
   // There are three signs: the run has missed a milestone; a wait, a search for a leader or a command has just failed;
   // or the error says that a demand's precondition doesn't hold.
   if (missedMark === undefined && !cluster.hasJustMissed && !(error instanceof PreconditionError)) return false;

@@ -86,11 +86,9 @@ function describeStall({ stall, end }: StallSpan, events: readonly TraceEvent[])
  * received.
  */
 function describeChanges(before: TraceEvent[], during: TraceEvent[], events: readonly TraceEvent[]): string[] {
-  const [stateBefore, stateAfter] = [before, during].map((some) =>
-    some.filter((event) => event.kind === "state").at(-1),
-  );
-  const applied = during.filter((event) => event.kind === "apply").at(-1);
-  const delivered = during.filter((event) => event.kind === "applySnapshot").at(-1);
+  const [stateBefore, stateAfter] = [before, during].map((some) => some.findLast((event) => event.kind === "state"));
+  const applied = during.findLast((event) => event.kind === "apply");
+  const delivered = during.findLast((event) => event.kind === "applySnapshot");
   const changes = [
     stateBefore && stateAfter && `went from ${describeRole(stateBefore)} to ${describeRole(stateAfter)}`,
     during.some((event) => event.kind === "save" && event.snapshot !== undefined) && "saved a snapshot",

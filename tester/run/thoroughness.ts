@@ -2,6 +2,7 @@
  * Estimates how much of a program's behavior a set of runs has covered, in terms of abstract states
  * (abstract-states.ts).
  */
+import { sumBy } from "../base/sum";
 export interface Thoroughness {
   runs: number;
   /** The number of distinct abstract states. JSON files store it under this name. */
@@ -19,7 +20,7 @@ export interface Thoroughness {
 /** @param runCounts for each abstract state, the number of runs that reached it */
 export function thoroughnessOf(runs: number, runCounts: readonly number[]): Thoroughness {
   const once = runCounts.filter((count) => count === 1).length;
-  const all = runCounts.reduce((sum, count) => sum + count, 0);
+  const all = sumBy(runCounts, Number);
   return { runs, situations: runCounts.length, once, unseen: all === 0 ? 1 : once / all };
 }
 
@@ -28,9 +29,8 @@ export function thoroughnessOfTests(
   tests: readonly { abstractStates?: number[][] | undefined }[],
 ): Thoroughness | undefined {
   const runs = tests.flatMap(({ abstractStates = [] }) => abstractStates);
-  const runCounts = new Map<number, number>();
-  for (const run of runs) for (const id of run) runCounts.set(id, (runCounts.get(id) ?? 0) + 1);
-  return runs.length === 0 ? undefined : thoroughnessOf(runs.length, [...runCounts.values()]);
+  const runCounts = [...Map.groupBy(runs.flat(), (id) => id).values()].map(({ length }) => length);
+  return runs.length === 0 ? undefined : thoroughnessOf(runs.length, runCounts);
 }
 
 /** Formats 0.0025 as `0.25 %`. */

@@ -3,8 +3,8 @@
  * server, or all clerks, and connects to the switchboard on PORT as ID. `replay FILE` replays a record and prints the
  * result. `watch FOLDER` checks a running cluster against the laws on each request.
  */
+import { readJson } from "../../base/read-text";
 import "../../load-course";
-import { readFileSync } from "node:fs";
 import { connect, type Socket } from "node:net";
 import { join } from "node:path";
 import { enableStackWriters } from "../../base/platform/stack-writer";
@@ -86,7 +86,7 @@ class NodeProcess {
 }
 
 function serve([data, name, launchId, port, originUs, disk]: readonly string[]): void {
-  const program = JSON.parse(readFileSync(join(data, "program.json"), "utf8")) as Program;
+  const program = readJson(data, "program.json") as Program;
   const socket = connect({ port: Number(port), host: "127.0.0.1", noDelay: true });
   const store = disk === "lossy" ? new LossyStore() : realStore;
   const nodeProcess = new NodeProcess(

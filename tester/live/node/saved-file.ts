@@ -1,7 +1,8 @@
 /** The disk of one server in a live cluster: its saved state and snapshot, in one file that is replaced atomically. */
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { withFile } from "../../base/machine-error";
+import { readJson } from "../../base/read-text";
 import { realStore, type FileStore } from "./file-store";
 
 /**
@@ -19,7 +20,7 @@ export class SavedFile {
     private readonly store: FileStore = realStore,
   ) {
     const file = join(folder, "saved.json");
-    if (existsSync(file)) Object.assign(this, JSON.parse(readFileSync(file, "utf8")));
+    if (existsSync(file)) Object.assign(this, readJson(file));
   }
 
   /** Saves the state. Without a `snapshot`, it keeps the previous one. */

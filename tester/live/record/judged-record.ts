@@ -18,10 +18,8 @@ import type { Scenario } from "../../course/scenario";
 import { Trace } from "../../engine/trace/trace";
 import type { EventData, EventOf } from "../../engine/trace/event";
 import { TimerLateness } from "../lateness";
-import { readHead, readRecord, type LiveFacts, type RecordedHead } from "./record";
+import { readHead, readRecord, type LiveFacts, type RunHead } from "./record";
 import { TraceConverter } from "./trace-converter";
-
-type RunHead = Pick<RecordedHead, "facts" | "program">;
 
 /** Returns a stand-in scenario for a run of `raftlab live`, which follows no test. */
 function placeholderScenario({ lab, maxRaftState }: LiveFacts): ScenarioInfo {
@@ -180,7 +178,7 @@ export function resultOfRecord(file: string, summary: RecordVerdict): ScenarioRe
     violation,
     reason: breach?.unknown,
     story: violation === undefined ? [] : describeLastEvents(trace, violation, servers),
-    logs: violation === undefined ? [] : formatLastPrints(trace, servers),
+    logs: violation === undefined ? [] : formatLastPrints(trace.events, servers),
     stats: { virtualUs, servers, rpcs, bytes: 0, commits, events },
     traceHash: trace.hash(),
     cpuMs: 0,

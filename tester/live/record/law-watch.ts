@@ -2,9 +2,10 @@
  * Checks a running live cluster against the laws while its processes are still writing their records. guard.ts runs it
  * in a child process.
  */
+import { getOrInsert } from "../../base/get-or-insert";
 import type { LawResult } from "../../laws/violation";
 import { createLawChecker } from "./judged-record";
-import { RecordReader, type Recorded, type RecordedHead } from "./record";
+import { RecordReader, type Recorded, type RunHead } from "./record";
 import { TraceConverter } from "./trace-converter";
 
 export interface WatchedRecord {
@@ -35,7 +36,7 @@ export class LawWatch {
   private readonly checkLaws: ReturnType<typeof createLawChecker>;
   private events = 1;
 
-  constructor(head: Pick<RecordedHead, "facts" | "program">) {
+  constructor(head: RunHead) {
     this.checkLaws = createLawChecker(head);
   }
 
@@ -65,9 +66,7 @@ export class LawWatch {
   }
 
   private sourceOf(file: string): RecordTail {
-    const known = this.sources.get(file) ?? { reader: new RecordReader(file), lines: [] };
-    this.sources.set(file, known);
-    return known;
+    return getOrInsert(this.sources, file, () => ({ reader: new RecordReader(file), lines: [] }));
   }
 
   /** Removes the lines before `untilUs` from all sources, and returns them in time order. */

@@ -5,11 +5,11 @@
  * If a process is killed during an event, only the first of its effects count, and the number of the last save on disk
  * says how many. Any later effect that another node could have seen is a message, and messages may be lost anyway.
  */
-import { appendFileSync, closeSync, existsSync, fstatSync, ftruncateSync, openSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { appendFileSync, closeSync, existsSync, fstatSync, ftruncateSync, openSync } from "node:fs";
 import { readAt, readPart } from "../../base/read-part";
 import { sha256 } from "../../base/platform/sha256";
 import { withFile } from "../../base/machine-error";
+import { readJson } from "../../base/read-text";
 import type { Effect, EventIn } from "../../engine/runtime/mailbox";
 import type { Program } from "../../engine/runtime/program";
 import type { EventData, NodeId } from "../../engine/trace/event";
@@ -76,6 +76,9 @@ export interface LiveFacts {
 }
 
 export type Recorded = RecordedTurn | RecordedAction;
+/** The part of a head that is the same for all nodes of a run. */
+export type RunHead = Pick<RecordedHead, "facts" | "program">;
+
 type RecordLine = Recorded | RecordedCut | RecordedHead;
 
 /**
@@ -244,9 +247,8 @@ export function isMergedRecord(file: string): boolean {
   return readPart(file, HASH_DIGITS, HEAD.length).toString("latin1") === HEAD;
 }
 
-export function readRunSettings(data: string): Pick<RecordedHead, "facts" | "program"> {
-  const read = (name: string): unknown => JSON.parse(readFileSync(join(data, name), "utf8"));
-  return { facts: read("facts.json") as LiveFacts, program: read("program.json") as Program };
+export function readRunSettings(data: string): RunHead {
+  return { facts: readJson(data, "facts.json") as LiveFacts, program: readJson(data, "program.json") as Program };
 }
 
 export function readHead(file: string): RecordedHead {

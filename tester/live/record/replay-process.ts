@@ -1,6 +1,5 @@
 /** Replays the record of a live cluster's run in a child process, to isolate the submission's code. */
 import { resolve } from "node:path";
-import type { Readable } from "node:stream";
 import { childLaunch } from "../live-process";
 import { KitError } from "../../base/fault";
 import { describeProcessEnd } from "../../run/sandbox/process-end";
@@ -10,14 +9,10 @@ import type { ReplayResult } from "./replay";
 /** @throws KitError if the child process crashes */
 export async function replayInChild(file: string): Promise<ReplayResult> {
   const group = new ProcessGroup(childLaunch(["replay", resolve(file)]), ["ignore", "pipe", "pipe"]);
-  const printed = ["", ""];
-  if (group.isStarted)
-    for (const fd of [1, 2]) {
-      const pipe = group.pipe<Readable>(fd).setEncoding("utf8");
-      pipe.on("data", (text: string) => (printed[fd - 1] += text));
-    }
+  const output = group.collect(1);
+  const errors = group.collect(2);
   const end = await group.ended;
   if (end.code !== 0)
-    throw new KitError(`The replay of the recording failed.\n${describeProcessEnd(end)}: ${printed[1].trim()}`);
-  return JSON.parse(printed[0]) as ReplayResult;
+    throw new KitError(`The replay of the recording failed.\n${describeProcessEnd(end)}: ${errors().trim()}`);
+  return JSON.parse(output()) as ReplayResult;
 }

@@ -2,7 +2,7 @@
  * The tester's side of one sandboxed child process. It sends the child run requests, validates its replies, and watches
  * its CPU time and memory.
  */
-import type { Duplex, Readable } from "node:stream";
+import type { Duplex } from "node:stream";
 import type { Program } from "../../engine/runtime/program";
 import { kitRoot } from "../../base/kit-root";
 import { currentScope } from "../../course/registry";
@@ -11,8 +11,8 @@ import { languageOf } from "../../submission/languages";
 import { EXTENSIONS_MAX, INSPECTED_CPU_FACTOR, RUN_CPU_LIMIT_MS, WATCH_INTERVAL_MS } from "../limits";
 import { readLines } from "../../base/lines";
 import { MESSAGE_FD, MESSAGE_MAX_BYTES, POSITION_FD, POSITION_MAX_BYTES } from "./child-messages";
-import type { Mode, RunReply, RunRequest, PositionReport, ToChild } from "./child-messages";
-import { Meter } from "../sandbox/meter";
+import type { FromChild, Mode, RunRequest, PositionReport, ToChild } from "./child-messages";
+import { Meter, HANG_REASON } from "../sandbox/meter";
 import { runCommand } from "../sandbox/child-command";
 import { buildChildLaunch } from "../sandbox/launch";
 import { describeProcessEnd, isFromOutside, signalOf, type ProcessEnd } from "../sandbox/process-end";
@@ -21,7 +21,6 @@ import { defaultConfinement, type Confinement } from "../sandbox/sandbox";
 import { InvalidMessage, parseChildMessage, parsePositionReport } from "./validate-messages";
 import type { BusyNode } from "../busy-node";
 import type { Wait } from "./long-wait";
-import { HangDetector, HANG_REASON } from "../sandbox/hang-detector";
 
 /**
  * A follow-up is an extra run, with injected faults, that the child plays after the requested run has passed. This is
@@ -35,12 +34,9 @@ export interface FollowUp {
 export type ChildEnding = RunEnding & { followUp?: FollowUp | undefined };
 
 type RunEnding =
-  | { kind: "reply"; reply: RunReply }
+  | FromChild
   /** The run exceeded a limit, and the child has exited. `cpuMs` is the last CPU time measured. */
   | { kind: "cpu" | "memory"; location: PositionReport | undefined; cpuMs: number }
-  /** V8 couldn't load the submission's script. */
-  | { kind: "unloadable"; text: string }
-  | { kind: "fault"; text: string }
   /** The child crashed or sent an invalid message. Either the submission or the machine may be at fault. */
   | { kind: "died"; how: string }
   /** The child was killed from outside or couldn't start. A submission can't cause this. */
@@ -100,7 +96,7 @@ export class ChildRunner {
   private onFollowUp: ((edits: string) => void) | undefined;
   // Resolves the promise of the current request. Undefined while the child is idle.
   private settle: ((ending: ChildEnding) => void) | undefined;
-  private stderr = "";
+  private readonly stderr: () => string;
   private location: PositionReport | undefined;
   /** The run's CPU time when the watchdog last saw a new position report. */
   private positionChangedAtMs = 0;
@@ -118,7 +114,6 @@ export class ChildRunner {
   /** The last nonzero measurement of resident memory. */
   private residentMb = 0;
   private readonly cpuLimitMs: number;
-  private hangDetector = new HangDetector();
   private hasExited = false;
   private requestedAtMs = 0;
   /**
@@ -138,6 +133,7 @@ export class ChildRunner {
     this.group = new ProcessGroup(launch, ["ignore", "ignore", "pipe", "pipe", mode === "plain" ? "ignore" : "pipe"]);
     void this.group.ended.then((end) => this.onExit(end));
     // A process that failed to start has no pipes. `onExit` reports the failure.
+    this.stderr = this.group.collect(2, STDERR_MAX);
     if (this.group.isStarted) this.listen();
     this.timer = setInterval(() => this.checkLimits(), WATCH_INTERVAL_MS);
     this.timer.unref();
@@ -155,11 +151,12 @@ export class ChildRunner {
     return this.cpuLimitMs * factor * (1 + Math.min(this.extensions, EXTENSIONS_MAX));
   }
 
-  /** Whether the child can accept another run. */
+  /**
+   * Whether the child can accept another run. One that still uses half of its memory is replaced, so that leftovers
+   * don't count against the next run.
+   */
   get isReusable(): boolean {
-    return (
-      !this.hasExited && this.residentAtReplyMb <= this.confinement.limits.retireMb && this.killReason === undefined
-    );
+    return !this.hasExited && this.residentAtReplyMb <= this.confinement.limits.heapMb && this.killReason === undefined;
   }
 
   /** The request that the child is working on, if any. */
@@ -181,7 +178,7 @@ export class ChildRunner {
   /** @param onFollowUp called as each audit or walk begins */
   run(request: RunRequest, onFollowUp?: (edits: string) => void): Promise<ChildEnding> {
     return new Promise((resolve) => {
-      if (this.hasExited) return resolve({ kind: "killed", how: this.stderr.trim() || "it had already exited" });
+      if (this.hasExited) return resolve({ kind: "killed", how: this.stderr().trim() || "it had already exited" });
       this.settle = resolve;
       // Add the program's protocol, because the child's reply names it and is checked against this request.
       this.request = { protocol: this.program!.protocol, ...request };
@@ -200,7 +197,6 @@ export class ChildRunner {
     this.extensions = 0;
     this.runMs = 0;
     this.lastBusy = { runMs: 0 };
-    this.hangDetector = new HangDetector();
   }
 
   private beginFollowUp(edits: string): void {
@@ -228,10 +224,6 @@ export class ChildRunner {
 
   private listen(): void {
     const { group } = this;
-    group.pipe<Readable>(2).setEncoding("utf8");
-    group.pipe<Readable>(2).on("data", (text: string) => {
-      this.stderr = (this.stderr + text).slice(-STDERR_MAX);
-    });
     const onTooLong = (): void => this.killAsInvalid("it sent a message that is too long");
     readLines(group.pipe(MESSAGE_FD), MESSAGE_MAX_BYTES, (line) => this.onMessage(line), onTooLong);
     if (this.mode === "plain") return;
@@ -249,17 +241,11 @@ export class ChildRunner {
     if (this.request === undefined) return this.killAsInvalid("it sent a reply without a request");
     try {
       const message = parseChildMessage(line, this.request);
-      if (message.kind === "follow-up") return this.beginFollowUp(message.edits);
-      if (message.kind === "progress") {
-        this.extensions++;
-        return;
-      }
-      if (message.kind === "busy") {
-        this.lastBusy = { busy: message.busy, runMs: this.runMs };
-        return;
-      }
       if (message.kind === "reply") this.residentAtReplyMb = message.residentMb;
-      this.finish(message);
+      if (message.kind === "follow-up") this.beginFollowUp(message.edits);
+      else if (message.kind === "progress") this.extensions++;
+      else if (message.kind === "busy") this.lastBusy = { busy: message.busy, runMs: this.runMs };
+      else this.finish(message);
     } catch (error) {
       if (!(error instanceof InvalidMessage)) throw error;
       this.killAsInvalid(error.message);
@@ -269,13 +255,13 @@ export class ChildRunner {
   private onExit(end: ProcessEnd): void {
     this.hasExited = true;
     clearInterval(this.timer);
-    const { stderr, killReason, rejectionReason, runMs: cpuMs } = this;
+    const { killReason, rejectionReason, runMs: cpuMs } = this;
     const location = this.choosePositionToReport();
     if (killReason === "stopped") this.finish({ kind: "stopped" });
     else if (killReason === "distrusted") this.finish({ kind: "died", how: rejectionReason });
     else if (killReason === "hung") this.finish({ kind: "killed", how: HANG_REASON });
     else if (killReason !== undefined) this.finish({ kind: killReason, location, cpuMs });
-    else if (OUT_OF_HEAP.test(stderr) || this.isTooLarge(end)) this.finish({ kind: "memory", location, cpuMs });
+    else if (OUT_OF_HEAP.test(this.stderr()) || this.isTooLarge(end)) this.finish({ kind: "memory", location, cpuMs });
     else this.finish(this.describeCrash(end));
   }
 
@@ -288,7 +274,7 @@ export class ChildRunner {
   }
 
   private describeCrash(end: ProcessEnd): RunEnding {
-    const output = this.stderr.trim();
+    const output = this.stderr().trim();
     const how = `${describeProcessEnd(end)}${output === "" ? "" : `: ${output}`}`;
     return { kind: isFromOutside(end) ? "killed" : "died", how };
   }
@@ -321,16 +307,16 @@ export class ChildRunner {
   /** The watchdog's periodic check. CPU time used before the first check (at most one interval) isn't counted. */
   private checkLimits(): void {
     if (this.settle === undefined) return;
-    const usage = this.meter.sample(this.group.worker);
+    const { cpuMs, residentMb, isHung } = this.meter.sample(this.group.worker);
     // A process that has just exited reports no memory.
-    this.residentMb = usage.residentMb || this.residentMb;
-    this.runMs = usage.cpuMs;
+    this.residentMb = residentMb || this.residentMb;
+    this.runMs = cpuMs;
     if (this.location !== this.lastCheckedLocation) {
       this.lastCheckedLocation = this.location;
       this.positionChangedAtMs = this.runMs;
     }
     if (this.runMs > this.allowedMs) this.kill("cpu");
-    else if (usage.residentMb !== undefined && usage.residentMb > this.confinement.limits.memoryMb) this.kill("memory");
-    else if (this.hangDetector.isHung(usage.cpuMs)) this.kill("hung");
+    else if (residentMb > this.confinement.limits.memoryMb) this.kill("memory");
+    else if (isHung) this.kill("hung");
   }
 }

@@ -28,7 +28,7 @@ function isBefore(a: PausedPosition, b: PausedPosition): boolean {
  */
 export function findCommonFrames(stacks: readonly PausedPosition[][]): string[] {
   if (stacks.length === 0) return [];
-  const outermostFirst = stacks.map((stack) => [...stack].reverse());
+  const outermostFirst = stacks.map((stack) => stack.toReversed());
   const [first, ...others] = outermostFirst;
   const common: PausedPosition[] = [];
   for (const [depth, place] of first.entries()) {

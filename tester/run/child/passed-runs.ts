@@ -14,12 +14,6 @@ export interface HeldRun {
   log: BranchLog | undefined;
 }
 
-/** Holds runs of one program and scope between requests. It may forget any of them. */
-export interface RunHolder {
-  hold(key: string, held: HeldRun): void;
-  take(key: string): HeldRun | undefined;
-}
-
 /** The share of the heap's limit that held traces may take. Most of it goes to the logs that servers have saved. */
 const HELD_SHARE_MAX = 0.35;
 const BYTES_PER_EVENT = 120;
@@ -32,7 +26,8 @@ function textLengthOf(event: TraceEvent): number {
   return event.kind === "send" ? event.args.length : 0;
 }
 
-export class PassedRuns implements RunHolder {
+/** Holds runs of one program and scope between requests. It may forget any of them. */
+export class PassedRuns {
   private readonly runs = new Map<string, HeldRun & { bytes: number }>();
   private readonly bytesMax = getHeapStatistics().heap_size_limit * HELD_SHARE_MAX;
 

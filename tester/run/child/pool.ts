@@ -266,8 +266,8 @@ export class Pool implements Runner {
     this.spare.put(runner);
   }
 
-  private async runInNewChild(request: RunRequest, mode: Mode): Promise<ChildEnding> {
-    const runner = this.startChild(mode);
+  private async runInNewChild(request: RunRequest, mode: Mode, program?: Program): Promise<ChildEnding> {
+    const runner = this.startChild(mode, program);
     const ending = await runner.run(request);
     this.stopChild(runner);
     return ending;
@@ -316,24 +316,20 @@ export class Pool implements Runner {
   }
 
   /** After two attempts without a reply, decides whether the kit, the machine or the submission is at fault. */
-  private async blameNoReply(request: RunRequest, ...attempts: readonly [NoReply, NoReply]): Promise<RunReply> {
-    for (const each of attempts) if (each.kind === "fault") throw new KitError(each.text);
-    const [before, last] = attempts.map((each) => (each as Exclude<NoReply, { kind: "fault" }>).how);
-    const isSubmissionsFault = attempts.every(({ kind }) => kind === "died") && (await this.canRunControl());
+  private async blameNoReply(request: RunRequest, first: NoReply, second: NoReply): Promise<RunReply> {
+    if (first.kind === "fault") throw new KitError(first.text);
+    if (second.kind === "fault") throw new KitError(second.text);
+    const isSubmissionsFault = first.kind === "died" && second.kind === "died" && (await this.canRunControl());
     if (this.isClosed) throw new GivenUp();
-    if (isSubmissionsFault && wasStalling(request, attempts[1])) return this.runWithoutStalls(request, attempts[1]);
-    if (isSubmissionsFault)
-      return this.recoverEarlierFailures(request, attempts[1], {
-        outcome: makeCrashedOutcome(requestForEndedRun(request, attempts[1]), last),
-      });
-    throw new KitError(`a child process exited twice without replying (${before})`);
+    if (!isSubmissionsFault) throw new KitError(`a child process exited twice without replying (${first.how})`);
+    if (wasStalling(request, second)) return this.runWithoutStalls(request, second);
+    const outcome = makeCrashedOutcome(requestForEndedRun(request, second), second.how);
+    return this.recoverEarlierFailures(request, second, { outcome });
   }
 
   /** Whether a child can complete a run without the submission's code. If so, the submission caused the crashes. */
   private async canRunControl(): Promise<boolean> {
-    const runner = this.startChild("plain", { ...this.program, script: "" });
-    const { kind } = await runner.run(CONTROL_REQUEST);
-    this.stopChild(runner);
+    const { kind } = await this.runInNewChild(CONTROL_REQUEST, "plain", { ...this.program, script: "" });
     return kind === "reply";
   }
 

@@ -1,8 +1,7 @@
 import { open, Session, url, waitForDebugger, type Debugger } from "node:inspector";
 import { SourceMap, type SourceMapPayload } from "node:module";
 import type { Program } from "../../engine/runtime/program";
-import { OWN_SOURCE } from "../../engine/runtime/entries";
-import { SUBMISSION_NAME } from "../../engine/runtime/entries";
+import { OWN_SOURCE, SUBMISSION_NAME } from "../../engine/runtime/entries";
 
 /** The default port where editors and browsers look for a debug target. */
 const PORT = 9229;

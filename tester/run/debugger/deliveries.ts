@@ -47,26 +47,24 @@ interface PendingInput {
 }
 
 /** Wraps a realm's mailbox, with callbacks before and after each event. */
-class WatchedMailbox implements Mailbox {
-  private node: NodeId | undefined;
-
-  constructor(
-    private readonly realm: Mailbox,
-    private readonly trace: Trace,
-    private readonly onBefore: (node: NodeId, event: EventIn, atUs: number) => void,
-    private readonly onAfter: () => void,
-  ) {}
-
-  deliver(nowUs: number, event: EventIn): void {
-    this.node ??= lastBootedNode(this.trace);
-    if (event[0] !== "slow" && event[0] !== "luck") this.onBefore(this.node, event, nowUs);
-    this.realm.deliver(nowUs, event);
-  }
-
-  collect(): Effect[] {
-    this.onAfter();
-    return this.realm.collect();
-  }
+function watchMailbox(
+  realm: Mailbox,
+  trace: Trace,
+  onBefore: (node: NodeId, event: EventIn, atUs: number) => void,
+  onAfter?: () => void,
+): Mailbox {
+  let node: NodeId | undefined;
+  return {
+    deliver(nowUs: number, event: EventIn): void {
+      node ??= lastBootedNode(trace);
+      if (event[0] !== "slow" && event[0] !== "luck") onBefore(node, event, nowUs);
+      realm.deliver(nowUs, event);
+    },
+    collect(): Effect[] {
+      onAfter?.();
+      return realm.collect();
+    },
+  };
 }
 
 /** Returns the node that has just booted. A realm's first event is its boot, which is the last event in the trace. */
@@ -83,12 +81,7 @@ export class Deliveries {
   private scannedCount = 0;
 
   readonly wrapMailbox: MailboxWrapper = (realm, trace) =>
-    new WatchedMailbox(
-      realm,
-      trace,
-      (node, [inputKind], atUs) => this.recordDelivery(node, inputKind, atUs, trace),
-      () => undefined,
-    );
+    watchMailbox(realm, trace, (node, [inputKind], atUs) => this.recordDelivery(node, inputKind, atUs, trace));
 
   private recordDelivery(node: NodeId, inputKind: string, atUs: number, { events }: Trace): void {
     for (; this.scannedCount < events.length; this.scannedCount++) this.trackPendingInput(events[this.scannedCount]);
@@ -116,7 +109,7 @@ export function findDelivery(
   deliveries: readonly DeliveredEvent[],
 ): DeliveredEvent {
   const event = events[n];
-  const before = deliveries.filter(({ from }) => from <= n).at(-1);
+  const before = deliveries.findLast(({ from }) => from <= n);
   const own = deliveries.find(({ cause }) => cause === n) ?? (isEffectOf(event, before) ? before : undefined);
   const next = event.kind === "unmet" ? before : deliveries.find(({ from }) => from > n);
   return own ?? next ?? deliveries.at(-1)!;
@@ -135,7 +128,7 @@ export interface BreakpointSwitch {
 export function pauseAtDelivery(number: number, stop: BreakpointSwitch): MailboxWrapper {
   let deliveryCount = 0;
   return (realm, trace) =>
-    new WatchedMailbox(
+    watchMailbox(
       realm,
       trace,
       () => {

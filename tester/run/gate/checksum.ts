@@ -19,6 +19,6 @@ export function unwrapVerified<T extends object>(answer: T | ChecksumMismatch): 
 
 /** @throws MachineError if the folder's files don't match the checksum */
 export function verifyChecksum(folder: string, checksum: string | undefined): void {
-  const mismatch = checksum === undefined ? undefined : describeMismatch(folder, checksum);
+  const mismatch = describeMismatch(folder, checksum);
   if (mismatch !== undefined) throw changedFilesFault(mismatch);
 }

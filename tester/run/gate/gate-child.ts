@@ -3,15 +3,12 @@
  * time, memory or output. These tools form the "gate" that a submission must pass before it may run.
  */
 import type { Readable } from "node:stream";
-import pLimit from "p-limit";
 import { WATCH_INTERVAL_MS } from "../limits";
-import { Meter } from "../sandbox/meter";
-import { GATE_MEMORY_MB, type ChildCommand } from "../sandbox/child-command";
-import { buildChildLaunch, type Launch } from "../sandbox/launch";
+import { Meter, HANG_REASON } from "../sandbox/meter";
+import { GATE_MEMORY_MB } from "../sandbox/child-command";
+import type { Launch } from "../sandbox/launch";
 import { describeProcessEnd, isFromOutside, type ProcessEnd } from "../sandbox/process-end";
 import { ProcessGroup } from "../sandbox/process-group";
-import type { Sandbox } from "../sandbox/sandbox";
-import { HangDetector, HANG_REASON } from "../sandbox/hang-detector";
 
 /** The CPU limit for type-checking or compiling one submission, about twenty times the typical cost. */
 export const GATE_CPU_LIMIT_MS = 20_000;
@@ -27,9 +24,6 @@ export type ToolEnding =
 
 type ToolKillReason = "cpu" | "memory" | "output" | "stopped" | "hung";
 
-/** Retries run one at a time, since a tool that was slow under load may be fast alone. */
-const retryQueue = pLimit(1);
-
 /** One execution of a tool that reads student code, in a killable process. */
 export class ToolExecution {
   private readonly group: ProcessGroup;
@@ -37,19 +31,19 @@ export class ToolExecution {
   private readonly chunks: Buffer[] = [];
   private bytes = 0;
   private readonly meter = new Meter();
-  private readonly hangDetector = new HangDetector();
   /** Why we killed the process, if we did. */
   killReason: ToolKillReason | undefined;
-  stderr = "";
+  readonly stderr: () => string;
   cpuMs = 0;
   readonly ended: Promise<ProcessEnd>;
 
   constructor(
     launch: Launch,
-    private readonly cpuLimitMs: number,
+    private readonly cpuLimitMs = GATE_CPU_LIMIT_MS,
   ) {
     this.group = new ProcessGroup(launch, ["ignore", "pipe", "pipe"]);
-    if (this.group.isStarted) this.listen();
+    this.stderr = this.group.collect(2, ERRORS_MAX);
+    if (this.group.isStarted) this.group.pipe<Readable>(1).on("data", (chunk: Buffer) => this.onOutput(chunk));
     this.timer = setInterval(() => this.checkLimits(), WATCH_INTERVAL_MS);
     this.ended = this.group.ended.finally(() => clearInterval(this.timer));
   }
@@ -63,14 +57,6 @@ export class ToolExecution {
     this.group.kill();
   }
 
-  private listen(): void {
-    this.group.pipe<Readable>(1).on("data", (chunk: Buffer) => this.onOutput(chunk));
-    this.group.pipe<Readable>(2).setEncoding("utf8");
-    this.group.pipe<Readable>(2).on("data", (text: string) => {
-      this.stderr = (this.stderr + text).slice(-ERRORS_MAX);
-    });
-  }
-
   private onOutput(chunk: Buffer): void {
     this.chunks.push(chunk);
     this.bytes += chunk.length;
@@ -78,18 +64,19 @@ export class ToolExecution {
   }
 
   private checkLimits(): void {
-    const usage = this.meter.sample(this.group.worker);
-    this.cpuMs = usage.cpuMs;
-    if (usage.cpuMs > this.cpuLimitMs) this.end("cpu");
-    else if (usage.residentMb !== undefined && usage.residentMb > GATE_MEMORY_MB) this.end("memory");
-    else if (this.hangDetector.isHung(usage.cpuMs)) this.end("hung");
+    const { cpuMs, residentMb, isHung } = this.meter.sample(this.group.worker);
+    this.cpuMs = cpuMs;
+    if (cpuMs > this.cpuLimitMs) this.end("cpu");
+    else if (residentMb > GATE_MEMORY_MB) this.end("memory");
+    else if (isHung) this.end("hung");
   }
 }
 
 /** Waits for one of the kit's own tools to exit, and classifies the result. */
-async function awaitEnding(attempt: ToolExecution): Promise<ToolEnding> {
+export async function awaitEnding(attempt: ToolExecution): Promise<ToolEnding> {
   const end = await attempt.ended;
-  const { killReason, stderr } = attempt;
+  const { killReason } = attempt;
+  const stderr = attempt.stderr();
   const text = attempt.readOutput();
   if (killReason === "hung") return { kind: "killed", how: HANG_REASON };
   if (killReason !== undefined) return { kind: killReason };
@@ -98,39 +85,4 @@ async function awaitEnding(attempt: ToolExecution): Promise<ToolEnding> {
   // Our tools always print something on success. Empty output can mean that a build is replacing the tool right now.
   const how = stderr.trim() || (end.code === 0 ? "it printed nothing" : describeProcessEnd(end));
   return { kind: isFromOutside(end) ? "killed" : "died", how };
-}
-
-/**
- * Runs a command in a separate process. If it exceeds a limit or crashes, it is retried once, with no other retries
- * running.
- */
-export class GateChild {
-  private attempt: ToolExecution | undefined;
-  private isStopped = false;
-  readonly ended: Promise<ToolEnding>;
-
-  constructor(
-    command: ChildCommand,
-    sandbox: Sandbox,
-    private readonly cpuLimitMs = GATE_CPU_LIMIT_MS,
-  ) {
-    this.ended = this.run(command, sandbox);
-  }
-
-  stop(): void {
-    this.isStopped = true;
-    this.attempt?.end("stopped");
-  }
-
-  private async run(command: ChildCommand, sandbox: Sandbox): Promise<ToolEnding> {
-    const first = await this.runOnce(command, sandbox);
-    if (first.kind === "printed" || first.kind === "stopped") return first;
-    return retryQueue(() => this.runOnce(command, sandbox));
-  }
-
-  private async runOnce(command: ChildCommand, sandbox: Sandbox): Promise<ToolEnding> {
-    if (this.isStopped) return { kind: "stopped" };
-    this.attempt = new ToolExecution(buildChildLaunch(command, sandbox), this.cpuLimitMs);
-    return awaitEnding(this.attempt);
-  }
 }

@@ -4,8 +4,10 @@
  */
 import { existsSync, realpathSync } from "node:fs";
 import { resolve } from "node:path";
+import pLimit from "p-limit";
 import type { ChecksumMismatch } from "../../submission/compiler/checksum";
-import { GateChild, GATE_CPU_LIMIT_MS, type ToolEnding } from "./gate-child";
+import { buildChildLaunch } from "../sandbox/launch";
+import { GATE_CPU_LIMIT_MS, awaitEnding, ToolExecution, type ToolEnding } from "./gate-child";
 import { KitError } from "../../base/fault";
 import type { Problem } from "../result";
 import { GATE_MEMORY_MB, type ChildCommand } from "../sandbox/child-command";
@@ -33,6 +35,9 @@ export type StageResult<T> = { answer: T } | { excess: Problem } | { breakdown: 
 /** The argument that makes a stage's tool run only a self-test, in the same sandbox and folder. */
 const SELF_TEST = "self-test";
 
+/** Retries run one at a time, since a tool that was slow under load may be fast alone. */
+const retryQueue = pLimit(1);
+
 export function describeExcess(stageName: string, kind: "cpu" | "memory" | "output"): Problem {
   if (kind === "output") return { text: `${stageName} printed too much output.` };
   if (kind === "memory") return { text: `${stageName} took too much memory: more than ${GATE_MEMORY_MB} MB.` };
@@ -49,7 +54,7 @@ export function resolveFolder(dir: string): string {
 
 /** Compiles or type-checks a submission in a killable process. */
 export class GateStage<T extends object> {
-  private child: GateChild;
+  private attempt: ToolExecution | undefined;
   private isStopped = false;
   /** The stage's result. Rejects with a KitError if the machine or the kit is at fault. */
   readonly result: Promise<StageResult<T>>;
@@ -62,25 +67,22 @@ export class GateStage<T extends object> {
     private readonly sandbox: Sandbox,
     private readonly options: StageOptions,
   ) {
-    const command = commandFor(role);
     const { signal } = options;
-    this.child = new GateChild(command, sandbox, options.cpuLimitMs);
     const stop = (): void => this.stop();
     signal?.addEventListener("abort", stop);
     if (signal?.aborted) stop();
-    this.result = this.child.ended
-      .then((ended) => this.interpretEnding(ended, command.folder!))
-      .finally(() => signal?.removeEventListener("abort", stop));
+    this.result = this.run(commandFor(role)).finally(() => signal?.removeEventListener("abort", stop));
     // A canceled stage's result is never awaited, so avoid an unhandled rejection.
     this.result.catch(() => undefined);
   }
 
   stop(): void {
     this.isStopped = true;
-    this.child.stop();
+    this.attempt?.end("stopped");
   }
 
-  private async interpretEnding(ended: ToolEnding, folder: string): Promise<StageResult<T>> {
+  private async run(command: ChildCommand): Promise<StageResult<T>> {
+    const ended = await this.runWithRetry(command, this.options.cpuLimitMs);
     switch (ended.kind) {
       case "printed":
         return { answer: unwrapVerified(JSON.parse(ended.text) as T | ChecksumMismatch) };
@@ -88,7 +90,7 @@ export class GateStage<T extends object> {
         throw new KitError(`${this.stageName} was canceled.`);
       case "killed":
       case "died":
-        verifyChecksum(folder, this.options.checksum);
+        verifyChecksum(command.folder!, this.options.checksum);
         if (ended.kind === "died" && (await this.passesSelfTest())) return { breakdown: ended.how };
         throw new KitError(`${this.stageName} failed with an internal error.\n${ended.how}`);
       default:
@@ -98,8 +100,17 @@ export class GateStage<T extends object> {
 
   /** Whether the tool passes its self-test. If so, the submission caused the crash. */
   private async passesSelfTest(): Promise<boolean> {
-    if (this.isStopped) return false;
-    this.child = new GateChild(this.commandFor(SELF_TEST), this.sandbox);
-    return (await this.child.ended).kind === "printed";
+    return (await this.runWithRetry(this.commandFor(SELF_TEST))).kind === "printed";
+  }
+
+  /** Runs a command. If it exceeds a limit or crashes, it is retried once, with no other retries running. */
+  private async runWithRetry(command: ChildCommand, cpuLimitMs?: number): Promise<ToolEnding> {
+    const runOnce = async (): Promise<ToolEnding> => {
+      if (this.isStopped) return { kind: "stopped" };
+      this.attempt = new ToolExecution(buildChildLaunch(command, this.sandbox), cpuLimitMs);
+      return awaitEnding(this.attempt);
+    };
+    const first = await runOnce();
+    return first.kind === "printed" || first.kind === "stopped" ? first : retryQueue(runOnce);
   }
 }

@@ -8,7 +8,7 @@ import type { Launch } from "../sandbox/launch";
 import { parentDeathSignal } from "../sandbox/parent-death-signal";
 import { describeProcessEnd, isFromOutside } from "../sandbox/process-end";
 import type { Sandbox } from "../sandbox/sandbox";
-import { HANG_REASON } from "../sandbox/hang-detector";
+import { HANG_REASON } from "../sandbox/meter";
 import { ToolExecution, GATE_CPU_LIMIT_MS } from "./gate-child";
 import { describeExcess, type StageOptions } from "./gate-stage";
 
@@ -65,6 +65,6 @@ export class SandboxedToolRunner implements ToolRunner {
     if (killReason !== undefined) return { kind: "excess", problem: describeExcess(this.buildName, killReason) };
     if (isFromOutside(end)) throw new KitError(`${this.buildName} ended: ${describeProcessEnd(end)}.`);
     if (end.code === 0) return { kind: "done" };
-    return { kind: "refused", printed: (attempt.readOutput() + stderr).slice(0, PRINTED_MAX) };
+    return { kind: "refused", printed: (attempt.readOutput() + stderr()).slice(0, PRINTED_MAX) };
   }
 }

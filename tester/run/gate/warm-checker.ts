@@ -15,7 +15,6 @@ import type { TypecheckReply, TypecheckRequest } from "../../submission/type-che
 import type { TypeErrors } from "../../submission/type-check/typecheck";
 import { WATCH_INTERVAL_MS } from "../limits";
 import { GATE_MEMORY_MB, typecheckCommand } from "../sandbox/child-command";
-import { HangDetector } from "../sandbox/hang-detector";
 import { buildChildLaunch } from "../sandbox/launch";
 import { Meter } from "../sandbox/meter";
 import { ProcessGroup } from "../sandbox/process-group";
@@ -52,10 +51,9 @@ class CheckerProcess {
 
   async check(request: TypecheckRequest): Promise<TypeErrors | undefined> {
     const meter = new Meter();
-    const hangDetector = new HangDetector();
     const watchdog = setInterval(() => {
-      const { cpuMs, residentMb = 0 } = meter.sample(this.group.worker);
-      if (cpuMs > WARM_CPU_LIMIT_MS || residentMb > GATE_MEMORY_MB || hangDetector.isHung(cpuMs)) this.end();
+      const { cpuMs, residentMb, isHung } = meter.sample(this.group.worker);
+      if (cpuMs > WARM_CPU_LIMIT_MS || residentMb > GATE_MEMORY_MB || isHung) this.end();
     }, WATCH_INTERVAL_MS);
     if (this.group.isStarted) this.group.pipe<Duplex>(0).write(`${JSON.stringify(request)}\n`);
     const reply = await new Promise<TypecheckReply | undefined>((resolve) => (this.onReply = resolve));

@@ -10,7 +10,6 @@
  * A change to the code may break any lab step (a stage in the student's order of work). So the tests of earlier lab
  * steps always run again, although that delays a repeated failure.
  */
-import { AUDITED_QUICK_SEEDS } from "../../course/tiers";
 import { isFailedFollowUp } from "../../score/run";
 import type { RunReply } from "../child/child-messages";
 import type { ScenarioResult } from "../result";
@@ -142,7 +141,7 @@ export class FirstFailure {
       // Skip the tests that are already known to have no failure, the failed test itself, and other lab parts.
       const isOpen = unresolved.includes(leadTally.isTwin ? twin : twin.original!);
       if (!isOpen || twin.scenario === leadTally.scenario || twin.scenario.lab !== failure.lab) continue;
-      for (const seed of twin.firstSeeds(AUDITED_QUICK_SEEDS)) {
+      for (const seed of twin.auditedSeeds) {
         const reply = await suite.run(twin, seed);
         if (reply === undefined) return;
         const result = twin.resultOf(reply);

@@ -19,11 +19,6 @@ export interface Round {
   follows?: string;
 }
 
-/** Each run has its audits and walks right away. */
-export function planSingleRound(tallies: readonly Tally[], early: readonly EarlyRun[]): Round[] {
-  return [{ early: scheduleEarlyRuns(early, tallies), tallies }];
-}
-
 /**
  * Starts with the ordinary runs of the seeds that failed last time. A test without points is optional, so it has no
  * twin.

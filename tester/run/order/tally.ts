@@ -10,7 +10,7 @@
  * the same seeds without them, only to find a failure sooner.
  */
 import { sumBy } from "../../base/sum";
-import { SEEDS_MAX, type SeedSchedule, type SeedCounts } from "../../course/tiers";
+import { SEEDS_MAX, AUDITED_QUICK_SEEDS, type SeedSchedule, type SeedCounts } from "../../course/tiers";
 import type { RunReply } from "../child/child-messages";
 import { workOf, type RunOutcome } from "../outcome";
 import type { ScenarioCard, ScenarioResult } from "../result";
@@ -126,9 +126,9 @@ export class Tally {
     return retries.includes(seed) ? seeds.length - 1 : seeds.indexOf(seed);
   }
 
-  /** Returns at most `count` of the seeds that always run. */
-  firstSeeds(count: number): number[] {
-    return this.schedule.seeds.slice(0, count);
+  /** The first of the seeds that always run. The quick tier audits these. */
+  get auditedSeeds(): number[] {
+    return this.schedule.seeds.slice(0, AUDITED_QUICK_SEEDS);
   }
 
   /**

@@ -1,8 +1,9 @@
 /** Caches this Node's capabilities for unsandboxed children, since probing takes as long as several runs. */
-import { readFileSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { join } from "node:path";
 import { projectRoot } from "../../base/kit-root";
 import { BUILT } from "../../base/outputs";
+import { readJson } from "../../base/read-text";
 import { writeWholeFile } from "../../base/whole-file";
 import { abilities, PROBE_KEY, type NodeAbilities } from "./node-abilities";
 
@@ -27,7 +28,7 @@ function readCacheOrProbe(file: string): NodeAbilities {
     PROBE_KEY,
   ]);
   try {
-    const cached = JSON.parse(readFileSync(file, "utf8")) as CachedAbilities;
+    const cached = readJson(file) as CachedAbilities;
     if (cached.key === key) return { ...cached, options: new Set(cached.options) };
   } catch {
     // The cache is missing or unreadable.

@@ -55,14 +55,6 @@ export function runCommand(kit: string, args: readonly string[], limits: { heapM
   };
 }
 
-/**
- * Returns the command for a live cluster's server or clerks. The process writes to its own folder, so it can't be
- * sandboxed.
- */
-export function liveCommand(kit: string, args: readonly string[], limits: { heapMb: number }): ChildCommand {
-  return { ...runCommand(kit, args, limits), script: "live-child.js" };
-}
-
 /** The memory limit for type-checking or compiling. */
 export const GATE_MEMORY_MB = 1_536;
 const GATE_HEAP_MB = 1_024;

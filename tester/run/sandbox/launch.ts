@@ -138,10 +138,10 @@ function kernelLimits({ dataMb, threads }: ChildCommand): string[] {
  * a nested one. There is no `--json-status-fd`, because if we exit before bubblewrap writes to it, bubblewrap dies of
  * the broken pipe and its child waits forever.
  */
-function bubblewrapArguments(command: ChildCommand, variables: NodeJS.ProcessEnv, { prlimit }: Tools): string[] {
+function bubblewrapArguments(command: ChildCommand, { prlimit }: Tools): string[] {
   const { kit, reads, folder } = command;
   const mounts = reads.flatMap((path) => ["--ro-bind-try", resolveRealPath(kit, path), join(INNER_KIT, path)]);
-  const env = Object.entries(variables).flatMap(([name, value]) => ["--setenv", name, value!]);
+  const env = Object.entries(environment(command, INNER_KIT)).flatMap(([name, value]) => ["--setenv", name, value!]);
   return [
     "--unshare-all",
     "--unshare-user",
@@ -184,12 +184,7 @@ export function buildChildLaunch(requested: ChildCommand, sandbox: Sandbox): Lau
   }
   const { tools } = sandbox;
   const inner = nodeArguments({ ...command, folder: folder && INNER_FOLDER }, INNER_KIT, false);
-  const bubblewrapLine = [
-    tools.bwrap,
-    ...bubblewrapArguments(command, environment(command, INNER_KIT), tools),
-    INNER_NODE,
-    ...inner,
-  ];
+  const bubblewrapLine = [tools.bwrap, ...bubblewrapArguments(command, tools), INNER_NODE, ...inner];
   // Drop root only for runs. The other tools don't execute the submission, and may need files that `nobody` can't read.
   if (tools.setpriv === undefined || folder !== undefined) return toLaunch(bubblewrapLine, env, true);
   const userOptions = [`--reuid=${NOBODY}`, `--regid=${NOBODY}`, "--clear-groups", "--"];

@@ -17,6 +17,11 @@ export type Gauge = (pid: number, sampleNumber: number) => Usage | undefined;
 /** Running ps starts a process, so it is done only for every fifth sample. Almost all runs finish before then. */
 const SAMPLES_PER_PS = 5;
 
+/** A process that has work but uses no CPU time for this long is considered hung. */
+const HUNG_AFTER_S = 60;
+
+export const HANG_REASON = `it did nothing for ${HUNG_AFTER_S} s`;
+
 function gaugeOfPs(): Gauge {
   let latest: Usage | undefined;
   return (pid, sampleNumber) => (latest = sampleNumber % SAMPLES_PER_PS === 0 ? groupUsage(pid) : latest);
@@ -34,18 +39,24 @@ function gaugeOfThisSystem(): Gauge {
 export class Meter {
   private sampleCount = 0;
   private cpuMs = 0;
+  /** The number of samples since the CPU time last grew. */
+  private idleSamples = 0;
   private previous: Usage | undefined;
 
   constructor(private readonly gauge: Gauge = gaugeOfThisSystem()) {}
 
   /**
-   * Call this once per {@link WATCH_INTERVAL_MS}. Returns the CPU time since the first call, and the current memory.
+   * Call this once per {@link WATCH_INTERVAL_MS}. Returns the CPU time since the first call, the current memory (0 if
+   * it is unknown), and whether the process is hung rather than slow.
    */
-  sample(pid: number | undefined): Usage {
+  sample(pid: number | undefined): Usage & { isHung: boolean } {
     const usage = pid === undefined ? undefined : this.gauge(pid, ++this.sampleCount);
     // The total drops when a subprocess exits, so ignore negative differences.
-    this.cpuMs += usage === undefined ? WATCH_INTERVAL_MS : Math.max(0, usage.cpuMs - (this.previous ?? usage).cpuMs);
+    const spentMs = usage === undefined ? WATCH_INTERVAL_MS : Math.max(0, usage.cpuMs - (this.previous ?? usage).cpuMs);
+    this.cpuMs += spentMs;
+    this.idleSamples = spentMs === 0 && this.previous ? this.idleSamples + 1 : 0;
     this.previous = usage;
-    return { cpuMs: this.cpuMs, residentMb: usage?.residentMb };
+    const isHung = this.idleSamples * WATCH_INTERVAL_MS >= HUNG_AFTER_S * 1_000;
+    return { cpuMs: this.cpuMs, residentMb: usage?.residentMb ?? 0, isHung };
   }
 }

@@ -53,6 +53,16 @@ export class ProcessGroup {
     return this.child.stdio[fd] as unknown as T;
   }
 
+  /** Collects the text that arrives on a pipe. Returns a function that gives its last `maxChars` characters so far. */
+  collect(fd: number, maxChars = Infinity): () => string {
+    let text = "";
+    if (this.isStarted)
+      this.pipe<Readable>(fd)
+        .setEncoding("utf8")
+        .on("data", (more: string) => (text = (text + more).slice(-maxChars)));
+    return () => text;
+  }
+
   /** The id of the process that does the work, if known. In a sandbox, that is the wrapper's child. */
   get worker(): number | undefined {
     const { pid } = this.child;

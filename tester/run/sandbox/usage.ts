@@ -1,12 +1,13 @@
 import { spawnSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
+import { sumBy } from "../../base/sum";
 
 /** A process's resource usage so far, as the operating system reports it. */
 export interface Usage {
   /** User and system time. */
   cpuMs: number;
   /** Resident memory, or undefined if the system doesn't report it. */
-  residentMb: number | undefined;
+  residentMb: number;
 }
 
 /** Linux reports CPU time in hundredths of a second, regardless of the kernel's tick rate. */
@@ -51,28 +52,19 @@ export function parseGroupUsage(table: string, leader: number): Usage | undefine
 
 function sumOf(all: readonly Usage[]): Usage | undefined {
   if (all.length === 0) return undefined;
-  const sum = (of: keyof Usage): number => all.reduce((total, usage) => total + (usage[of] ?? 0), 0);
-  return { cpuMs: sum("cpuMs"), residentMb: sum("residentMb") };
+  return { cpuMs: sumBy(all, ({ cpuMs }) => cpuMs), residentMb: sumBy(all, ({ residentMb }) => residentMb) };
 }
 
 export function childrenOf(pid: number): number[] {
   try {
     return readFileSync(`/proc/${pid}/task/${pid}/children`, "latin1").split(" ").filter(Boolean).map(Number);
   } catch {
-    return childrenAmong(allProcesses(), pid); // The process has exited, or the kernel lacks this file.
+    return findChildren(pid); // The process has exited, or the kernel lacks this file.
   }
 }
 
-function allProcesses(): string[] {
-  try {
-    return readdirSync("/proc").filter((name) => /^\d+$/.test(name));
-  } catch {
-    return []; // This isn't Linux.
-  }
-}
-
-/** Filters processes by their parent's id, which is field 4 of /proc/PID/stat. */
-function childrenAmong(pids: readonly string[], parent: number): number[] {
+/** Searches all processes for their parent's id, which is field 4 of /proc/PID/stat. */
+function findChildren(parent: number): number[] {
   const isChild = (pid: string): boolean => {
     try {
       const stat = readFileSync(`/proc/${pid}/stat`, "latin1");
@@ -81,5 +73,11 @@ function childrenAmong(pids: readonly string[], parent: number): number[] {
       return false; // The process has exited.
     }
   };
-  return pids.filter(isChild).map(Number);
+  try {
+    return readdirSync("/proc")
+      .filter((name) => /^\d+$/.test(name) && isChild(name))
+      .map(Number);
+  } catch {
+    return []; // This isn't Linux.
+  }
 }

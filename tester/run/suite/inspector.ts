@@ -6,6 +6,7 @@
  * hash, or if both runs overflow the stack. Another language needs a second build (instrumented.ts).
  */
 import { GivenUp, MachineError, shouldThrowHiddenErrors } from "../../base/fault";
+import { getOrInsert } from "../../base/get-or-insert";
 import type { Program } from "../../engine/runtime/program";
 import type { RunRequest } from "../child/child-messages";
 import type { RunOutcome } from "../outcome";
@@ -34,8 +35,7 @@ export class Inspector {
 
   /** Returns undefined if the run can't be repeated. Its verdict stands, and the reports omit what is missing. */
   of(run: RunOutcome): Promise<StatesAndCode | undefined> {
-    if (!this.cache.has(run.token)) this.cache.set(run.token, this.inspect(run));
-    return this.cache.get(run.token)!;
+    return getOrInsert(this.cache, run.token, () => this.inspect(run));
   }
 
   /** Starts the second build ahead of the first inspection. Resolves when it has ended. */

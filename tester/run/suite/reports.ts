@@ -78,7 +78,8 @@ export class Reports {
   /** Reports the failure to read first. It is inspected at once, but shown only if the type check passes. */
   async reportEarly(chosen: ScenarioResult, typechecked: Promise<void>): Promise<void> {
     const failure = await this.addInspection(chosen);
-    this.inspectAhead(failure);
+    // Start the inspection that the listener is about to ask for.
+    if (failure.canInspect) void Promise.allSettled([this.inspect(failure)]);
     await typechecked;
     if (this.options.signal?.aborted) return;
     this.earlyFailure = failure;
@@ -135,11 +136,6 @@ export class Reports {
     ...(await this.inspector.of(result.shown!)),
   });
 
-  /** Starts the inspection that the listener is about to ask for. */
-  private inspectAhead(result: ScenarioResult): void {
-    if (result.canInspect) void Promise.allSettled([this.inspect(result)]);
-  }
-
   /** Shrinks one of a lab part's failures. */
   private async shrink(lab: string): Promise<void> {
     const { shrink, signal } = this.options;
@@ -173,6 +169,6 @@ export class Reports {
     const share = languageOf(this.runnable.program)?.shrinkingShare;
     if (share === undefined) return Infinity;
     const runs = this.reported.flatMap((each) => (each.lab === lab ? each.runs : []));
-    return share * runs.reduce((sum, { cpuMs }) => sum + cpuMs, 0);
+    return share * sumBy(runs, ({ cpuMs }) => cpuMs);
   }
 }

@@ -10,12 +10,11 @@ import { GivenUp } from "../../base/fault";
 import { getOrInsert } from "../../base/get-or-insert";
 import { findScenario } from "../../course/registry";
 import { mayHaveFollowUps } from "../../course/scenario";
-import { passesCheckedLaws } from "../../score/run";
+import { passesCheckedLaws, isOrdinaryFailure } from "../../score/run";
 import { languageOf } from "../../submission/languages";
 import type { FollowUpPlan, RunReply, RunRequest } from "../child/child-messages";
 import { addRun, emptyCoverage, type Coverage } from "../coverage";
 import type { Runnable } from "./inspector";
-import { isOrdinaryFailure } from "../../score/run";
 import type { PlannedScenario, Tally } from "../order/tally";
 import { isQuick, needsOnlyCounts, type RoleJob } from "./options";
 

@@ -8,24 +8,25 @@
  * `SavedRuns` replays the runs that failed in earlier commands.
  */
 import { KitError, KitGap } from "../../base/fault";
+import { getOrInsert } from "../../base/get-or-insert";
 import { describeMachineError } from "../../base/machine-error";
 import { labPart, protocolOfLab } from "../../course/registry";
-import { AUDITED_QUICK_SEEDS, scheduleFor } from "../../course/tiers";
+import { scheduleFor } from "../../course/tiers";
 import type { Program } from "../../engine/runtime/program";
 import type { Role } from "../../submission/compiler/compile";
 import { languageOf } from "../../submission/languages";
-import type { Coverage } from "../coverage";
 import { compileIn } from "../gate/compile-in-child";
 import { whyUntestableInLab, preferTscErrors } from "../gate/gate";
 import { Typecheck } from "../gate/typecheck";
+import { scheduleEarlyRuns } from "../order/early-runs";
 import { Inspector, type Runnable } from "./inspector";
 import { buildInstrumented } from "./instrumented";
 import { FirstFailure, type Chooser } from "../order/first-failure";
-import { planSingleRound, planOrdinaryRunsFirst, twinsIn, type Round } from "../order/run-order";
+import { planOrdinaryRunsFirst, twinsIn, type Round } from "../order/run-order";
 import { isOrdinaryFailure } from "../../score/run";
 import { Tally, totalOf, type PlannedScenario } from "../order/tally";
 import type { RunOutcome } from "../outcome";
-import type { Problem, ScenarioResult, SuiteResult } from "../result";
+import type { Problem, SuiteResult } from "../result";
 import { defaultConfinement } from "../sandbox/sandbox";
 import { SavedRuns, type SavedRunResults } from "./saved-runs";
 import type { RoleJob, SuiteJob, SuiteListener, SuiteOptions } from "./options";
@@ -69,8 +70,7 @@ function groupScenarios({ scenarios, protocol }: SuiteOptions): ScenarioGroup[] 
     for (const scenario of scenarios.filter(({ lab }) => labPart(lab).role === role)) {
       const groupProtocol = protocol ?? protocolOfLab(scenario.lab);
       const key = `${role} ${groupProtocol}`;
-      if (!groups.has(key)) groups.set(key, { role, protocol: groupProtocol, scenarios: [] });
-      groups.get(key)!.scenarios.push(scenario);
+      getOrInsert(groups, key, () => ({ role, protocol: groupProtocol, scenarios: [] })).scenarios.push(scenario);
     }
   }
   return [...groups.values()];
@@ -93,13 +93,15 @@ async function runGroup(
   if (suite.problems.length > 0) listener.problems?.(suite.problems);
 }
 
-function addResults(suite: SuiteResult, roleSuite: RoleSuite): void {
-  suite.submissionHash ??= roleSuite.hash;
-  suite.scenarios.push(...roleSuite.results);
-  if (roleSuite.buildWarnings.length > 0) (suite.buildWarnings ??= []).push(...roleSuite.buildWarnings);
-  if (roleSuite.hasTakenLong) suite.hasTakenLong = true;
-  if (roleSuite.coverage !== undefined && roleSuite.results.length > 0)
-    (suite.coverage ??= []).push(roleSuite.coverage);
+function addResults(suite: SuiteResult, { hash, buildWarnings, started }: RoleSuite): void {
+  suite.submissionHash ??= hash;
+  if (buildWarnings.length > 0) (suite.buildWarnings ??= []).push(...buildWarnings);
+  if (started === undefined) return;
+  const { results, hasTakenLong } = started.reports;
+  const { coverage } = started.runs;
+  suite.scenarios.push(...results);
+  if (hasTakenLong) suite.hasTakenLong = true;
+  if (coverage !== undefined && results.length > 0) (suite.coverage ??= []).push(coverage);
 }
 
 /** Describes a kit or machine error. Known errors get a short message, and others get their stack trace. */
@@ -108,11 +110,6 @@ export function describeFault(error: unknown): string {
   const sentence = describeMachineError(error);
   if (sentence !== undefined) return sentence;
   return error instanceof Error ? (error.stack ?? error.message) : String(error);
-}
-
-function roleJobOf(job: SuiteJob): RoleJob {
-  const { seeds } = job;
-  return { ...job, takesSpares: seeds.kind === "tier" && seeds.tier === "grade" };
 }
 
 function createTally(scenario: PlannedScenario, options: RoleJob): Tally {
@@ -127,9 +124,10 @@ function createTally(scenario: PlannedScenario, options: RoleJob): Tally {
   });
 }
 
+/** Without a chooser of the first failure, each run has its audits and walks right away. */
 function planRounds(tallies: readonly Tally[], { chooseFirst, early = [], seeds }: RoleJob): Round[] {
   return chooseFirst === undefined
-    ? planSingleRound(tallies, early)
+    ? [{ early: scheduleEarlyRuns(early, tallies), tallies }]
     : planOrdinaryRunsFirst(tallies, early, seeds.kind === "tier");
 }
 
@@ -148,7 +146,7 @@ class RoleSuite {
   private readonly tallies: Tally[];
   private readonly rounds: Round[];
   private readonly typechecked = Promise.withResolvers<void>();
-  private started: StartedSuite | undefined;
+  started: StartedSuite | undefined;
   /** A run that is no longer needed may end after the suite, and must not draw a progress bar below the report. */
   private isOver = false;
   hash: string | undefined;
@@ -160,21 +158,9 @@ class RoleSuite {
     job: SuiteJob,
     private readonly listener: SuiteListener,
   ) {
-    this.options = roleJobOf(job);
+    this.options = { ...job, takesSpares: job.seeds.kind === "tier" && job.seeds.tier === "grade" };
     this.tallies = scenarios.map((each) => createTally(each, this.options));
     this.rounds = planRounds(this.tallies, this.options);
-  }
-
-  get results(): readonly ScenarioResult[] {
-    return this.started?.reports.results ?? [];
-  }
-
-  get hasTakenLong(): boolean {
-    return this.started?.reports.hasTakenLong ?? false;
-  }
-
-  get coverage(): Coverage | undefined {
-    return this.started?.runs.coverage;
   }
 
   /** Runs the scenarios. Returns the submission's compile errors, in which case there are no results. */
@@ -273,7 +259,7 @@ class RoleSuite {
    */
   private async breaksSameLaw({ lab, scenario: name, violation }: RunOutcome, runs: SeedRuns): Promise<boolean> {
     const twin = twinsIn(this.rounds).find(({ scenario }) => scenario.lab === lab && scenario.name === name);
-    for (const seed of twin?.firstSeeds(AUDITED_QUICK_SEEDS) ?? []) {
+    for (const seed of twin?.auditedSeeds ?? []) {
       const { outcome } = (await runs.run(twin!, seed)) ?? {};
       if (outcome !== undefined && isOrdinaryFailure(outcome)) return outcome.violation!.law === violation!.law;
     }
