@@ -1,14 +1,14 @@
 /** A search's budget. It counts the cost of the runs, the elapsed time, or both. */
 import type { RunReply } from "../../run/child/child-messages";
 
-export class SearchBudget<Reply = RunReply> {
+export class SearchBudget {
   private paid: number | undefined;
   private readonly began: number;
 
   /** The limit, the costs and the clock must use the same unit, such as events or ms. */
   constructor(
     private readonly limit: number,
-    private readonly meter: { costOf?(reply: Reply): number; clock?(): number },
+    private readonly meter: { costOf?(reply: RunReply): number; clock?(): number },
   ) {
     this.began = meter.clock?.() ?? 0;
   }
@@ -23,10 +23,10 @@ export class SearchBudget<Reply = RunReply> {
    * @param clock adds this process's own CPU time
    */
   static ofCpuTime(limitMs: number, clock = (): number => 0): SearchBudget {
-    return new SearchBudget<RunReply>(limitMs, { costOf: ({ outcome }) => outcome.cpuMs, clock });
+    return new SearchBudget(limitMs, { costOf: ({ outcome }) => outcome.cpuMs, clock });
   }
 
-  pay(reply: Reply): void {
+  pay(reply: RunReply): void {
     this.paid = (this.paid ?? 0) + (this.meter.costOf?.(reply) ?? 0);
   }
 

@@ -37,9 +37,13 @@ async function explore(
     const outcome = bad(edits) ? failed : outcomeWith({ edits });
     return { outcome, choices: { choices: CHOICES, shape: shapeOf(edits) } };
   };
-  const explorer = new Explorer(bounds, stopsAtFirst, (edits) => isDone(lettersOf(edits)));
+  const done: string[] = [];
+  const explorer = new Explorer(bounds, stopsAtFirst, {
+    get: (edits) => (isDone(lettersOf(edits)) ? { edits } : undefined),
+    add: ({ edits }) => void done.push(lettersOf(edits)),
+  });
   await search(explorer.strategy(), { run });
-  return { ran, done: explorer.finished.map(lettersOf), coverage: explorer.coverage };
+  return { ran, done, coverage: explorer.coverage };
 }
 
 test("every set of at most two deviations is run once, in the order of the run", async () => {

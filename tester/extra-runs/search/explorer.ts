@@ -5,10 +5,13 @@
  * Servers are black boxes whose states can't be saved, so each schedule runs from the start.
  */
 import { join } from "node:path";
+import { addIfNew } from "../../base/add-if-new";
+import type { Journal } from "../../base/journal";
 import { BUILT } from "../../base/outputs";
 import { projectRoot } from "../../base/kit-root";
 import { sumBy } from "../../base/sum";
 import { labPart } from "../../course/registry";
+import { consecutive } from "../../course/tiers";
 import type { Program } from "../../engine/runtime/program";
 import { isSameEdit, printEdits } from "../../engine/trace/edit";
 import { splitIntoBatches, search, type Strategy } from "./search";
@@ -69,13 +72,10 @@ export async function exploreProgram(
     options.isFresh,
   );
   if (journal.size > 0) options.resumes(journal.size);
-  const explorer = new Explorer(bounds, options.stopsAtFirst, (edits) => journal.get(edits) !== undefined);
-  const checkpoint = (): void => explorer.finished.splice(0).forEach((edits) => journal.add({ edits }));
+  const explorer = new Explorer(bounds, options.stopsAtFirst, journal);
   const progress = (runs: number): void => options.progress(runs, explorer.total);
   const beganAtMs = performance.now();
-  const { isComplete } = await withPool(program, options, (run) =>
-    search(explorer.strategy(), { run, checkpoint, progress }),
-  );
+  const { isComplete } = await withPool(program, options, (run) => search(explorer.strategy(), { run, progress }));
   return { coverage: explorer.coverage, isComplete, wallMs: performance.now() - beganAtMs };
 }
 
@@ -95,19 +95,17 @@ interface ExploredSchedule {
  */
 export class Explorer {
   readonly coverage: ExploredRuns = { runs: 0, alike: 0, found: [], unknown: 0 };
-  /** The edits of the schedules whose extensions have all been run and have all passed. */
-  readonly finished: string[] = [];
   /** The number of known schedules. It grows as the search finds more to extend. */
   total = 1;
   // The fingerprints of the runs so far. Two runs with the same one differ only in the order of independent events.
   private readonly shapes = new Set<string>();
   private passed = 0;
 
-  /** @param isDone whether an earlier search has finished the schedule with these edits */
+  /** @param finished the schedules whose extensions have all been run and have all passed, also in earlier searches */
   constructor(
     private readonly bounds: SearchSpace,
     private readonly stopsAtFirst: boolean,
-    private readonly isDone: (edits: string) => boolean,
+    private readonly finished: Pick<Journal<{ edits: string }>, "get" | "add">,
   ) {}
 
   *strategy(): Strategy {
@@ -115,7 +113,7 @@ export class Explorer {
     for (let depth = 1; depth <= this.bounds.deviations; depth++) {
       const isLast = depth === this.bounds.deviations;
       // The journal covers only the last level. Earlier levels run again, because their runs supply the choices.
-      const toExtend = level.filter(({ edits }) => !isLast || !this.isDone(printChoices(edits)));
+      const toExtend = level.filter(({ edits }) => !isLast || !this.finished.get(printChoices(edits)));
       this.total += sumBy(toExtend, ({ choices }) => choices.length);
       level = [];
       for (const { edits, choices } of toExtend) {
@@ -124,7 +122,7 @@ export class Explorer {
         const next = yield* this.tryAll(choices.map((choice) => [...edits, choice]));
         if (!isLast) level.push(...next);
         // If any run didn't pass, a resumed search must repeat the whole group.
-        else if (this.passed - passedBefore === choices.length) this.finished.push(printChoices(edits));
+        else if (this.passed - passedBefore === choices.length) this.finished.add({ edits: printChoices(edits) });
       }
     }
     yield* this.tryRandom();
@@ -134,7 +132,7 @@ export class Explorer {
   private *tryRandom(): Strategy {
     const { random, depth, within } = this.bounds;
     this.total += random;
-    const draws = Array.from({ length: random }, (_, i) => i + 1);
+    const draws = consecutive(1, random);
     for (const batch of splitIntoBatches(draws, BATCH)) {
       if (this.isOver) return;
       yield* this.tryAll(batch.map((draw) => [{ n: 0, edit: { kind: "priorities", draw, depth, within } }]));
@@ -165,11 +163,10 @@ export class Explorer {
     else if (outcome.verdict === "pass") this.passed++;
     else this.coverage.found.push(outcome);
     if (outcome.verdict !== "pass" || reply.choices === undefined) return undefined;
-    if (this.shapes.has(reply.choices.shape)) {
+    if (!addIfNew(this.shapes, reply.choices.shape)) {
       this.coverage.alike++;
       return undefined;
     }
-    this.shapes.add(reply.choices.shape);
     const lastDeviationAt = edits.at(-1)?.n ?? -1;
     const isNew = ({ n, edit }: Choice): boolean =>
       n > lastDeviationAt || (n === lastDeviationAt && !edits.some((other) => isSameEdit(other.edit, edit)));

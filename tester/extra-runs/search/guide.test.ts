@@ -50,7 +50,7 @@ test("guided search reaches a deep state much sooner than random seeds", () => {
     const found = search(draw);
     return runsToTheEnd(
       () => found.next(),
-      (run, met) => found.learn(run, met),
+      (run, met) => found.learn(run, { met }),
     );
   });
   const plain = draws.map((draw) => {
@@ -67,11 +67,13 @@ test("abstract states seen only once give an estimate of how much is unexplored"
   const found = search(1);
   expect(found.thoroughness).toEqual({ runs: 0, situations: 0, once: 0, unseen: 1 });
   const run = found.next();
-  found.learn(run, [
-    { id: 1, fault: 0 },
-    { id: 2, fault: 1 },
-  ]);
-  found.learn(run, [{ id: 1, fault: 0 }]);
+  found.learn(run, {
+    met: [
+      { id: 1, fault: 0 },
+      { id: 2, fault: 1 },
+    ],
+  });
+  found.learn(run, { met: [{ id: 1, fault: 0 }] });
   expect(found.thoroughness).toEqual({ runs: 2, situations: 2, once: 1, unseen: 1 / 3 });
 });
 
@@ -79,7 +81,7 @@ test("resumes from saved state", () => {
   const before = search(1);
   for (let i = 0; i < 50; i++) {
     const run = before.next();
-    before.learn(run, abstractStatesOf(run));
+    before.learn(run, { met: abstractStatesOf(run) });
   }
   const kept = JSON.parse(JSON.stringify(before.knowledge)) as typeof before.knowledge;
   expect(search(2, kept).thoroughness).toEqual(before.thoroughness);
@@ -88,7 +90,7 @@ test("resumes from saved state", () => {
 test.each(["branches", "rules"] as const)("mutates a run from the point where it reached one of the %s", (kind) => {
   const found = search(1);
   const run = { ...SCENARIOS[0], seed: 7, edits: "" };
-  found.learn(run, [], { [kind]: [{ id: 3, fault: 4 }] });
+  found.learn(run, { [kind]: [{ id: 3, fault: 4 }] });
   const varied = Array.from({ length: 20 }, () => found.next()).filter(({ edits }) => edits !== "");
   expect(new Set(varied.map(({ seed, edits }) => `${seed} ${edits.split(".")[0]}`))).toEqual(new Set(["7 r5"]));
   expect(found.thoroughness.situations).toBe(0);

@@ -10,7 +10,6 @@ import { traitsOf } from "../../course/test-traits";
 import type { RunName } from "../../course/run-name";
 import { drawWalk } from "../walks/walker";
 import { thoroughnessOf, type Thoroughness } from "../../run/thoroughness";
-import type { AbstractState } from "../../run/abstract-states";
 import type { Stream } from "../../engine/sim/random";
 import { parseEdits, printEdits } from "../../engine/trace/edit";
 
@@ -74,7 +73,7 @@ export function walksOf(lab: string): GuidedTest[] {
 export class Guide {
   private readonly lists: Record<DiscoveryKind, Discovery[]> = { met: [], branches: [], rules: [] };
   private readonly byName = new Map<string, Discovery>();
-  private runs = 0;
+  private runs: number;
 
   /** @param groups nonempty lists of scenarios. A new run picks a list at random, and then a scenario from it. */
   constructor(
@@ -91,13 +90,8 @@ export class Guide {
     return discovery === undefined ? this.newRun() : forkRun(discovery, this.draw());
   }
 
-  learn(
-    run: RunName,
-    abstractStates: readonly AbstractState[],
-    more: { branches?: readonly Reached[]; rules?: readonly Reached[] } = {},
-  ): void {
+  learn(run: RunName, reached: Partial<Record<DiscoveryKind, readonly Reached[]>>): void {
     this.runs++;
-    const reached = { met: abstractStates, ...more };
     for (const kind of KINDS) for (const each of reached[kind] ?? []) this.recordDiscovery(kind, each, run);
   }
 

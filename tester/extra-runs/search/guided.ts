@@ -119,7 +119,8 @@ class GuidedSearch {
     const events = outcome.verdict === "pass" && trace !== undefined ? traceOf(outcome, trace).events : undefined;
     const brokenRules = events === undefined ? [] : findBrokenRules(events);
     const name = { lab, scenario, seed, edits };
-    this.guide.learn(name, abstractStates, {
+    this.guide.learn(name, {
+      met: abstractStates,
       branches: times.flatMap((atUs, branch) => (atUs === NEVER ? [] : [reachedAt(branch, atUs)])),
       rules: brokenRules.map(({ rule, atUs }) => reachedAt(rule, atUs)),
     });

@@ -13,26 +13,22 @@ import type { SearchBudget } from "./budget";
  * jobs or on the order in which runs finish. A reply is undefined if the run was canceled. The
  * search may stop at any `yield`, so a strategy must store its findings where the caller can read them.
  */
-export type Strategy<Result = void, Request = RunRequest, Reply = RunReply> = Generator<
-  readonly Request[],
-  Result,
-  readonly (Reply | undefined)[]
->;
+export type Strategy<Result = void> = Generator<readonly RunRequest[], Result, readonly (RunReply | undefined)[]>;
 
-export interface SearchPlan<Request = RunRequest, Reply = RunReply> {
+export interface SearchPlan {
   /** Executes one run. If it throws {@link GivenUp}, the search stops after this batch. */
-  run(request: Request): Promise<Reply>;
+  run(request: RunRequest): Promise<RunReply>;
   /** No new batch starts once any of these is spent. */
-  budgets?: readonly SearchBudget<Reply>[];
+  budgets?: readonly SearchBudget[];
   /** Saves the state needed to resume later. Called after the strategy has received a batch's replies. */
   checkpoint?(): void;
   progress?(runs: number): void;
 }
 
 /** Runs the search. Returns the number of runs started, and whether the strategy finished. */
-export async function search<Request, Reply>(
-  strategy: Strategy<void, Request, Reply>,
-  { run, budgets = [], checkpoint, progress }: SearchPlan<Request, Reply>,
+export async function search(
+  strategy: Strategy,
+  { run, budgets = [], checkpoint, progress }: SearchPlan,
 ): Promise<{ runs: number; isComplete: boolean }> {
   let runs = 0;
   let isGivenUp = false;
@@ -45,7 +41,7 @@ export async function search<Request, Reply>(
     const pending = batch.value.map((request) => run(request).catch(noReply));
     // If one run throws, the others are never awaited, so avoid unhandled rejections.
     void Promise.allSettled(pending);
-    const replies: (Reply | undefined)[] = [];
+    const replies: (RunReply | undefined)[] = [];
     for (const each of pending) {
       const reply = await each;
       replies.push(reply);

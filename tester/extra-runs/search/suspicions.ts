@@ -1,4 +1,5 @@
 /** Runs the diagnosis on passing runs. A rule that such a run breaks guides the search, but never affects a verdict. */
+import { consecutive } from "../../course/tiers";
 import { percent, type Stream } from "../../engine/sim/random";
 import { parseEdits, printEdits } from "../../engine/trace/edit";
 import type { EventOf, TraceEvent } from "../../engine/trace/event";
@@ -23,7 +24,7 @@ export function findBrokenRules(events: readonly TraceEvent[]): Broken[] {
  */
 export function buildAuditEdits({ n, servers: suspects }: Broken, events: readonly TraceEvent[], rng: Stream): string {
   const { servers, edits } = events[0] as EventOf<"run">;
-  const all = rng.shuffle(Array.from({ length: servers }, (_, id) => id));
+  const all = rng.shuffle(consecutive(0, servers));
   const members = [...new Set([...all.filter((id) => suspects.includes(id)), ...all])];
   const hasDisk = protocolIn(events).differences?.forgets === undefined;
   const isPowerCut = hasDisk && events.some(({ kind }) => kind === "crash") && rng.chance(percent(50));

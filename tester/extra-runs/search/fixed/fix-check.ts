@@ -9,6 +9,7 @@
 import { KitError } from "../../../base/fault";
 import { sumBy } from "../../../base/sum";
 import type { RunName } from "../../../course/run-name";
+import { consecutive } from "../../../course/tiers";
 import { isAudit, findStepList, filterEdits, parseEdits, printEdits } from "../../../engine/trace/edit";
 import { explain } from "../../../explain/explain";
 import type { RunReport } from "../../../explain/run-report";
@@ -81,7 +82,7 @@ interface ComparedRun {
 const CONCURRENT_RUNS = 4;
 
 /** The other seeds on which a counterexample is played, or else the failed test. */
-const OTHER_SEEDS = Array.from({ length: 12 }, (_, i) => i + 1);
+const OTHER_SEEDS = consecutive(1, 12);
 
 /** The work after which no more of those begin, in events. Long runs would take longer than the lab part. */
 const SEEDS_WORK_MAX = 150_000;

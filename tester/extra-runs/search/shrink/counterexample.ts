@@ -17,6 +17,7 @@
  */
 import { allowsServers, findScenario } from "../../../course/registry";
 import type { RunName } from "../../../course/run-name";
+import { consecutive } from "../../../course/tiers";
 import { withWalk } from "../../walks/plan";
 import { findStepList, filterEdits, parseEdits } from "../../../engine/trace/edit";
 import type { EventOf, TraceEvent } from "../../../engine/trace/event";
@@ -60,11 +61,11 @@ const CHARACTERS_PER_EVENT = 10;
 
 /** The seeds on which a list without exact times is tried at first, besides the original one. */
 const FIRST_SEEDS = [1, 2];
-const ALL_SEEDS = Array.from({ length: PUBLIC_SEEDS }, (_, i) => i + 1);
+const ALL_SEEDS = consecutive(1, PUBLIC_SEEDS);
 
 /** Returns a budget that counts work, so that every machine finds the same counterexample. */
 export function shrinkBudget(work: number): SearchBudget {
-  return new SearchBudget<RunReply>(work, {
+  return new SearchBudget(work, {
     costOf: ({ outcome }) => workOf(outcome) + outcome.edits.length / CHARACTERS_PER_EVENT,
   });
 }
@@ -132,7 +133,7 @@ class CounterexampleSearch {
   /** Rewrites the smallest list so far without exact times, and returns whether that still fails. */
   private async dropTimes(): Promise<boolean> {
     const confirmed = await this.confirmed();
-    if (confirmed?.reply === undefined) return false;
+    if (confirmed === undefined) return false;
     const { trace, outcome } = confirmed.reply;
     const run = { events: Trace.parse(trace!).events, violation: outcome.violation! };
     return this.tryAsList(run, "effects", [...FIRST_SEEDS, outcome.seed]);

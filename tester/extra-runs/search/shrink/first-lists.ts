@@ -3,9 +3,11 @@
  * starts from the first one that does. If the run missed a deadline, a list ends with a `check` step that demands
  * progress.
  */
+import { consecutive } from "../../../course/tiers";
 import { Links } from "../../../engine/net/links";
 import type { DemandName, EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
 import { filterSteps, type Step, type StepOf } from "../../../engine/trace/steps";
+import { maxBy, isKind } from "../../../explain/search-lists";
 import type { Violation } from "../../../laws/violation";
 import { CHANGES_ARE_MADE } from "../../walks/change";
 import { recordSteps, type Pacing, type Recording } from "./recorder";
@@ -63,7 +65,7 @@ export function isListable(run: FailedRun): boolean {
 /** Returns the list that plays the run's situation, if it had one and missed a requirement in it. */
 function situationListsOf({ events }: FailedRun): Step[][] {
   const situation = findSituation((events[0] as EventOf<"run">).edits);
-  const isMissed = events.at(-1)!.kind === "unmet" || events.some(({ kind }) => kind === "kill");
+  const isMissed = events.at(-1)!.kind === "unmet" || events.some(isKind("kill"));
   return situation && isMissed ? [[{ kind: "check", demand: formatSituation(situation), nodes: [], apart: [] }]] : [];
 }
 
@@ -94,7 +96,7 @@ function* listsWithCheck(run: FailedRun, pacing: Pacing): Generator<Step[]> {
   // The check `silence` kills the servers and requires them to stop. A walk cuts every link as it kills, and most such
   // mistakes need no earlier step, so try the check alone first.
   if (demands.includes("silence")) {
-    const nodes = Array.from({ length: (events[0] as EventOf<"run">).servers }, (_, id) => id);
+    const nodes = consecutive(0, (events[0] as EventOf<"run">).servers);
     yield [{ kind: "check", demand: "silence", nodes, apart: [] }];
   }
   for (const messages of WAITED_MESSAGES)
@@ -115,7 +117,7 @@ function finalChecksFor({ events, violation }: FailedRun): readonly Check["deman
   if (last.kind === "unmet") return checksFor(last.demand, (events[0] as EventOf<"run">).edits);
   // A run that exceeded a budget is usually stuck, or holds endless elections.
   if (last.kind === "overrun") return ["progress", "calm"];
-  return events.some(({ kind }) => kind === "kill") ? ["silence"] : [];
+  return events.some(isKind("kill")) ? ["silence"] : [];
 }
 
 /**
@@ -135,7 +137,7 @@ function checksFor(demand: DemandName, edits: string): readonly Check["demand"][
  * each comes once for every choice of thread.
  */
 function* variantsOf(recording: Recording): Generator<Step[]> {
-  const threads = recording.steps.some(({ kind }) => kind === "stall") ? THREADS : 1;
+  const threads = recording.steps.some(isKind("stall")) ? THREADS : 1;
   for (const steps of [withoutIdleSteps(recording), recording.steps])
     for (let nth = 0; nth < threads; nth++)
       yield steps.map((step) => (step.kind === "stall" ? { ...step, nth } : step));
@@ -157,7 +159,7 @@ function withoutIdleSteps({ steps, idle }: Recording): Step[] {
  */
 function eventsUpToWait(events: readonly TraceEvent[], messages: number): TraceEvent[] {
   const start = events.findLastIndex(({ kind }) => ACTIONS.includes(kind));
-  const arrivals = events.slice(start).filter(({ kind }) => kind === "deliver" || kind === "return");
+  const arrivals = events.slice(start).filter(isKind("deliver", "return"));
   const isLastOfRound = (i: number): boolean => (arrivals[i + 1]?.atUs ?? Infinity) > arrivals[i].atUs + QUIET_US;
   const quiet = arrivals.findIndex((_, i) => i >= messages && i < 3 * messages && isLastOfRound(i));
   if (quiet < 0) return events.slice(0, arrivals.at(messages)?.n ?? -1);
@@ -174,11 +176,11 @@ function healthyAtEnd(events: readonly TraceEvent[]): Pick<Check, "nodes" | "apa
     else if (event.kind === "boot" || event.kind === "resume") running.add(event.server);
     else if (event.kind === "crash" || event.kind === "pause") running.delete(event.server);
   }
-  const all = Array.from({ length: servers }, (_, id) => id).filter((id) => running.has(id));
+  const all = consecutive(0, servers).filter((id) => running.has(id));
   const groups = facts.groups?.map((group) => all.filter((id) => group.servers.includes(id))) ?? [all];
   const nodes = groups.flatMap((group) => {
     const parts = group.map((id) => group.filter((other) => links.isOpen(id, other) && links.isOpen(other, id)));
-    return parts.sort((a, b) => b.length - a.length).at(0) ?? [];
+    return maxBy(parts, ({ length }) => length) ?? [];
   });
   const clerks = [...running].filter((id) => id >= servers);
   return { nodes, apart: all.filter((id) => !nodes.includes(id) && clerks.some((clerk) => links.isOpen(clerk, id))) };

@@ -7,6 +7,7 @@
  * before it from that step on.
  */
 import { getOrInsert } from "../../../base/get-or-insert";
+import { consecutive } from "../../../course/tiers";
 import { CALL_DEADLINE_MS } from "../../../engine/net/calls";
 import { methodName, type EventOf, type NodeId, type TraceEvent } from "../../../engine/trace/event";
 import type { Json } from "../../../engine/trace/json-value";
@@ -97,7 +98,7 @@ class Recorder implements Recording {
     private readonly pacing: Pacing,
   ) {
     this.run = events[0] as EventOf<"run">;
-    this.running = new Set(Array.from({ length: this.run.servers }, (_, id) => id));
+    this.running = new Set(consecutive(0, this.run.servers));
   }
 
   /**

@@ -1,6 +1,7 @@
 /** The ways to make a counterexample's list of steps smaller, and the measure of its size. */
 import { isVoterChange } from "../../../api";
 import { sumBy } from "../../../base/sum";
+import { consecutive } from "../../../course/tiers";
 import type { NodeId } from "../../../engine/trace/event";
 import { formatSituation, isSituationText, milderThan, parseSituation } from "../../../engine/trace/situations";
 import { isDelivery, filterSteps, type Step, type StepList } from "../../../engine/trace/steps";
@@ -40,10 +41,6 @@ function hasExactTime(step: Step): boolean {
   return step.kind === "wait" && step.us !== rounded(step.us, 2);
 }
 
-function range(length: number): number[] {
-  return Array.from({ length }, (_, i) => i);
-}
-
 /** Drops the matching steps. The final check always stays. */
 function withoutSteps(list: StepList, isDropped: (step: Step, at: number) => boolean): StepList {
   return { ...list, steps: filterSteps(list.steps, (step, at) => step.kind === "check" || !isDropped(step, at)) };
@@ -67,8 +64,8 @@ export const dropNode: Reduction = (list) => {
 /** Takes two servers out of the cluster, or one. */
 export function smallerCluster(isAllowed: (servers: number) => boolean): Reduction {
   return (list) => {
-    const all = range(list.servers).reverse();
-    const pairs = all.flatMap((id) => range(id).map((other) => [id, other]));
+    const all = consecutive(0, list.servers).reverse();
+    const pairs = all.flatMap((id) => consecutive(0, id).map((other) => [id, other]));
     return [...pairs, ...all.map((id) => [id])]
       .filter(({ length }) => list.servers - length >= SERVERS_MIN && isAllowed(list.servers - length))
       .map((gone) => () => withoutServers(list, gone));
@@ -99,7 +96,9 @@ export const renameNodes: Reduction = (list) => {
   const clerks = steps.flatMap((step) => (step.kind === "clerk" && step.client === undefined ? step.node : []));
   if (clerks.length === 0) return [];
   const merges = clerks.slice(1).map((clerk, i) => (node: NodeId) => (node === clerk ? clerks[i] : node));
-  const rotations = range(servers).map((by) => (node: NodeId) => (node < servers ? (node + by) % servers : node));
+  const rotations = consecutive(0, servers).map(
+    (by) => (node: NodeId) => (node < servers ? (node + by) % servers : node),
+  );
   return [...merges, ...rotations].map((idOf) => () => withRenamedNodes(list, idOf));
 };
 
@@ -146,7 +145,7 @@ export const dropKind: Reduction = (list) =>
 /** Leaves out `length` steps in a row, starting at the end and moving by `stride`. */
 export function dropConsecutive(length: number, stride = length): Reduction {
   return (list) =>
-    range(Math.ceil(list.steps.length / stride)).map((i) => {
+    consecutive(0, Math.ceil(list.steps.length / stride)).map((i) => {
       const end = list.steps.length - i * stride;
       return () => withoutSteps(list, (_, at) => at >= end - length && at < end);
     });
@@ -157,7 +156,7 @@ export function dropConsecutive(length: number, stride = length): Reduction {
  * the step that its message comes from.
  */
 export const dropExchange: Reduction = (list) =>
-  range(list.steps.length)
+  consecutive(0, list.steps.length)
     .reverse()
     .map((first) => () => {
       const gone = new Set([first]);
@@ -166,7 +165,7 @@ export const dropExchange: Reduction = (list) =>
     });
 
 function withStep(list: StepList, at: number, step: Step): StepList {
-  return { ...list, steps: list.steps.map((each, i) => (i === at ? step : each)) };
+  return { ...list, steps: list.steps.with(at, step) };
 }
 
 /** Moves a server's commands to its earlier ones, so that one message can carry them all. */
@@ -215,7 +214,7 @@ function simplerThan(step: Step, { servers }: StepList): Step[] {
       if (isSituationText(step.demand))
         return milderThan(parseSituation(step.demand)).map((each) => ({ ...step, demand: formatSituation(each) }));
       return [
-        { ...step, nodes: range(servers), apart: [] },
+        { ...step, nodes: consecutive(0, servers), apart: [] },
         { ...step, apart: [] },
       ];
     default:

@@ -3,6 +3,7 @@
  * (Scott et al., NSDI 2016).
  */
 import type { StepList } from "../../../engine/trace/steps";
+import { isKind } from "../../../explain/search-lists";
 import {
   dropExchange,
   dropNode,
@@ -59,10 +60,7 @@ export class Shrinker {
     await this.apply(dropConsecutive(this.length));
     await this.apply(smallerCluster(this.allowsServers), dropNode, dropKind, dropLink, joinWaits);
     await this.dropHalvingStretches(this.length >> 1, this.length >> 3);
-    await this.apply(
-      dropCycle(({ kind }) => kind === "ask" || kind === "commands"),
-      joinCommands,
-    );
+    await this.apply(dropCycle(isKind("ask", "commands")), joinCommands);
     await this.dropHalvingStretches(this.length >> 4, STRETCH_MIN);
   }
 
@@ -79,7 +77,7 @@ export class Shrinker {
       await this.shrinkCoarsely();
       await this.addSeeds(SEEDS_TRIED);
       await this.apply(
-        dropCycle(({ kind }) => kind === "request" || kind === "timer"),
+        dropCycle(isKind("request", "timer")),
         renameNodes,
         dropExchange,
         dropConsecutive(1),
