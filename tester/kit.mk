@@ -8,7 +8,7 @@ TOOLS := $(REFRESH) tools.js && node .raftlab/tools.js
 option = $(if $(2),$(1) "$(2)")
 
 .PHONY: help-kit demo handout site site-serve check test test-all test-long check-judge golden budgets mutate-judge types lint format-check \
-  format docs messages trust mutate bench tools
+  format docs trust mutate bench tools
 
 packages: $(INSTALLED)
 
@@ -84,9 +84,6 @@ format-check: packages
 docs: build #### regenerate the generated pages of the manual
 	@GOLDEN=write LONG_TESTS=1 $(JEST) tester/dev/docs/generated tester/build/handout/quoted-limits give-away/our-starter features/table \
 	  check-off/page
-
-messages: build
-	@MESSAGES=.raftlab/messages.md $(JEST) tester/dev/docs/messages
 
 trust: packages #### measure the tests for the trust page: MINUTES=100
 	@$(TOOLS) trust $(call option,--minutes,$(MINUTES)) $(call option,--only,$(ONLY))

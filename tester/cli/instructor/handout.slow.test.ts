@@ -140,7 +140,7 @@ test("the tester is one file that runs from its own folder, and writes its outpu
     const programs = readFileSync(join(packed, path), "utf8").match(/[\w./]*\.raftlab\/cli\.js/g);
     expect(programs?.filter((each) => !each.includes("tester/package/"))).toEqual([]);
   }
-  // --no-packed only adds files, and the old scripts in package.json.
+  // --no-packed only adds files. package.json differs because of --no-hints.
   const sums = readFileSync(join(packed, "SHA256SUMS"), "utf8").split("\n");
   const changed = sums.filter((row) => !readHandoutFile("SHA256SUMS").includes(row));
   expect(changed).toEqual([expect.stringMatching(/ package\.json$/)]);
