@@ -1,7 +1,6 @@
 import { fillGradebook } from "../formats/gradebook.fixture";
 import { gradeOf } from "../grade.fixture";
 import { attributeGrades, type Attributed } from "./attribution";
-import { Teams } from "./teams";
 import type { LateRule } from "../time/deadline";
 import { parseMoment } from "../time/parse-date";
 import { Roster } from "../roster/roster";
@@ -95,16 +94,6 @@ test("a teammate's open submission withholds the grade, even if its files look t
   ];
   const hashes = new Map(held.map(({ name }) => [name, "1"]));
   expect(attributeGrades([], held, { late: RULE, roster: new Roster(TRIO), hashes }).doubles).toHaveLength(3);
-});
-
-test("a doubtful submission may belong to the teammates of its candidates", () => {
-  const table = "name,login,team\nKim Lee,a,x\nKim Lee,b,y\nAda Quill,c,x\nBo Marsh,d,y";
-  const waiting = (name: string) =>
-    new Teams(new Roster(table), [{ name }])
-      .ownershipOf({ name })
-      .candidates.map(({ login }) => login)
-      .join("");
-  expect([waiting("Kim Lee"), waiting("c + Kim Lee")]).toEqual(["acbd", "bd"]);
 });
 
 test.each([

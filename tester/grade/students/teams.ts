@@ -4,9 +4,8 @@
  * A column named "Group" often lists tutorials, where sharing would give an absent student a classmate's grade. So the
  * submissions decide what the column means, once for the whole class.
  */
-import type { AuthorInfo } from "../intake/author-info";
-import { NOBODY } from "./match/match";
 import { matchSubmission } from "./match/owners";
+import type { AuthorInfo } from "../intake/author-info";
 import type { Enrolled, Enrollment } from "../roster/roster";
 import { isNoTeam, teamKey } from "../roster/table/person";
 
@@ -20,8 +19,6 @@ export interface Ownership {
   authors: readonly Enrolled[];
   /** The authors, followed by their teammates. */
   owners: readonly Enrolled[];
-  /** The students who may be owners too, once the instructor confirms a match. */
-  candidates: readonly Enrolled[];
 }
 
 export class Teams {
@@ -40,10 +37,8 @@ export class Teams {
   }
 
   ownershipOf(submission: NamedAuthor): Ownership {
-    const { owners: authors, candidates } = this.matchOf(submission);
-    const owners = this.withTeammates(authors);
-    const possible = new Set(candidates.flatMap((student) => this.withTeammates([student])));
-    return { authors, owners, candidates: [...possible].filter((student) => !owners.includes(student)) };
+    const authors = this.authorsOf(submission);
+    return { authors, owners: this.withTeammates(authors) };
   }
 
   /** Authors from several teams contradict the roster, so they share with no one. */
@@ -58,17 +53,15 @@ export class Teams {
     return [...teams].filter((team) => team !== undefined);
   }
 
-  private matchOf(submission: NamedAuthor): Pick<Ownership, "owners" | "candidates"> {
-    return this.roster === undefined ? NOBODY : matchSubmission(this.roster.directory, submission.name, submission);
+  private authorsOf(submission: NamedAuthor): readonly Enrolled[] {
+    return this.roster === undefined ? [] : matchSubmission(this.roster.directory, submission.name, submission).owners;
   }
 
   /**
    * A "group" may be a tutorial. Groups count as teams only if most of those that submitted are small and did so once.
    */
   private areGroupsTeams(handedIn: readonly NamedAuthor[]): boolean {
-    const groups = handedIn
-      .flatMap((each) => this.teamsOf(this.matchOf(each).owners))
-      .filter(({ length }) => length > 1);
+    const groups = handedIn.flatMap((each) => this.teamsOf(this.authorsOf(each))).filter(({ length }) => length > 1);
     const byGroup = [...Map.groupBy(groups, ([{ team }]) => team).values()];
     const teams = byGroup.filter(([members, ...more]) => more.length === 0 && members.length <= TEAM_SIZE_MAX);
     return teams.length > byGroup.length / 2;

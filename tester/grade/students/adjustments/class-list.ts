@@ -18,7 +18,7 @@ interface ClassEntry {
 
 /** The result of looking up a name. `objection` is a clause that follows the name in an error message. */
 export type NameLookup =
-  | { entries: readonly ClassEntry[]; isByStudent: boolean }
+  | { entries: readonly ClassEntry[] }
   | {
       objection: string;
       isUnknown?: true;
@@ -166,7 +166,7 @@ export class ClassList {
     const namedStudents = this.directory.lookUp(text);
     const studentEntries = namedStudents.flatMap((student) => this.entriesOf(student));
     if (namedEntries.length === 1 && (kind === "submission" || namedStudents.length === 0))
-      return { entries: namedEntries, isByStudent: false };
+      return { entries: namedEntries };
     if (namedStudents.length > 1)
       return {
         objection: `matches ${headcountOf(namedStudents)}: ${this.adviceFor(namedStudents, namedEntries)}`,
@@ -187,7 +187,7 @@ export class ClassList {
     const isOutside = studentEntries.length === 0 && this.others.includes(student);
     // The submission of that name is her own, or she isn't in the class, so the text can only mean that submission.
     if (namedEntries.length === 1 && (studentEntries.includes(namedEntries[0]) || isOutside))
-      return { entries: namedEntries, isByStudent: false };
+      return { entries: namedEntries };
     // The text is both her name and the name of somebody else's submission, and the column doesn't say which is meant.
     if (namedEntries.length === 1 && kind === "either") {
       const owners = fullLabelsOf(namedEntries[0].students) || "nobody";
@@ -197,7 +197,7 @@ export class ClassList {
         among: [...studentEntries, ...namedEntries],
       };
     }
-    if (studentEntries.length > 0) return { entries: studentEntries, isByStudent: true };
+    if (studentEntries.length > 0) return { entries: studentEntries };
     return isOutside
       ? { objection: "submitted nothing, and isn't on the roster", isOutside }
       : { objection: "submitted nothing" };
@@ -219,7 +219,7 @@ export class ClassList {
       (keys!.length === 1 && this.adjustedMembers.includes(keys![0])) ||
       entry.students.every((each) => keys!.includes(studentKey(each)) || !this.wasGradedFor(each, entry));
     const entries = namedEntries.length > 0 ? namedEntries : this.entriesWith(keys ?? []).filter(isTheirs);
-    if (entries.length > 0) return { entries, isByStudent: false };
+    if (entries.length > 0) return { entries };
     if (keys !== undefined) return { objection: "is no longer in the class", isOutside: true };
     return { objection: "matches no submission and no student on the roster", isUnknown: true };
   }

@@ -11,8 +11,6 @@ export interface Match<T> {
   readonly candidates: readonly T[];
   /** Why the match is a guess or why the candidates get no grade, as clauses that follow "because". */
   readonly reasons: readonly string[];
-  /** Set if nothing but the name points to the owner. */
-  readonly isByNameAlone?: true;
 }
 
 export const NOBODY: Match<never> = { owners: [], candidates: [], reasons: [] };
@@ -41,8 +39,7 @@ export function guessedMatch<T extends KnownStudent>(found: readonly T[], reason
 
 /** Returns a guessed match among students who have the right name. */
 export function guessByName<T extends KnownStudent>(namesakes: readonly T[]): Match<T> | undefined {
-  const match = guessedMatch(namesakes, "the name is the same");
-  return match?.owners.length === 1 ? { ...match, isByNameAlone: true } : match;
+  return guessedMatch(namesakes, "the name is the same");
 }
 
 export function combineMatches<T>(matches: readonly Match<T>[]): Match<T> {
