@@ -8,7 +8,7 @@ import { INSTALLED } from "../../tester/build/handout/selection";
 import { LAUNCHER } from "../../tester/build/lab-scripts";
 import { raftlab, runNode, type Printed } from "../../tester/cli/command.fixture";
 import { install } from "../../tester/cli/instructor/handout.fixture";
-import { chooseGradedScope } from "../../tester/cli/choose-scope";
+import { chooseScope } from "../../tester/cli/choose-scope";
 import { TRIALS as TRIALS_OF_REHEARSAL } from "../../tester/cli/student/rehearse/saved-rehearsal";
 import { planTrial, runTrial } from "../../tester/cli/student/rehearse/trial";
 import { labPart, protocolOfLab, scenariosOf, useScope } from "../../tester/course/registry";
@@ -52,7 +52,7 @@ afterEach(() => useScope(undefined));
 
 /** Also sets the scope that the program is graded in, until the test ends. */
 async function compiled(impl: string, lab: string): Promise<Program> {
-  chooseGradedScope(impl);
+  chooseScope({ impl });
   const result = await compileIn({ kind: "none" }, impl, labPart(lab).role, { protocol: protocolOfLab(lab) });
   if (!result.ok) throw new Error(JSON.stringify(result.problems));
   return result.program;

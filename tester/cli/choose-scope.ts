@@ -10,29 +10,16 @@ import { walkEventsOf } from "../course/scenario";
 import { EVERYTHING } from "../course/scope";
 import { languageOfFiles } from "../submission/languages";
 import { readSubmittedFiles } from "./course-numbers";
-import type { SubmissionOptions } from "./submission";
 
 const BEYOND_EXTRA_RUNS = "it demands progress only after the faults have ended.";
 
 /**
- * Sets the scope. Call it before choosing tests. A submission from `--grades` keeps the scope that it was graded with.
+ * Sets the scope that the grader uses for this submission. Call it before choosing tests. With the setting "auto", it
+ * is the scope of the course that goes with the submission's language. Otherwise, or for TypeScript, the course's own
+ * scope applies.
  */
-export function chooseScope({ impl, grades }: SubmissionOptions): void {
-  if (grades === undefined) useScopeOf(impl, currentCourse().scope);
-  else chooseGradedScope(impl);
-}
-
-/** Sets the scope that the grader uses for this submission. */
-export function chooseGradedScope(impl: string): void {
-  useScopeOf(impl, currentCourse().scope);
-}
-
-/**
- * With the setting "auto", uses the scope of the course that goes with the submission's language. Otherwise, or for
- * TypeScript, the course's own scope applies.
- */
-function useScopeOf(impl: string, setting: string): void {
-  useScope(setting === "auto" ? languageOfFiles(readSubmittedFiles(impl))?.course.scope : undefined);
+export function chooseScope({ impl }: { impl: string }): void {
+  useScope(currentCourse().scope === "auto" ? languageOfFiles(readSubmittedFiles(impl))?.course.scope : undefined);
 }
 
 /**

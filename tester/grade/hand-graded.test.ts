@@ -2,7 +2,7 @@ import { describeTestChanges } from "./changes/test-changes";
 import { applyAdjustments } from "./students/adjustments/adjustments-file";
 import { gradesCsv } from "./formats/grades-csv";
 import { gradeOf, labWith, testWith } from "./grade.fixture";
-import { isHandGraded, withHandGrades } from "./hand-graded";
+import { withHandGrades } from "./hand-graded";
 import { isGraded, type GradesFile } from "./result";
 import { sheetOf } from "./sheet";
 import type { Adjustment } from "../score/corrections";
@@ -43,7 +43,7 @@ test("a total counts even if version 0.9 marked it as made for earlier files", (
 test("a hand grade is known by its field", () => {
   const [lab] = after(OPEN, "total", 70).grades[0].labs;
   const [reopened] = after(after(OPEN, "total", 70), "add", 5).grades[0].labs;
-  expect([{ ...lab, because: "Reworded." }, reopened].map(isHandGraded)).toEqual([true, false]);
+  expect([{ ...lab, because: "Reworded." }, reopened].map(({ isByHand }) => isByHand)).toEqual([true, undefined]);
 });
 
 test("a total doesn't settle who the author is", () => {

@@ -18,13 +18,9 @@ const WITHDRAWN = "Its total was removed. To settle this, enter a total in this 
 export const UNSUPPORTED_ADVICE =
   "To grade a submission by hand, enter its total in adjustments.csv. To drop the lab part for the whole class, leave it out of --labs.";
 
-export function isHandGraded({ isByHand }: LabGrade): boolean {
-  return isByHand === true;
-}
-
 /** Returns the status that people read. A part that was graded by hand is stored as `rejected`. */
 export function displayStatusOf(lab: LabGrade): LabGrade["status"] | "graded by hand" {
-  return isHandGraded(lab) ? "graded by hand" : lab.status;
+  return lab.isByHand ? "graded by hand" : lab.status;
 }
 
 export function hasSetTotal({ adjustments = [] }: Grade): boolean {
@@ -45,9 +41,9 @@ export function withHandGrades(file: GradesFile): GradesFile {
       return withPartsGradedByHand(grade);
     }
     if (hasTotal) return { ...grade, labs: labs.map((lab) => (lab.isUnsupported ? markGradedByHand(lab) : lab)) };
-    if (grade.isAbsent || !labs.some(isHandGraded)) return grade;
+    if (grade.isAbsent || !labs.some((lab) => lab.isByHand)) return grade;
     changes.set(submission, { state: "open", reason: WITHDRAWN });
-    return { ...grade, labs: labs.map((lab) => (isHandGraded(lab) ? reopenLab(lab) : lab)) };
+    return { ...grade, labs: labs.map((lab) => (lab.isByHand ? reopenLab(lab) : lab)) };
   });
   const ledger = file.ledger?.map((row) =>
     row.state === "open" || row.state === "graded" ? { ...row, ...changes.get(row.submission) } : row,

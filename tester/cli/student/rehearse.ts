@@ -22,7 +22,7 @@ import { distinctWarnings, EXIT } from "../../run/outcome";
 import { defaultConfinement } from "../../run/sandbox/sandbox";
 import { exitCodeOf } from "../../run/verdict";
 import { resolveProtocol } from "../choose-protocol";
-import { chooseGradedScope } from "../choose-scope";
+import { chooseScope } from "../choose-scope";
 import { checkLabsSupported, detectEdition } from "../course-numbers";
 import { interruptSignal } from "../interrupt";
 import { createTerminalReport } from "../output";
@@ -51,7 +51,7 @@ export async function rehearseUntil(
   names: readonly string[],
   options: RehearseOptions,
 ): Promise<number> {
-  chooseGradedScope(options.impl);
+  chooseScope(options);
   const labs = chooseParts(names, options.impl);
   const protocol = resolveProtocol(labs, options);
   const impl = resolveSubmission(options.impl, protocol);

@@ -3,7 +3,6 @@ import { indexBy } from "../../base/index-by";
 import { counted } from "../../base/text/counted";
 import type { Deduction } from "../../score/part-score";
 import { LAB_POINTS } from "../../score/round-points";
-import { isHandGraded } from "../hand-graded";
 import type { Grade, LabGrade, TestGrade } from "../result";
 import { deductionsInWords, deductionsOf } from "../sheet";
 
@@ -27,7 +26,7 @@ export function describeTestChanges(before: Grade, after: Grade, testsMax: numbe
 function describeLabChange(before: LabGrade | undefined, after: LabGrade, testsMax: number): string[] {
   const { lab } = after;
   if (before === undefined) return [`Lab ${lab.toUpperCase()} wasn't graded before.`];
-  if (isHandGraded(after) && !isHandGraded(before)) return [`Lab ${lab.toUpperCase()} is now graded by hand.`];
+  if (after.isByHand && !before.isByHand) return [`Lab ${lab.toUpperCase()} is now graded by hand.`];
   if (before.status !== after.status)
     return [`Lab ${lab.toUpperCase()} was ${describeStatus(before)} and is now ${describeStatus(after)}.`];
   const now = new Set(after.tests.map(({ scenario }) => scenario));

@@ -1,9 +1,7 @@
 /**
  * Helpers for `grade-one`, which grades a single upload, as in an autograder. Without a class's download and roster, it
- * must work out for itself whether the upload can be graded, how late it is, and how the lab parts are weighted.
+ * must work out for itself how late the upload is, and how the lab parts are weighted.
  */
-import { collectForLabs } from "../candidate/for-labs";
-import { objectionToSoleUpload } from "../candidate/submission";
 import type { Listener } from "../listener";
 import { type Grade, describeZodError } from "../result";
 import { withLatenessAndWeights } from "../sheet";
@@ -18,14 +16,6 @@ import { tryParseJson } from "../../base/text/json";
 import { readUserText } from "../../base/user-path";
 import { UsageError } from "../../base/usage-error";
 import { parseMoment } from "../time/parse-date";
-
-/**
- * Returns why `raftlab grade` would withhold this upload's grade until the instructor decides. The sentence concerns
- * only the upload, so its author may see it.
- */
-export function objectionToUpload(path: string, labs: readonly string[]): string | undefined {
-  return objectionToSoleUpload(collectForLabs(path, labs));
-}
 
 /** Returns the function that adds the weights and the lateness to the results of the tests. @throws UsageError */
 export function prepareWeightsAndLateness(

@@ -3,6 +3,8 @@
  */
 import { statSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
+import { collectForLabs } from "../candidate/for-labs";
+import { objectionToSoleUpload } from "../candidate/submission";
 import { labWithoutHiddenTests } from "../hidden";
 import { Draft } from "../execute/draft";
 import { gradeAll, withPreviews, type GraderContext } from "../execute/grader";
@@ -24,7 +26,7 @@ import { buildPlanFromOptions, type PlanOptions, loadSubstituteReplica } from ".
 import { withoutArchiveEnding } from "../../submission/file-name";
 import { type Listener, noteLines } from "../listener";
 import { ResultFiles, type ResultTarget } from "../class/result-files";
-import { prepareWeightsAndLateness, objectionToUpload } from "../class/lone-submission";
+import { prepareWeightsAndLateness } from "../class/lone-submission";
 
 const RESUBMIT =
   "To get a grade, correct that and submit again, with one version of each file, named as in the starter.";
@@ -66,7 +68,8 @@ export async function gradeOne(
   return inScratchFolder(async (scratch) => {
     const labs = labsIn(plan.labs);
     const copied = stageSubmission(options.name ?? nameOf(path), path, join(scratch, "submission"), labs, substitute);
-    const objection = objectionToUpload(path, labs);
+    // Why `raftlab grade` would withhold this grade. The sentence concerns only the upload, so its author may see it.
+    const objection = objectionToSoleUpload(collectForLabs(path, labs));
     const open = objection && `${objection} ${RESUBMIT}`;
     if (open !== undefined) listener.note(open);
     // The student reads the result directly, without an instructor, so any file that can say "no grade" also says why.

@@ -7,7 +7,6 @@ import type { FreshRuns } from "../../run/fresh-runs";
 import {
   applyRepetition,
   asUnrepeatable,
-  dependsOnMachine,
   UNREPEATABLE_NOTE,
   planSample,
   REPEATED_RUNS,
@@ -137,7 +136,7 @@ test("a nondeterministic test that passed earns nothing and says why; one that f
 
   Replay:    npx raftlab replay 2a/a/7`);
   expect(asUnrepeatable(FAILED_TEST, run)).toEqual({ ...FAILED_TEST, note: UNREPEATABLE_NOTE, isUnrepeatable: true });
-  expect(dependsOnMachine({ ...asUnrepeatable(FAILED_TEST, run), note: "Reworded." })).toBe(true);
+  expect(asUnrepeatable(FAILED_TEST, run).isUnrepeatable).toBe(true);
   const partly = { ...FAILED_TEST, earned: 12 };
   expect(asUnrepeatable(partly, run)).toMatchObject({ verdict: "fail", earned: 0, failure: passed.failure });
   expect(FAILED_TEST.failure!.violation).toBe(VIOLATION);

@@ -36,10 +36,6 @@ const UNREPEATABLE_MESSAGE =
 export const UNREPEATABLE_NOTE =
   "The program depends on the machine: a run of this test gave a different result when it was repeated in a fresh process.";
 
-export function dependsOnMachine({ isUnrepeatable }: TestGrade): boolean {
-  return isUnrepeatable === true;
-}
-
 export interface Repetition {
   /** For each scenario, the run whose result differed. */
   otherwise: ReadonlyMap<string, RunOutcome>;

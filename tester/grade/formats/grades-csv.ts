@@ -3,7 +3,6 @@ import { stringify } from "csv-stringify/sync";
 import { problemLine } from "../../report/problems";
 import { shownLine } from "../../base/text/shown";
 import { sumBy } from "../../base/sum";
-import { isHandGraded } from "../hand-graded";
 import { TEAM_SEPARATOR } from "../submission-names";
 import {
   hasTotal,
@@ -27,7 +26,7 @@ export function statusOf(grade: Grade): "graded" | "rejected" | "grade again" | 
   if (whyOpen(grade) !== undefined) return "open";
   if (untaken(grade).length > 0) return "no grade";
   if (!isGraded(grade)) return "grade again";
-  return grade.labs.some((lab) => lab.status === "graded" || isHandGraded(lab)) ? "graded" : "rejected";
+  return grade.labs.some((lab) => lab.status === "graded" || lab.isByHand) ? "graded" : "rejected";
 }
 
 /**
@@ -36,7 +35,7 @@ export function statusOf(grade: Grade): "graded" | "rejected" | "grade again" | 
  */
 function failedTestNames(grade: LabGrade): string[] {
   const { lab, status, tests } = grade;
-  if (status === "fault" || isHandGraded(grade)) return [];
+  if (status === "fault" || grade.isByHand) return [];
   if (status !== "graded") return [`${lab} ${status}`];
   const lost = tests.filter(({ verdict }) => verdict !== "pass" && verdict !== "unknown");
   return lost.map(({ scenario }) => `${lab}/${scenario}`);

@@ -1,6 +1,7 @@
 /** The present download and export count, even if they are out of date. The list of changes notes likely slips. */
 import { rmSync } from "node:fs";
-import { objectionToUpload } from "../class/lone-submission";
+import { collectForLabs } from "../candidate/for-labs";
+import { objectionToSoleUpload } from "../candidate/submission";
 import {
   ADJUSTMENTS,
   ANN,
@@ -277,7 +278,7 @@ test.each([
   const { at, grade, warnings } = courseWith({ [`class/ann/${main}`]: RAFT, [`class/ann/${other}`]: `${RAFT};` });
   const { exitCode, graded } = await grade();
   const note = `${other} holds another Raft, which was not graded.`;
-  expect([exitCode, objectionToUpload(at("class/ann"), [])]).toEqual([0, undefined]);
+  expect([exitCode, objectionToSoleUpload(collectForLabs(at("class/ann"), []))]).toEqual([0, undefined]);
   expect(graded!.grades[0].notes).toContain(note);
   expect(warnings()).toContain(`ann: ${note}`);
 });

@@ -5,7 +5,7 @@
  * A renamed folder or a changed team may be an accident, so only a `--match` takes a submission's grade from a student.
  */
 import { indexBy } from "../../base/index-by";
-import { hasSetTotal, isHandGraded } from "../hand-graded";
+import { hasSetTotal } from "../hand-graded";
 import { hasTotal, rowProblemsOf, submissionsOfOtherShards, type Grade, type GradesFile } from "../result";
 import type { Unclaimed } from "./match/unclaimed";
 import { shellWord } from "./match/match";
@@ -83,7 +83,7 @@ function withPointsWithdrawn(row: StudentRow): StudentRow {
 
 /** Whether a grade exists only because of an adjustment. */
 export function isByHand({ isAbsent, labs }: Grade): boolean {
-  return isAbsent === true || labs.some(isHandGraded);
+  return isAbsent === true || labs.some((lab) => lab.isByHand);
 }
 
 /**

@@ -52,11 +52,6 @@ export function extendDeadline(extension: string, dueMs: number, zone?: Zone): n
   return moment;
 }
 
-/** Returns the deadline after an extension, which never makes it earlier. */
-function deadlineWith(extension: string, dueMs: number, zone?: Zone): number {
-  return Math.max(dueMs, extendDeadline(extension, dueMs, zone));
-}
-
 /** What sets a student's deadline apart from the class's. */
 export interface OwnDeadline {
   extension: string;
@@ -66,7 +61,9 @@ export interface OwnDeadline {
 
 /** Returns a student's deadline: the platform's for her, or else the class's, and then her extension. */
 export function deadlineOf({ extension, ownDueMs }: OwnDeadline, { dueMs = 0, zone }: Partial<LateRule>): number {
-  return deadlineWith(extension, ownDueMs ?? dueMs, zone);
+  const beforeExtensionMs = ownDueMs ?? dueMs;
+  // An extension never makes a deadline earlier.
+  return Math.max(beforeExtensionMs, extendDeadline(extension, beforeExtensionMs, zone));
 }
 
 interface HandIn extends OwnDeadline {

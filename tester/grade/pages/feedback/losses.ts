@@ -2,7 +2,6 @@
  * Groups the points that a submission lost by their cause, for the student's page. No lost point belongs to two losses.
  */
 import { sumBy } from "../../../base/sum";
-import { isHandGraded } from "../../hand-graded";
 import { type LabGrade, type TestGrade, isPending } from "../../result";
 import { causeAmong } from "../best-explained";
 import type { GradeSheet, LabSheet } from "../../sheet";
@@ -68,7 +67,7 @@ function keyOf({ failure, note, hidden, scenario, verdict }: TestGrade, all: rea
 }
 
 function untestedLabs(labs: readonly LabGrade[], parts: readonly LabSheet[]): UntestedLabs[] {
-  const untested = labs.filter((lab) => (lab.status === "rejected" || lab.status === "not-run") && !isHandGraded(lab));
+  const untested = labs.filter((lab) => (lab.status === "rejected" || lab.status === "not-run") && !lab.isByHand);
   const byReason = Map.groupBy(untested, ({ status, because, problems }) =>
     JSON.stringify([status, because, problems]),
   );

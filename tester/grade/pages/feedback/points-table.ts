@@ -5,7 +5,6 @@ import { escape, isolate, table } from "../../../report/markup";
 import { roundPoints } from "../../../score/round-points";
 import type { Certainty } from "../../../score/sheet";
 import type { Correction } from "../../../score/corrections";
-import { isHandGraded } from "../../hand-graded";
 import { isPending, noGradeWords, type LabGrade } from "../../result";
 import { scalePoints, type GradeSheet, type LabSheet } from "../../sheet";
 import { seedsInWords, testTitle } from "./all-tests";
@@ -108,7 +107,7 @@ function weightedRow(part: LabSheet, lab: LabGrade, linksTo: LinksTo): Row {
 }
 
 function statusInWords(lab: LabGrade): string {
-  if (isHandGraded(lab)) return "graded by hand: ";
+  if (lab.isByHand) return "graded by hand: ";
   return { fault: `${noGradeWords({ labs: [lab] })}: `, rejected: "rejected: ", "not-run": "not run: ", graded: "" }[
     lab.status
   ];

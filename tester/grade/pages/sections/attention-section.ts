@@ -2,7 +2,6 @@
 import { displayStatusOf } from "../../hand-graded";
 import { escape, isolate, table } from "../../../report/markup";
 import { isRounding } from "../../../score/scale";
-import { dependsOnMachine } from "../../execute/repetition";
 import {
   hasTotal,
   isGraded,
@@ -79,7 +78,7 @@ const CONCERNS: readonly Concern[] = [
   {
     title: "Not repeatable",
     advice: `The same run gave two different results. ${DETAILS}`,
-    applies: (grade) => testsOf(grade).some(dependsOnMachine),
+    applies: (grade) => testsOf(grade).some((test) => test.isUnrepeatable),
   },
   {
     title: "Less than half the points",

@@ -6,7 +6,6 @@ import { displayStatusOf } from "../../hand-graded";
 import { counted } from "../../../base/text/counted";
 import { escape, isolate, table } from "../../../report/markup";
 import { problemLine } from "../../../report/problems";
-import { dependsOnMachine } from "../../execute/repetition";
 import type { Grade, LabGrade } from "../../result";
 import { nameLink, section, nameMarkup } from "../markup";
 import { cell, headCells, scrollable, tableRow } from "./section";
@@ -61,7 +60,9 @@ function unknownIn({ lab, tests }: LabGrade): Reason[] {
 
 /** Returns one row for the tests that gave a different result when they were repeated. */
 function unrepeatableIn({ lab, tests }: LabGrade): Reason[] {
-  const runs = tests.filter(dependsOnMachine).map(({ scenario, failure }) => failure?.token ?? `${lab}/${scenario}`);
+  const runs = tests
+    .filter((test) => test.isUnrepeatable)
+    .map(({ scenario, failure }) => failure?.token ?? `${lab}/${scenario}`);
   return runs.length === 0 ? [] : [[lab, runs.join(", ")]];
 }
 
