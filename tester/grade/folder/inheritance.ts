@@ -5,7 +5,6 @@
 import { relative } from "node:path";
 import { chooseScenarios } from "../../course/choose-tests";
 import { noListener, warning, type Listener } from "../listener";
-import { submissionsOfOtherShards } from "../result";
 import { adjustmentsOf } from "../students/adjustments/adjustments-file";
 import { readEarlierGrading, type EarlierGrading } from "./graded-folder";
 import { partsIn, describeParts, partsOf } from "./one-assignment";
@@ -30,11 +29,7 @@ export function inheritOptions(
   }
   const adjustments = typed.forget?.includes("adjustments")
     ? adjustmentsOf(before.grades)
-    : readCurrentAdjustments(
-        { folder, before, memory },
-        buildClassList(before, submissionsOfOtherShards(before)),
-        listener,
-      );
+    : readCurrentAdjustments({ folder, before, memory }, buildClassList(before), listener);
   // The old gradebook export may be gone, or may be the next lab's by now, so it isn't inherited. The option that names
   // its student column is inherited only if this command gives a gradebook.
   const gradebookOptions = typed.gradebook === undefined ? [] : (["gradebookStudent"] as const);
@@ -79,11 +74,7 @@ export function refreshInheritedAdjustments(
   const other = readEarlierGrading(compare, noListener);
   const adjustments = inheritOptions(compare, other, typed, noListener)?.memory.carried;
   if (adjustments === undefined || before === undefined) return undefined;
-  const carried = withCurrentSubmissionNames(
-    adjustments,
-    other.before!.students ?? [],
-    buildClassList(before, submissionsOfOtherShards(before)),
-  );
+  const carried = withCurrentSubmissionNames(adjustments, other.before!.students ?? [], buildClassList(before));
   return { folder: out, memory: { ...memory, carried: new Map(carried) } };
 }
 

@@ -7,7 +7,7 @@ import type { RememberedOptions } from "../folder/memory-file";
 import { buildFormatContext } from "../formats/formats";
 import { warning, warnOf, type Listener } from "../listener";
 import type { Choices } from "../options";
-import { submissionsOfOtherShards, testsOf, type GradesFile } from "../result";
+import { testsOf, type GradesFile } from "../result";
 import { openGradebook, type Gradebook } from "../roster/gradebook-rows";
 import { ConfirmedMatches } from "../students/match/confirmed";
 import { withTableErrors } from "../roster/roster-options";
@@ -47,7 +47,7 @@ export function updateStoredGrades(
   listener: Listener,
 ): { graded: GradesFile; adjustments: Adjustments; outputs: RequestedOutputs } {
   const { graded, book } = withGradebook(stored, sources.exported, sources.memory.choices, listener);
-  const list = buildClassList(graded, submissionsOfOtherShards(graded));
+  const list = buildClassList(graded);
   const fromShards = shards && mergeShardAdjustments(shards, list, listener);
   const { adjustments, memory } = collectAdjustments(
     { out, memory: sources.memory, fromShards, before: past.before, hasLegacyNames: graded.hasLegacyNames },

@@ -16,7 +16,7 @@ import { buildClassList, type ClassList } from "../../../grade/students/adjustme
 import { folderName } from "../../../grade/candidate/folder-name";
 import { graderKit, findInstalled } from "../../../grade/execute/grader-kit";
 import { readGradesFile, hasGrades } from "../../../grade/folder/grades-file";
-import { submissionsOfOtherShards, testsOf, type Grade, type GradesFile } from "../../../grade/result";
+import { testsOf, type Grade, type GradesFile } from "../../../grade/result";
 import type { Provenance } from "../../../grade/provenance";
 import { builtFilePath } from "../../../run/kit-identity";
 import { isSubstitute } from "../../../submission/substitute-file";
@@ -55,7 +55,7 @@ export async function useGradedRun(command: Command): Promise<void> {
   // Without readable grades, carry on with an empty list: the submission's files may still be there.
   const file = tryReadGrades(folder) ?? { format: "raftlab/grades/1", grades: [] };
   const { grades, provenance } = file;
-  const name = findSubmissionName(typedName, buildClassList(file, submissionsOfOtherShards(file)));
+  const name = findSubmissionName(typedName, buildClassList(file));
   const grade = grades.find(({ submission }) => submission === name || folderName(submission) === name);
   const { impl, warning } =
     grade === undefined ? findUngradedCopy(folder, name, grades) : findGradedCopy(folder, grade);

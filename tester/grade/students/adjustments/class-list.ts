@@ -3,7 +3,7 @@
  * or login.
  */
 import { isAscii } from "../../../base/text/ascii";
-import type { Grade, GradesFile, LedgerRow } from "../../result";
+import { submissionsOfOtherShards, type Grade, type GradesFile, type LedgerRow } from "../../result";
 import { Directory, type KnownStudent } from "../match/directory";
 import { fullLabelsOf, headcountOf } from "../match/match";
 import { normalizeHandle } from "../../roster/spellings";
@@ -252,10 +252,11 @@ export class ClassList {
 
 const CHOICES_SHOWN = 3;
 
-/** @param ungraded further submissions, such as those of other shards */
-export function buildClassList(file: GradesFile, ungraded: readonly string[] = []): ClassList {
+/** The list also has the submissions of other shards. */
+export function buildClassList(file: GradesFile): ClassList {
   const { grades, absent = [], students = [] } = file;
   const submitted = grades.filter(({ isAbsent }) => !isAbsent).map(({ submission }) => submission);
+  const ungraded = submissionsOfOtherShards(file);
   const entries = new Map([...submitted, ...ungraded].map((submission) => [submission, [] as KnownStudent[]]));
   const people = students.map((row) => ({
     ...personOf(row),

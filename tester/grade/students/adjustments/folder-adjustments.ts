@@ -9,7 +9,7 @@ import { isFile, listFolder } from "../../../base/disk";
 import { realPath } from "../../../base/real-path";
 import { UsageError } from "../../../base/usage-error";
 import { type Listener, noListener, emitNotice, reportList, noteSummary, warning, warnOfAll } from "../../listener";
-import { hasTotal, rowProblemsOf, submissionsOfOtherShards, type Grade, type GradesFile } from "../../result";
+import { hasTotal, rowProblemsOf, type Grade, type GradesFile } from "../../result";
 import { EXIT } from "../../../run/outcome";
 import { NO_SUBMISSION_PREFIX } from "../../student";
 import { quotedList, Table } from "../../roster/table/table";
@@ -78,7 +78,7 @@ type Memory = Pick<RememberedOptions, "fitted">;
  * saved.
  */
 function makeEarlierLookup(memory: Memory | undefined, before: GradesFile | undefined): EarlierNameLookup {
-  const earlier = before && buildClassList(before, submissionsOfOtherShards(before)).forAdjustments();
+  const earlier = before && buildClassList(before).forAdjustments();
   return (word) => earlier?.keysOf(word) ?? memory?.fitted?.get(word);
 }
 

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { RememberedOptions } from "../../folder/memory-file";
 import { AssignmentCheck, partsIn } from "../../folder/one-assignment";
 import { noListener } from "../../listener";
-import { rowProblemsOf, submissionsOfOtherShards, type GradesFile } from "../../result";
+import { rowProblemsOf, type GradesFile } from "../../result";
 import { adjustmentsOf, areSameAdjustments } from "./adjustments-file";
 import { withAdjustments } from "./apply";
 import { buildClassList } from "./class-list";
@@ -17,7 +17,7 @@ import { collectAdjustments, problemsWithoutGrade } from "./folder-adjustments";
 export function describeUnapplied(out: string, before: GradesFile, memory: RememberedOptions): string | undefined {
   const { adjustments } = collectAdjustments(
     { out, memory, before, hasLegacyNames: before.hasLegacyNames },
-    buildClassList(before, submissionsOfOtherShards(before)),
+    buildClassList(before),
     new AssignmentCheck(out, { before, memory }, partsIn(before)),
     noListener,
   );
