@@ -3,7 +3,7 @@ import { escapeDeep } from "../../base/text/displayed";
 import { line, paragraph, shown, trimEnd, type Shown } from "../../base/text/shown";
 import { labTitle } from "../../report/terminal/test-lines";
 import type { Grade } from "../result";
-import { sheetLines, sheetOf, type GradeSheet } from "../sheet";
+import { sheetLines, sheetOf } from "../sheet";
 import { notesOf, partItems } from "./item";
 import { roundPreservingSum } from "../../score/round-points";
 import type { Sheet } from "../../score/sheet";
@@ -12,7 +12,8 @@ import type { Sheet } from "../../score/sheet";
  * Returns the feedback, followed by the scores on the last line. Each lab part is one Autolab problem, named like `2a`,
  * whose maximum is the part's weight. The feedback is indented, so that no line of it can be mistaken for the scores.
  */
-export function formatAutolab(grade: Grade, sheet: GradeSheet = sheetOf(grade)): Shown {
+export function formatAutolab(grade: Grade): Shown {
+  const sheet = sheetOf(grade);
   const { parts, certainty } = sheet;
   // A part without a grade gets null, which Autolab leaves blank. If we omitted the scores, Autolab would record a 0.
   // Every lab part is graded, but the total is withheld, so no part's score may be recorded either.

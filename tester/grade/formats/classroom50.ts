@@ -4,7 +4,7 @@ import { itemsOf, type ScoreItem } from "./item";
 import { formatJsonFile } from "../../base/text/json";
 import { shown } from "../../base/text/shown";
 import { roundPoints } from "../../score/round-points";
-import { sheetOf, sheetLines, type GradeSheet } from "../sheet";
+import { sheetOf, sheetLines } from "../sheet";
 
 /**
  * If weights make the maximum small or fractional, rounding to integers would distort the score, so it is given out of
@@ -37,11 +37,8 @@ export type Classroom50Context = ReturnType<typeof classroom50Context>;
  * Returns result.json. The collector accepts only integers, so points are rounded down. It doesn't compare the score
  * with the tests, which therefore keep their unweighted points.
  */
-export function formatClassroom50(
-  grade: Grade,
-  context: Classroom50Context,
-  sheet: GradeSheet = sheetOf(grade),
-): string {
+export function formatClassroom50(grade: Grade, context: Classroom50Context): string {
+  const sheet = sheetOf(grade);
   const items = itemsOf(grade, sheet);
   const passed = items.every(({ status }) => status === "passed");
   const isWeighted = sheet.parts.some(({ weight }) => weight !== 1);

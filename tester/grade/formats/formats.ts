@@ -11,7 +11,7 @@ import { githubAnnotations, githubSummary } from "./github";
 import { formatGradescope, type GradescopeOptions, type Visibility } from "./gradescope";
 import { formatJunit } from "./junit";
 import { formatPrairieLearn } from "./prairielearn";
-import { sheetOf, type GradeSheet } from "../sheet";
+import { sheetOf } from "../sheet";
 import type { GradingPlan } from "../plan";
 
 export interface FormatContext {
@@ -49,7 +49,7 @@ export function buildFormatContext(
 
 export interface GradeFormat {
   ending: string;
-  text(grade: Grade, context: FormatContext, sheet: GradeSheet): string;
+  text(grade: Grade, context: FormatContext): string;
   /** The platform treats any result file as a score, so no file may be written if there is no grade. */
   isAlwaysAScore?: true;
   /** The platform has a late penalty of its own, which it applies to any score that it gets. */
@@ -62,18 +62,18 @@ const FORMATS = {
   gradescope: {
     ending: "json",
     isAlwaysAScore: true,
-    text: (grade, context, sheet) => formatGradescope(grade, context.gradescope, sheet),
+    text: (grade, context) => formatGradescope(grade, context.gradescope),
   },
   classroom50: {
     ending: "json",
     isAlwaysAScore: true,
-    text: (grade, context, sheet) => formatClassroom50(grade, context.classroom50, sheet),
+    text: (grade, context) => formatClassroom50(grade, context.classroom50),
   },
   prairielearn: { ending: "json", chargesLateness: true, text: formatPrairieLearn },
   autolab: {
     ending: "txt",
     chargesLateness: true,
-    text: (grade, _, sheet) => formatAutolab(grade, sheet),
+    text: formatAutolab,
   },
   junit: { ending: "xml", text: (grade) => formatJunit([grade]), formatClass: formatJunit },
   "github-summary": { ending: "md", text: githubSummary },
@@ -94,8 +94,7 @@ export function canWrite(name: FormatName, grade: Grade): boolean {
 }
 
 export function formatGrade(name: FormatName, grade: Grade, context: FormatContext): string {
-  const redacted = redactForStudents(name, grade, context);
-  return formatOf(name).text(redacted, context, sheetOf(redacted));
+  return formatOf(name).text(redactForStudents(name, grade, context), context);
 }
 
 /** Removes the details that students must not see. Any of the formats may reach a student. */

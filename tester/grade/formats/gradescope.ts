@@ -36,11 +36,8 @@ function visibilityOf(grade: Grade, { hidden, hiddenTests, hasHiddenTests = fals
  * withheld, students first see tests without points, which show the results of the public seeds. The top-level score is
  * then omitted, so that Gradescope adds up the tests and shows the sum once they are visible.
  */
-export function formatGradescope(
-  grade: Grade,
-  options: GradescopeOptions = {},
-  sheet: GradeSheet = sheetOf(grade),
-): string {
+export function formatGradescope(grade: Grade, options: GradescopeOptions = {}): string {
+  const sheet = sheetOf(grade);
   const { executionSeconds } = options;
   const visibility = visibilityOf(grade, options);
   const isWithheld = visibility !== "visible";
