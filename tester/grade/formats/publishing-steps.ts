@@ -26,7 +26,7 @@ export function listPublishingSteps(
 ): string[] {
   if (provenance?.shard !== undefined) return [];
   const listing = ledger.map(({ entry }) => platformOfManifest(entry));
-  const steps = [...new Set([gradebook?.platform, feedback?.platform, ...listing])].flatMap(
+  const offered = [...new Set([gradebook?.platform, feedback?.platform, ...listing])].flatMap(
     (platform) =>
       platform?.publishingSteps?.({
         out,
@@ -36,6 +36,7 @@ export function listPublishingSteps(
         pages: feedback === undefined ? join(out, "students") : undefined,
       }) ?? [],
   );
+  const steps = offered.filter((step) => step !== undefined);
   const isPlain = gradebook !== undefined && gradebook.platform === undefined && steps.length > 0;
   return isPlain ? [`Import ${join(out, gradebook.file)} into your gradebook.`, ...steps] : steps;
 }

@@ -116,8 +116,8 @@ export const BLACKBOARD: Platform = {
   name: "Blackboard",
   names: { read: parseBlackboardNames, account: /^(.+)_\d{4}(?:-\d\d){5}/ },
   publishingSteps: ({ gradebook, pages }) => [
-    ...(gradebook === undefined ? [] : [`In the gradebook, choose "Upload", and ${gradebook}.`]),
-    ...(pages === undefined ? [] : [`Attach each student's own page from ${pages} to her feedback.`]),
+    gradebook && `In the gradebook, choose "Upload", and ${gradebook}.`,
+    pages && `Attach each student's own page from ${pages} to her feedback.`,
   ],
   gradebook: {
     suffix: SUFFIX,

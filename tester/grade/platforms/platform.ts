@@ -17,8 +17,8 @@ export interface Platform {
   readonly table?: TableReader;
   readonly gradebook?: GradebookReader;
   readonly feedback?: FeedbackLayout;
-  /** Returns what the instructor does to publish the grades, in order. */
-  readonly publishingSteps?: (files: FilesToPublish) => string[];
+  /** Returns what the instructor does to publish the grades, in order. A step is undefined if its file is absent. */
+  readonly publishingSteps?: (files: FilesToPublish) => (string | undefined)[];
 }
 
 /** What an entry's name in a download says. */

@@ -46,11 +46,10 @@ export const BRIGHTSPACE: Platform = {
   names: { read: parseBrightspaceNames, account: /^(\d+-\d+) - / },
   feedback: { zip: "brightspace-feedback.zip", pathsOf: feedbackPaths },
   publishingSteps: ({ gradebook, feedback, pages }) => [
-    ...(feedback === undefined
-      ? []
-      : [`In the assignment's submissions, choose "Add Feedback Files", and ${feedback}. Then publish the feedback.`]),
-    ...(pages === undefined ? [] : [`Attach each student's own page from ${pages} to her feedback.`]),
-    ...(gradebook === undefined ? [] : [`In Grades, choose "Import", and ${gradebook}.`]),
+    feedback &&
+      `In the assignment's submissions, choose "Add Feedback Files", and ${feedback}. Then publish the feedback.`,
+    pages && `Attach each student's own page from ${pages} to her feedback.`,
+    gradebook && `In Grades, choose "Import", and ${gradebook}.`,
   ],
   gradebook: {
     suffix: /<[^<>]+>$/,

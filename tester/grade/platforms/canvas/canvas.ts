@@ -53,8 +53,8 @@ export const CANVAS: Platform = {
     },
   },
   publishingSteps: ({ gradebook, pages }) => [
-    ...(gradebook === undefined ? [] : [`In Grades, choose "Import", and ${gradebook}.`]),
-    ...(pages === undefined ? [] : [`In SpeedGrader, attach each student's own page from ${pages} to a comment.`]),
+    gradebook && `In Grades, choose "Import", and ${gradebook}.`,
+    pages && `In SpeedGrader, attach each student's own page from ${pages} to a comment.`,
   ],
   gradebook: {
     open(table, column) {

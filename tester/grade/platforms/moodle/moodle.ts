@@ -153,13 +153,10 @@ export const MOODLE: Platform = {
   gradebook: { open: (table, column) => (table.platform === MOODLE ? openWorksheet(table, column) : undefined) },
   feedback: { zip: "moodle-feedback.zip", pathsOf: feedbackPaths },
   publishingSteps: ({ gradebook, feedback, pages }) => [
-    ...(gradebook === undefined
-      ? []
-      : [
-          `In the assignment's submissions, choose "Upload grading worksheet", and ${gradebook}. Tick "Allow updating records that have been modified more recently", or Moodle may skip students who have a grade. If attempts are granted automatically, each grade uses one up.`,
-        ]),
-    ...(feedback === undefined ? [] : [`Choose "Upload feedback files in a zip", and ${feedback}.`]),
-    ...(pages === undefined ? [] : [`Attach each student's own page from ${pages} as a feedback file.`]),
+    gradebook &&
+      `In the assignment's submissions, choose "Upload grading worksheet", and ${gradebook}. Tick "Allow updating records that have been modified more recently", or Moodle may skip students who have a grade. If attempts are granted automatically, each grade uses one up.`,
+    feedback && `Choose "Upload feedback files in a zip", and ${feedback}.`,
+    pages && `Attach each student's own page from ${pages} as a feedback file.`,
     'If the submissions are anonymous, choose "Reveal student identities". Until then, no grade reaches the gradebook.',
   ],
 };
