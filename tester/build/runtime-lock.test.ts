@@ -1,4 +1,5 @@
-import { runtimeManifests } from "./runtime-lock";
+import { deriveLock } from "./lock-part";
+import { versionsOf } from "./runtime-lock";
 
 const LOCK = {
   lockfileVersion: 3,
@@ -12,13 +13,14 @@ const LOCK = {
 };
 
 test("only required packages are kept, each at the path where its dependent resolves it", () => {
-  const { manifest, lock } = runtimeManifests("0.1.0", ["a"], LOCK);
-  expect(manifest).toEqual({ name: "raftlab", version: "0.1.0", private: true, dependencies: { a: "1.0.0" } });
+  const dependencies = versionsOf(["a"], LOCK);
+  const lock = deriveLock({ dependencies }, LOCK);
+  expect(dependencies).toEqual({ a: "1.0.0" });
   expect(Object.keys(lock.packages)).toEqual(["", "node_modules/a", "node_modules/a/node_modules/b", "node_modules/c"]);
 });
 
 test("a package missing from the lock file is reported", () => {
-  expect(() => runtimeManifests("0.1.0", ["x"], LOCK)).toThrow("package-lock.json has no package x");
+  expect(() => versionsOf(["x"], LOCK)).toThrow("package-lock.json has no package x");
 });
 
 test("a peer dependency is included unless it is optional", () => {
@@ -31,6 +33,6 @@ test("a peer dependency is included unless it is optional", () => {
     "node_modules/b": { version: "1.0.0" },
     "node_modules/c": { version: "1.0.0" },
   };
-  const { lock } = runtimeManifests("0.1.0", ["a"], { lockfileVersion: 3, packages });
+  const lock = deriveLock({ dependencies: { a: "1.0.0" } }, { lockfileVersion: 3, packages });
   expect(Object.keys(lock.packages)).toEqual(["", "node_modules/a", "node_modules/b"]);
 });

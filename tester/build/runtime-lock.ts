@@ -2,8 +2,10 @@
  * Reads the kit's package.json and lock file, and derives smaller ones for a grader or tester that needs only some
  * packages.
  */
+import { packagesFor } from "../base/outputs";
 import { formatJsonFile } from "../base/text/json";
 import { readJson } from "../base/read-text";
+import { kitVersion } from "../run/kit-identity";
 import { deriveLock, type LockFile } from "./lock-part";
 
 type PackageVersions = Readonly<Record<string, string>>;
@@ -31,16 +33,6 @@ export function kitLock(kit: string): LockFile {
   return readJson(kit, "package-lock.json") as LockFile;
 }
 
-export interface RuntimeManifests {
-  manifest: {
-    name: string;
-    version: string;
-    private: true;
-    dependencies: PackageVersions;
-  };
-  lock: LockFile;
-}
-
 /** Returns these packages with their locked versions. @throws Error if the lock doesn't have one of them */
 export function versionsOf(names: readonly string[], { packages }: LockFile): PackageVersions {
   const versionOf = (name: string): string => {
@@ -51,19 +43,14 @@ export function versionsOf(names: readonly string[], { packages }: LockFile): Pa
   return Object.fromEntries(names.map((name) => [name, versionOf(name)]));
 }
 
-/**
- * Returns a manifest with these packages, and the matching part of the lock. @throws Error if the lock lacks one of
- * them
- */
-export function runtimeManifests(version: string, packages: readonly string[], lock: LockFile): RuntimeManifests {
-  const dependencies = versionsOf(packages, lock);
-  const manifest = { name: "raftlab", version, private: true, dependencies } as const;
-  return { manifest, lock: deriveLock({ version, dependencies }, lock) };
-}
-
-export function manifestFiles({ manifest, lock }: RuntimeManifests): Record<string, string> {
+/** Returns a grader's package.json and its lock file, keyed by name. */
+export function graderManifests(kit: string): Record<string, string> {
+  const lock = kitLock(kit);
+  const identity = { name: "raftlab", version: kitVersion() };
+  const dependencies = versionsOf(packagesFor("gradescope"), lock);
+  const derived = deriveLock({ version: identity.version, dependencies }, lock);
   return {
-    "package.json": formatJsonFile(manifest),
-    "package-lock.json": formatJsonFile({ name: manifest.name, version: manifest.version, requires: true, ...lock }),
+    "package.json": formatJsonFile({ ...identity, private: true, dependencies }),
+    "package-lock.json": formatJsonFile({ ...identity, requires: true, ...derived }),
   };
 }

@@ -6,16 +6,15 @@
  * `.dockerignore` lists what an image may have, so a new folder stays out.
  */
 import { basename } from "node:path";
-import { outputsOf, packagesFor } from "../../base/outputs";
+import { outputsOf } from "../../base/outputs";
 import { projectRoot } from "../../base/kit-root";
 import { readUnixText } from "../../base/read-text";
-import { kitVersion } from "../../run/kit-identity";
 import { DECLARATIONS } from "../../submission/type-check/declarations";
 import { bundleInMemory, shippedPath } from "../bundling";
 import type { Release } from "../course-sources/release";
 import { checkRelease } from "../give-away/check-release";
 import { insideFiles } from "../inside-files";
-import { kitLock, manifestFiles, runtimeManifests } from "../runtime-lock";
+import { graderManifests } from "../runtime-lock";
 import { versionFiles } from "../version-files";
 
 const DOCKERFILE = "tester/build/classroom50/Dockerfile";
@@ -32,11 +31,10 @@ export async function buildPublicImageFiles(release: Release): Promise<Map<strin
     { plugins: [release.plugin] },
     release.parts,
   );
-  const runtime = runtimeManifests(kitVersion(), packagesFor("gradescope"), kitLock(release.root));
   const kit = [
     ...built.map(({ path, text }) => [shippedPath(basename(path)), text]),
     ...["LICENSE", ...DECLARATIONS, ...insideFiles(release.root)].map((path) => [path, readReleaseFile(path)]),
-    ...Object.entries(manifestFiles(runtime)),
+    ...Object.entries(graderManifests(release.root)),
     ...versionFiles(projectRoot(), release.root),
   ];
   return new Map(kit.map(([path, text]) => [`kit/${path}`, text])).set("Dockerfile", readReleaseFile(DOCKERFILE));

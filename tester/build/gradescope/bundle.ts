@@ -1,9 +1,7 @@
 /** Packs the grader as a Gradescope autograder zip. */
 import { zipSync, type Zippable, type ZippableFile } from "fflate";
-import { packagesFor } from "../../base/outputs";
 import { readFiles, readUnixText } from "../../base/read-text";
 import { UsageError } from "../../base/usage-error";
-import { kitVersion } from "../../run/kit-identity";
 import { DECLARATIONS } from "../../submission/type-check/declarations";
 import { loadLanguages, type ByLanguage } from "../../submission/languages";
 import { describeVersionMismatch } from "../../submission/course-version";
@@ -11,7 +9,7 @@ import type { SubstituteReplica } from "../../submission/substitute-file";
 import { readBuiltGrader } from "../bundling";
 import { insideFiles } from "../inside-files";
 import { LICENSES, licenseSection } from "../licenses";
-import { kitLock, manifestFiles, runtimeManifests } from "../runtime-lock";
+import { graderManifests } from "../runtime-lock";
 import { NODE_FILES } from "./node";
 
 const SCRIPTS = ["setup.sh", "run_autograder"];
@@ -57,9 +55,8 @@ export function buildGradescopeBundle(kit: string, { args, salt, compilers = {},
     files.set(LICENSES, files.get(LICENSES)!.toString() + license);
   }
   for (const name of SCRIPTS) files.set(name, readUnixText(kit, "tester/build/gradescope", name));
-  const runtime = runtimeManifests(kitVersion(), packagesFor("gradescope"), kitLock(kit));
   const texts: Record<string, string> = {
-    ...manifestFiles(runtime),
+    ...graderManifests(kit),
     ...NODE_FILES,
     options: [...args, ...(replica === undefined ? [] : ["--replica", `source/${replica.path}`])]
       .map((word) => `${word}\n`)
