@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { matchSubmission } from "../students/match/owners";
 import {
   FAILED_TEST,
   FAULT_LAB,
@@ -147,7 +148,9 @@ test("a submission's owner is found by name, number or login", () => {
   const key = { format: "raftlab/hunt/1" as const, lab: "2a", salt: "", exercises: [EXERCISE, bob] };
   const roster = rosterFromKey(key);
   const exercises = assignExercises(roster.students, key);
-  const found = ["ada", "bbob", "bb1", "7", "eve"].map((name) => exercises.get(roster.ownersOf(name)[0])?.folder);
+  const found = ["ada", "bbob", "bb1", "7", "eve"].map(
+    (name) => exercises.get(matchSubmission(roster.directory, name).owners[0])?.folder,
+  );
   expect(found).toEqual(["ada", "bb1", "bb1", "bb1", undefined]);
 });
 

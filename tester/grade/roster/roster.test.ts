@@ -1,3 +1,4 @@
+import { matchSubmission } from "../students/match/owners";
 import { Roster } from "./roster";
 import { MOODLE } from "../platforms/moodle/moodle";
 
@@ -11,7 +12,7 @@ Kim Lee,205,kl5,B,
 
 /** Returns the logins, or else the names, of a submission's authors. */
 const ownersIn = (text: string, submission: string): string[] =>
-  new Roster(text).ownersOf(submission).map(({ login, name }) => login || name);
+  matchSubmission(new Roster(text).directory, submission).owners.map(({ login, name }) => login || name);
 
 test.each([
   ["al1", ["al1"]],
@@ -120,9 +121,11 @@ test.each([
 
 test("matching also uses a download's details other than the name", () => {
   const roster = new Roster("name,id,email\nAda Lovelace,12,ada@example.org\n");
-  expect(roster.ownersOf("Swifts_12", { platform: MOODLE })).toEqual([]);
+  expect(matchSubmission(roster.directory, "Swifts_12", { platform: MOODLE }).owners).toEqual([]);
   expect(
-    roster.ownersOf("A. King_901", { submitters: [{ name: "A. King", id: "", login: "Ada@example.org" }] }),
+    matchSubmission(roster.directory, "A. King_901", {
+      submitters: [{ name: "A. King", id: "", login: "Ada@example.org" }],
+    }).owners,
   ).toHaveLength(1);
 });
 
@@ -158,7 +161,7 @@ test.each([
 
 test("a row that is commented out gives nobody its extension, but Brightspace's # in every row is ignored", () => {
   const commented = new Roster("login,extension\n#ada,3 days\nbob,\n");
-  expect(commented.ownersOf("ada")).toEqual([]);
+  expect(matchSubmission(commented.directory, "ada").owners).toEqual([]);
   expect(commented.cautions).toContain('Left out as comments: "#ada".');
   expect(ownersIn("login,extension\n#ada,3 days\n#bob,\n", "ada")).toEqual(["#ada"]);
 });

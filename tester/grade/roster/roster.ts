@@ -3,9 +3,7 @@
  * optionally teams, submission times and extensions.
  */
 import { labNames } from "../../course/registry";
-import type { AuthorInfo } from "../intake/author-info";
 import { Directory } from "../students/match/directory";
-import { matchSubmission } from "../students/match/owners";
 import { normalizeHandle } from "./spellings";
 
 import { LabNames } from "./table/lab-columns";
@@ -127,11 +125,6 @@ export class Roster {
       ...describeOwnerlessCells(table),
       ...times.cautions,
     ];
-  }
-
-  /** Returns the authors of the submission with this name: one student, a team, or no one. `Teams` adds teammates. */
-  ownersOf(submission: string, authorInfo?: AuthorInfo): readonly Enrolled[] {
-    return matchSubmission(this.directory, submission, authorInfo).owners;
   }
 }
 

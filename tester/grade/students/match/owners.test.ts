@@ -102,7 +102,9 @@ test("only a new match must fit somebody, because an older one may name a studen
 test.each(["Last name/First name", "First name / Last name", "Nachname, Vorname"])(
   "the column %j is recognized as a name column",
   (name) => {
-    expect(new Roster(`"${name}",id\nReed/Ann,7\n`).ownersOf("Ann Reed")).toMatchObject([{ id: "7" }]);
+    expect(matchSubmission(new Roster(`"${name}",id\nReed/Ann,7\n`).directory, "Ann Reed").owners).toMatchObject([
+      { id: "7" },
+    ]);
   },
 );
 
