@@ -12,6 +12,7 @@ import { tokenizer } from "acorn";
 import { build, transform, type Loader } from "esbuild";
 import { isBuiltin } from "node:module";
 import { dirname, extname, resolve } from "node:path";
+import { getOrInsert } from "../base/get-or-insert";
 import { packagePath } from "../base/packages";
 import { sha256 } from "../base/platform/sha256";
 import { readJson, readUnixText } from "../base/read-text";
@@ -82,8 +83,7 @@ export class CodeHasher {
   }
 
   private module(file: string): Promise<HashedModule> {
-    if (!this.modules.has(file)) this.modules.set(file, this.read(file));
-    return this.modules.get(file)!;
+    return getOrInsert(this.modules, file, () => this.read(file));
   }
 
   private async read(file: string): Promise<HashedModule> {

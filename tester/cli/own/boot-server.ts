@@ -4,6 +4,7 @@
  */
 import { url } from "node:inspector";
 import { resolve } from "node:path";
+import { getOrInsert } from "../../base/get-or-insert";
 import { expandTilde } from "../../base/platform/tilde";
 import { projectRoot } from "../../base/kit-root";
 import { UsageError } from "../../base/usage-error";
@@ -73,11 +74,10 @@ export async function bootServer(options: BootOptions = {}): Promise<OneServer> 
   const folder = resolve(
     resolveSubmission(resolve(projectRoot(), starterFor(impl, protocolOfLab(lab))), protocolOfLab(lab)),
   );
-  const key = `${lab} ${folder}`;
-  if (!programs.has(key)) programs.set(key, compileAndLoad(folder, lab));
+  const program = getOrInsert(programs, `${lab} ${folder}`, () => compileAndLoad(folder, lab));
   const group = labPart(lab).service?.interface.hasGroups ? (options.group ?? "G1") : undefined;
   const surroundings = { servers, me, seed, disk, maxRaftState, peers, group };
-  const server = new SteppedServer(await programs.get(key)!, labPart(lab).role, folder, surroundings);
+  const server = new SteppedServer(await program, labPart(lab).role, folder, surroundings);
   await server.restart();
   return server;
 }

@@ -1,5 +1,6 @@
 /** Checks whether saved results are still valid after a submission's files have changed. */
 import pLimit from "p-limit";
+import { getOrInsert } from "../../base/get-or-insert";
 import { KitError } from "../../base/fault";
 import type { Role } from "../../engine/runtime/entries";
 import { hashCompiledProgram } from "../../run/gate/compiled-hash";
@@ -18,12 +19,9 @@ export class CurrentPrograms {
     const fromOtherSources = results.filter((each) => each.code !== code);
     if (fromOtherSources.length === 0) return true;
     const key = JSON.stringify([folder, role, protocol]);
-    if (!this.hashes.has(key))
-      this.hashes.set(
-        key,
-        this.oneAtATime(() => compileAndHash(folder, role, protocol)),
-      );
-    const hash = await this.hashes.get(key);
+    const hash = await getOrInsert(this.hashes, key, () =>
+      this.oneAtATime(() => compileAndHash(folder, role, protocol)),
+    );
     return hash !== undefined && fromOtherSources.every(({ compiled }) => compiled === hash);
   }
 }

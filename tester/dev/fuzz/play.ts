@@ -1,6 +1,7 @@
 /** Executes a run for the fuzzer as a child process would, then parses and reports the result as the parent would. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { getOrInsert } from "../../base/get-or-insert";
 import { readPageParts } from "../../report/page-parts";
 import { print, say } from "../../cli/say";
 import type { Role } from "../../submission/compiler/compile";
@@ -53,9 +54,9 @@ async function load(role: Role): Promise<LoadedProgram> {
 /** Executes a run, and returns the reply that a child process would send. `wrapMailbox` wraps each server's realm. */
 async function runToMessage(run: RunName, wrapMailbox?: MailboxWrapper): Promise<string> {
   const { role } = labPart(run.lab);
-  if (!loaded.has(role)) loaded.set(role, load(role));
+  const program = await getOrInsert(loaded, role, () => load(role));
   const scenario = findScenario(run.lab, run.scenario)!;
-  const { outcome, trace } = await runOnce(await loaded.get(role)!, scenario, run.seed, run.edits, { wrapMailbox });
+  const { outcome, trace } = await runOnce(program, scenario, run.seed, run.edits, { wrapMailbox });
   return JSON.stringify({
     kind: "reply",
     reply: { outcome: { ...outcome, cpuMs: 0 }, trace: trace.jsonl() },
@@ -71,9 +72,7 @@ const answers = new Map<string, Promise<string>>();
 
 /** Returns a child process's genuine reply for a run, and caches it. */
 export function genuineMessageOf(run: RunName): Promise<string> {
-  const token = tokenOf(run);
-  if (!answers.has(token)) answers.set(token, runToMessage(run));
-  return answers.get(token)!;
+  return getOrInsert(answers, tokenOf(run), () => runToMessage(run));
 }
 
 /** Parses a child process's message as the parent does, and prints the report. @throws InvalidMessage */

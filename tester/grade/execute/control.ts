@@ -13,6 +13,7 @@
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { getOrInsert } from "../../base/get-or-insert";
 import { buildCheckCommand } from "../../run/gate/typecheck";
 import { CONTROL_FILES, CONTROL_PROTOCOL, CONTROL_TRACE_HASH } from "../../run/control/program";
 import { CONTROL_REQUEST } from "../../run/control/scenario";
@@ -191,9 +192,7 @@ export class ControlRuns {
 
   /** Resolves once the machine has passed a control run that started after this call. @throws MachineError */
   recheck(reason: ControlReason, staging: string): Promise<void> {
-    const next = this.waiting.get(reason) ?? this.oneAtATime(() => this.run(reason, staging));
-    this.waiting.set(reason, next);
-    return next;
+    return getOrInsert(this.waiting, reason, () => this.oneAtATime(() => this.run(reason, staging)));
   }
 
   private async run(reason: ControlReason, staging: string): Promise<void> {

@@ -2,6 +2,7 @@
  * Identifies the version of raftlab (the kit) that produces a grade, so that saved results are reused only with the
  * same code. The code that judges and the code that explains failures have separate hashes.
  */
+import { getOrInsert } from "../../base/get-or-insert";
 import { kitHashes, kitIdentity, labHashes } from "../../run/kit-identity";
 import type { KitIdentity } from "../../run/result";
 import { LANGUAGES } from "../../submission/language-list";
@@ -72,8 +73,7 @@ export async function withCompilerVersions(
   const withVersion = async (each: StagedSubmission): Promise<StagedSubmission> => {
     const language = (each.problem ?? each.fault) === undefined ? detectLanguage(each.impl) : undefined;
     if (language === undefined) return each;
-    if (!lookups.has(language)) lookups.set(language, findInstalled(language));
-    const found = await lookups.get(language)!;
+    const found = await getOrInsert(lookups, language, () => findInstalled(language));
     const earlierVersion = before[language.id];
     return {
       ...each,

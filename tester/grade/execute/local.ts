@@ -4,6 +4,7 @@
  */
 import { tmpdir } from "node:os";
 import { dirname } from "node:path";
+import { getOrInsert } from "../../base/get-or-insert";
 import { whyProtocolIsUngradable } from "../candidate/for-labs";
 import { labPart, protocolOfLab } from "../../course/registry";
 import type { Role } from "../../engine/trace/event";
@@ -128,8 +129,7 @@ export class LocalExecutor {
   /** Compiles and checks a submission, and caches the result. Errors aren't cached, because the machine may recover. */
   private gate(staged: StagedSubmission, role: Role, protocol: string): Promise<GateResult> {
     const key = `${role} ${protocol} ${staged.hash}`;
-    const known = this.compiledPrograms.get(key) ?? this.compileWithControlRun(staged, role, protocol);
-    this.compiledPrograms.set(key, known);
+    const known = getOrInsert(this.compiledPrograms, key, () => this.compileWithControlRun(staged, role, protocol));
     known.catch(() => this.compiledPrograms.delete(key));
     for (const oldest of this.compiledPrograms.keys())
       if (this.compiledPrograms.size > CACHED_PROGRAMS_MAX) this.compiledPrograms.delete(oldest);
@@ -138,9 +138,7 @@ export class LocalExecutor {
 
   /** Each language has its own control runs, so that one broken compiler doesn't block the other languages. */
   private controlsFor(language: Language | undefined): ControlRuns {
-    const controls = this.controlsByLanguage.get(language) ?? new ControlRuns({ ...this.conditions, language });
-    this.controlsByLanguage.set(language, controls);
-    return controls;
+    return getOrInsert(this.controlsByLanguage, language, () => new ControlRuns({ ...this.conditions, language }));
   }
 
   private async compileWithControlRun(

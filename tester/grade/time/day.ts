@@ -1,5 +1,6 @@
 /** Parses dates such as `2026-12-09`, `9.12.2026`, `12/9/26` and `Mittwoch, 9. Dezember 2026`. */
 import { Info } from "luxon";
+import { getOrInsert } from "../../base/get-or-insert";
 
 export const DATE_ORDERS = ["day-first", "month-first"] as const;
 export type DateOrder = (typeof DATE_ORDERS)[number];
@@ -43,7 +44,7 @@ interface CalendarWords {
 const wordsByLanguage = new Map<string, CalendarWords>();
 
 function calendarWordsOf(locale: string): CalendarWords {
-  if (!wordsByLanguage.has(locale)) {
+  return getOrInsert(wordsByLanguage, locale, () => {
     const lengths = ["long", "short"] as const;
     const months = lengths.flatMap((length) => [
       Info.months(length, { locale }),
@@ -52,12 +53,11 @@ function calendarWordsOf(locale: string): CalendarWords {
     const numbered = [...months, OTHER_MONTHS[locale] ?? []].flatMap((names) =>
       names.map((name, i): [string, number] => [normalizeWord(name), i + 1]),
     );
-    wordsByLanguage.set(locale, {
+    return {
       months: new Map([...numbered, ["sept", 9]]),
       weekdays: new Set(lengths.flatMap((length) => Info.weekdays(length, { locale })).map(normalizeWord)),
-    });
-  }
-  return wordsByLanguage.get(locale)!;
+    };
+  });
 }
 
 /** Parses a month's name, which may follow a weekday's name. */

@@ -2,6 +2,7 @@
  * A roster or a gradebook as a table with named columns. It finds the header below any title rows, and rejects rows
  * whose cells may have shifted.
  */
+import { getOrInsert } from "../../../base/get-or-insert";
 import { few } from "../../../base/text/few";
 import { parseCanvasAssignment, IDENTITY, keyOf, lookUpColumnName, type Column, type Meaning } from "./columns";
 import { parseCsv } from "./csv";
@@ -141,12 +142,11 @@ export class Table {
 
   /** Returns the columns with this meaning, in order of priority. */
   columnsOf(meaning: Meaning): readonly Column[] {
-    if (!this.byMeaning.has(meaning)) {
-      const columns = this.columns.filter((column) => column.meaning === meaning);
-      columns.sort((a, b) => lookUpColumnName(a.name)!.rank - lookUpColumnName(b.name)!.rank);
-      this.byMeaning.set(meaning, columns);
-    }
-    return this.byMeaning.get(meaning)!;
+    return getOrInsert(this.byMeaning, meaning, () =>
+      this.columns
+        .filter((column) => column.meaning === meaning)
+        .sort((a, b) => lookUpColumnName(a.name)!.rank - lookUpColumnName(b.name)!.rank),
+    );
   }
 
   /** @throws TableError unless exactly one column has this name */
