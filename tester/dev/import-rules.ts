@@ -14,7 +14,7 @@
  * Only entry points import the course, through load-course.ts. Other files use the registry in course/, and a run gets
  * all that it needs from its scenario. The exception is engine/cluster/bounds.ts, which imports the settings directly.
  */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { join, posix, sep } from "node:path";
 import ts from "typescript";
@@ -256,14 +256,6 @@ function findForbiddenImports(imports: ImportGraph): string[] {
   );
 }
 
-/** Returns, for each file that `roots` import directly or indirectly, a shortest chain of imports that leads to it. */
-function chainsFrom(roots: readonly string[], imports: ImportGraph): Map<string, string[]> {
-  const chains = new Map(roots.map((file) => [file, [file]]));
-  for (const [file, chain] of chains)
-    for (const target of imports.get(file) ?? []) if (!chains.has(target)) chains.set(target, [...chain, target]);
-  return chains;
-}
-
 function findCycles(imports: ImportGraph): string[] {
   const found: string[] = [];
   const done = new Set<string>();
@@ -286,7 +278,12 @@ function findChain(
   starts: readonly string[],
   isGoal: (file: string) => boolean,
 ): string | undefined {
-  return [...chainsFrom(starts, imports)].find(([file]) => isGoal(file))?.[1].join(" → ");
+  const chains = new Map(starts.map((file) => [file, file]));
+  for (const [file, chain] of chains) {
+    if (isGoal(file)) return chain;
+    for (const target of imports.get(file) ?? []) if (!chains.has(target)) chains.set(target, `${chain} → ${target}`);
+  }
+  return undefined;
 }
 
 /** A run must get all its data from its scenario. */
@@ -323,10 +320,8 @@ export function findViolations(imports: ImportGraph): string[] {
 
 /** Returns all source files under a folder, relative to `root`, with forward slashes. */
 export function sourcesUnder(root: string, folder: string): string[] {
-  if (!existsSync(join(root, folder))) return [];
-  return readdirSync(join(root, folder), { recursive: true, encoding: "utf8" })
-    .filter((name) => /\.[mc]?tsx?$/.test(name))
-    .map((name) => `${folder}/${name.split(sep).join("/")}`)
+  return globSync(`${folder}/**/*.{ts,tsx,mts,cts}`, { cwd: root })
+    .map((path) => path.replaceAll(sep, "/"))
     .sort();
 }
 

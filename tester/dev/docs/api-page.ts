@@ -7,6 +7,7 @@
  */
 import { join } from "node:path";
 import ts from "typescript";
+import { byName } from "../../submission/tree";
 
 export interface ApiEntry {
   name: string;
@@ -45,11 +46,7 @@ function proseOf(node: ts.Node): string {
 class Surface {
   readonly entries = new Map<ts.Symbol, ApiEntry>();
 
-  constructor(private readonly program: ts.Program) {}
-
-  private get checker(): ts.TypeChecker {
-    return this.program.getTypeChecker();
-  }
+  constructor(private readonly checker: ts.TypeChecker) {}
 
   /**
    * Adds a symbol and returns its declaration. Returns undefined if the symbol was already added or comes from a
@@ -138,7 +135,7 @@ export function collectApi(root: string): ApiEntry[] {
   const options = { strict: true, module: ts.ModuleKind.Node16, lib: ["lib.es2022.d.ts"], types: [] };
   const program = ts.createProgram([file], options);
   const checker = program.getTypeChecker();
-  const surface = new Surface(program);
+  const surface = new Surface(checker);
   const exported = checker.getExportsOfModule(checker.getSymbolAtLocation(program.getSourceFile(file)!)!);
   for (const node of exported.flatMap((symbol) => surface.add(symbol, true) ?? [])) surface.addReferencedTypes(node);
   const entries = [...surface.entries.values()];
@@ -165,7 +162,6 @@ export function renderApiPage(entries: readonly ApiEntry[]): string {
     `## ${title}`,
     ...some.flatMap(({ name, comment, code }) => [`### ${name}`, comment, `\`\`\`ts\n${code}\n\`\`\``]),
   ];
-  const byName = (some: ApiEntry[]): ApiEntry[] => some.sort((a, b) => (a.name < b.name ? -1 : 1));
   const parts = [
     "# The API: raftlab/kit",
     "`make docs` generates this page from the code, and a test compares the two, so every API change appears here.\n" +
@@ -179,8 +175,8 @@ export function renderApiPage(entries: readonly ApiEntry[]): string {
       "Values",
       entries.filter(({ code }) => code.startsWith("const ")),
     ),
-    ...section("Types", byName(entries.filter(({ isType, isExported }) => isType && isExported))),
-    ...renderListing("Referenced types", byName(entries.filter(({ isExported }) => !isExported))),
+    ...section("Types", entries.filter(({ isType, isExported }) => isType && isExported).sort(byName)),
+    ...renderListing("Referenced types", entries.filter(({ isExported }) => !isExported).sort(byName)),
     "<!-- prettier-ignore-end -->",
   ];
   return `${parts.filter((part) => part !== "").join("\n\n")}\n`.replaceAll("\r\n", "\n");

@@ -2,9 +2,11 @@
  * The fuzzer's corpus of saved cases, one JSON file each. A case either once revealed a bug or represents a class of
  * inputs.
  */
-import { createHash } from "node:crypto";
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { sha256 } from "../../base/platform/sha256";
+import { readJson } from "../../base/read-text";
+import { listFolder } from "../../base/disk";
 import { formatJsonFile } from "../../base/text/json";
 import { kitRoot } from "../../base/kit-root";
 import { writeWholeFile } from "../../base/whole-file";
@@ -20,11 +22,12 @@ export interface SavedCase extends GeneratedCase {
 export function readCorpus(): SavedCase[] {
   return BOUNDARIES.flatMap((boundary) => {
     const folder = join(kitRoot(), FOLDER, boundary.name);
-    const names = existsSync(folder) ? readdirSync(folder).sort() : [];
-    return names.map((name) => {
-      const { input } = JSON.parse(readFileSync(join(folder, name), "utf8")) as { input: unknown };
-      return { file: `${boundary.name}/${name}`, boundary, input };
-    });
+    return listFolder(folder)
+      .sort()
+      .map((name) => {
+        const { input } = readJson(folder, name) as { input: unknown };
+        return { file: `${boundary.name}/${name}`, boundary, input };
+      });
   });
 }
 
@@ -34,7 +37,7 @@ export function readCorpus(): SavedCase[] {
 export function saveToCorpus({ boundary, input }: GeneratedCase, { finding, output = "" }: CaseAnswer): string {
   // Cases for the same bug have the same top stack frame.
   const place = /^\s+at .*$/m.exec(output)?.[0] ?? "";
-  const name = createHash("sha256").update(`${finding}${place}`).digest("hex").slice(0, 8);
+  const name = sha256([`${finding}${place}`]).slice(0, 8);
   const file = join(FOLDER, boundary.name, `${name}.json`);
   const text = formatJsonFile({ why: finding, input });
   if (!existsSync(join(kitRoot(), file))) writeWholeFile(join(kitRoot(), file), text);

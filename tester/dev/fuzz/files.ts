@@ -1,8 +1,8 @@
 /** Fuzzes the untrusted JSON and CSV that commands read from files and child processes. */
-import { createHash } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import * as fc from "fast-check";
+import { sha256 } from "../../base/platform/sha256";
 import { readExpected } from "../../cli/student/failure/expect";
 import { formatContextFromPlan, FORMAT_NAMES } from "../../grade/formats/formats";
 import { fillGradebook } from "../../grade/formats/gradebook.fixture";
@@ -78,8 +78,7 @@ const READERS = {
     /** Reads an edited trace. Recomputes the trace's hash to match, as a malicious child process would. */
     async read(trace: string, folder: string): Promise<void> {
       const { reply, ...rest } = JSON.parse(await genuineMessageOf(RUN));
-      const traceHash = createHash("sha256").update(trace).digest("hex");
-      const outcome = { ...reply.outcome, traceHash };
+      const outcome = { ...reply.outcome, traceHash: sha256([trace]) };
       readMessage(JSON.stringify({ ...rest, reply: { ...reply, outcome, trace } }), folder);
     },
   },
