@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { inflateRawSync } from "node:zlib";
 import { getOrInsert } from "../../tester/base/get-or-insert";
 import { INSTALLED } from "../../tester/build/handout/selection";
-import { LAUNCHER } from "../../tester/build/lab-scripts";
+import { LAUNCHER } from "../../tester/build/launcher";
 import { raftlab, runNode, type Printed } from "../../tester/cli/command.fixture";
 import { install } from "../../tester/cli/instructor/handout.fixture";
 import { chooseScope } from "../../tester/cli/choose-scope";

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { INSTALLED } from "../../tester/build/handout/selection";
-import { LAUNCHER } from "../../tester/build/lab-scripts";
+import { LAUNCHER } from "../../tester/build/launcher";
 import { raftlab, runNode, type Printed } from "../../tester/cli/command.fixture";
 import { install } from "../../tester/cli/instructor/handout.fixture";
 import { RENAMED, scratch, solutionIn, STARTERS, write } from "./any-replica.fixture";

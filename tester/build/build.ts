@@ -1,6 +1,6 @@
 /**
- * The build script: `ts-node --transpile-only tester/build/build.ts WHAT...`. WHAT is a distribution (`kit`, `package`
- * or `gradescope`) or one output file of base/outputs.ts.
+ * The build script: `ts-node --transpile-only tester/build/build.ts WHAT...`. WHAT is `kit`, or one output
+ * file of base/outputs.ts.
  *
  * It isn't type-checked here, so that it starts quickly.
  */
@@ -10,12 +10,10 @@ import { describeUnusedFiles } from "./course-sources/lab-files";
 import { markBuilt, sourceState } from "./build-stamp.cjs";
 import { saveOmittedFiles } from "./installed/unpacked";
 import { savePrecomputed } from "./precomputed";
-import { OUTPUTS, outputsOf, type OutputName, type Distribution } from "../base/outputs";
-
-const DISTRIBUTIONS: readonly string[] = ["kit", "package", "gradescope"] satisfies Distribution[];
+import { OUTPUTS, outputsOf, type OutputName } from "../base/outputs";
 
 function outputsForTarget(target: string): OutputName[] {
-  if (DISTRIBUTIONS.includes(target)) return outputsOf(target as Distribution);
+  if (target === "kit") return outputsOf(target);
   if (target in OUTPUTS) return [target as OutputName];
   throw new Error(`tester/base/outputs.ts has no output "${target}"`);
 }

@@ -5,7 +5,7 @@ import { builtPath } from "../base/outputs";
 import { runNode } from "../cli/command.fixture";
 import { KitCopy } from "../dev/docs/kit-copy";
 import { folderWith } from "./course-sources/course.fixture";
-import { LAUNCHER } from "./lab-scripts";
+import { LAUNCHER } from "./launcher";
 
 const copy = new KitCopy();
 copy.copyBuild();

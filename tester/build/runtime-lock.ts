@@ -12,16 +12,12 @@ type PackageVersions = Readonly<Record<string, string>>;
 
 /** The part of the kit's package.json that a handout reads or changes. */
 export interface KitManifest {
-  name: string;
   version: string;
-  description: string;
   license: string;
   bin: object;
   engines: object;
   exports: Record<string, unknown>;
   scripts: PackageVersions;
-  dependencies: PackageVersions;
-  devDependencies: PackageVersions;
   overrides: PackageVersions;
 }
 

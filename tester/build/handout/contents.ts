@@ -15,7 +15,7 @@ import { DECLARATIONS } from "../../submission/type-check/declarations";
 import type { Release } from "../course-sources/release";
 import { checkRelease } from "../give-away/check-release";
 import { insideFiles } from "../inside-files";
-import { LAUNCHER } from "../lab-scripts";
+import { LAUNCHER } from "../launcher";
 import { collectImportClosure } from "../sources";
 import { devContainerOf, versionFiles } from "../version-files";
 import type { HandoutForm } from "./earlier";

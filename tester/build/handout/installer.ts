@@ -5,7 +5,7 @@
 import { basename } from "node:path";
 import { HANDOUT_PACKAGE } from "../../base/kit-root";
 import { readText } from "../../base/read-text";
-import { LAUNCHER } from "../lab-scripts";
+import { LAUNCHER } from "../launcher";
 import { listPatterns } from "./repository";
 
 const FOLDER = "tester/build/handout/installer";

@@ -2,12 +2,13 @@
  * Generates a handout's package.json and its lock file. The packages are pinned to the versions that the kit was tested
  * with. npm rewrites both files in a student's clone, so they don't depend on which lab parts are released.
  */
+import { wholeLabOf } from "../../base/whole-lab";
 import { HANDOUT_PACKAGE } from "../../base/kit-root";
 import { builtPath } from "../../base/outputs";
 import { formatJsonFile } from "../../base/text/json";
 import { labNames } from "../../course/registry";
 import type { Release } from "../course-sources/release";
-import { labScripts, LAUNCHER, withWholeLabs } from "../lab-scripts";
+import { LAUNCHER } from "../launcher";
 import { deriveLock } from "../lock-part";
 import { kitLock, kitManifest, versionsOf, type KitManifest } from "../runtime-lock";
 import type { HandoutForm } from "./earlier";
@@ -34,6 +35,17 @@ const JEST_CONFIG = {
 
 const TYPES = "tsc --noEmit -p starter";
 
+/** Returns the scripts that test, watch and submit each lab part. npm has no patterns like make's `test-%`. */
+function labScripts(): HandoutScripts {
+  const parts = labNames();
+  const labs = [...new Set([...parts, ...parts.map(wholeLabOf)])].sort();
+  return Object.fromEntries([
+    ...[...labs, "mine"].map((name) => [`test-${name}`, `${RAFTLAB} test ${name} --variables`]),
+    ...[...parts, "mine"].map((name) => [`watch-${name}`, `${RAFTLAB} test ${name} --watch`]),
+    ...labs.map((lab) => [`submit-${lab}`, `${RAFTLAB} submit-check ${lab} --push`]),
+  ]) as HandoutScripts;
+}
+
 export function scriptsOf(kit: KitManifest): HandoutScripts {
   const commands = ["replay", "shrink", "fixed", "hint", "live", "submit-check"];
   return {
@@ -42,10 +54,7 @@ export function scriptsOf(kit: KitManifest): HandoutScripts {
     start: `${RAFTLAB} test --watch --part-by-part`,
     watch: `${RAFTLAB} test --watch`,
     update: `node ${HANDOUT_PACKAGE}/update.cjs`,
-    ...labScripts(labNames(), RAFTLAB),
-    ...Object.fromEntries(
-      withWholeLabs(labNames()).map((lab) => [`submit-${lab}`, `${RAFTLAB} submit-check ${lab} --push`]),
-    ),
+    ...labScripts(),
     preexplorer: `node ${HANDOUT_PACKAGE}/install.cjs`,
     explorer: kit.scripts.explorer,
     ...Object.fromEntries(commands.map((name) => [name, `${RAFTLAB} ${name}`])),

@@ -14,7 +14,7 @@ import { DECLARATIONS } from "../../submission/type-check/declarations";
 import { bundleInMemory, shippedPath } from "../bundling";
 import type { Release } from "../course-sources/release";
 import { insideFiles } from "../inside-files";
-import { LAUNCHER } from "../lab-scripts";
+import { LAUNCHER } from "../launcher";
 import { kitLock, kitManifest, versionsOf } from "../runtime-lock";
 import { packageTarball } from "../tarball";
 import { generateDeclarations } from "./declarations";

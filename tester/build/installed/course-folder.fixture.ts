@@ -8,7 +8,7 @@ import { parseShellBlocks } from "../../dev/docs/shell-block";
 import type { Provenance } from "../../grade/provenance";
 import type { Grade } from "../../grade/result";
 import { folderWith } from "../course-sources/course.fixture";
-import { LAUNCHER } from "../lab-scripts";
+import { LAUNCHER } from "../launcher";
 import { deriveLock } from "../lock-part";
 import { kitLock } from "../runtime-lock";
 import { readManifest } from "./find-course";

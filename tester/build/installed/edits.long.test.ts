@@ -8,7 +8,7 @@ import { builtPath } from "../../base/outputs";
 import { readText } from "../../base/read-text";
 import { runNode } from "../../cli/command.fixture";
 import { folderWith } from "../course-sources/course.fixture";
-import { LAUNCHER } from "../lab-scripts";
+import { LAUNCHER } from "../launcher";
 
 const TEST = "labs/2a/scenarios/ours.ts";
 const LAW = "labs/2a/laws/ours.ts";

@@ -4,7 +4,7 @@ import { kitRoot } from "../../base/kit-root";
 import { builtPath, OUTPUTS, outputsOfCourse } from "../../base/outputs";
 import { folderWith } from "../course-sources/course.fixture";
 import { FILES_WITH_TESTER_PATHS, COPIED_FILES } from "../handout/selection";
-import { LAUNCHER } from "../lab-scripts";
+import { LAUNCHER } from "../launcher";
 import { kitManifest } from "../runtime-lock";
 import { collectImportClosure, packagesIn } from "../sources";
 import { readManifest } from "./find-course";

@@ -15,7 +15,7 @@ import { tmpdir } from "node:os";
 import { dirname, join, posix } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { INSTALLED } from "../../build/handout/selection";
-import { LAUNCHER } from "../../build/lab-scripts";
+import { LAUNCHER } from "../../build/launcher";
 import type { LockFile } from "../../build/lock-part";
 import { kitLock } from "../../build/runtime-lock";
 import { toyRaft } from "../../run/toy.fixture";
