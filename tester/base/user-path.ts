@@ -1,4 +1,5 @@
 /** Reads and writes paths that the user typed, and reports a bad path as a usage error. */
+import { writeWholeFile } from "./whole-file";
 import { readTextFile } from "./platform/text-file";
 import { systemCode } from "./machine-error";
 import { UsageError } from "./usage-error";
@@ -28,6 +29,11 @@ export function writeUserPath<T>(path: string, work: () => T): T {
     if (code === undefined || !BAD_PATH_CODES.has(code)) throw error;
     throw new UsageError(`${path} can't be written: ${(error as Error).message}.`);
   }
+}
+
+/** Like {@link writeWholeFile}, for a path that the user gave. @throws UsageError if it can't be written */
+export function writeUserFile(file: string, text: string | Uint8Array, mode?: number): void {
+  writeUserPath(file, () => writeWholeFile(file, text, mode));
 }
 
 /** Reads a text file that the user named, in any supported encoding. @throws UsageError */

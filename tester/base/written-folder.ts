@@ -5,7 +5,7 @@ import { few } from "./text/few";
 import { isFile } from "./disk";
 import { FolderLock } from "./folder-lock";
 import { BUILT } from "./outputs";
-import { readTextOrEmpty } from "./read-text";
+import { readFiles, readTextOrEmpty } from "./read-text";
 import { withFile } from "./machine-error";
 import { sha256 } from "./platform/sha256";
 import { makeFolder } from "./make-folder";
@@ -58,7 +58,7 @@ function removeIfEmpty(folder: string): void {
 export function readWrittenFiles(folder: string, paths: readonly string[]): FolderContents {
   const sums = readTextOrEmpty(folder, SUMS).split(/\r?\n/);
   const found = paths.filter((path) => isFile(join(folder, path)));
-  const files = found.map((path) => [path, readFileSync(join(folder, path))] as const);
+  const files = [...readFiles(folder, found)];
   return new Map(files.filter(([path, bytes]) => sums.includes(`${sha256([bytes])}  ${path}`)));
 }
 

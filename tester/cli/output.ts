@@ -13,8 +13,7 @@ import type { SuiteResult } from "../run/result";
 import { formatJsonFile } from "../base/text/json";
 import { line, shown, type Shown } from "../base/text/shown";
 import { describeMachineError } from "../base/machine-error";
-import { writeUserPath } from "../base/user-path";
-import { writeWholeFile } from "../base/whole-file";
+import { writeUserFile } from "../base/user-path";
 import {
   allLabsAbout,
   electiveLabs,
@@ -155,14 +154,9 @@ function warnUnwritable(error: unknown): void {
   sayToStderr(line`raftlab: Couldn't write this failure's timeline. ${shown(sentence)}`);
 }
 
-/** Writes a file that the user requested. @throws UsageError if the path isn't writable */
-export function writeRequestedFile(file: string, text: string): void {
-  writeUserPath(file, () => writeWholeFile(file, text));
-}
-
 /** Writes the file that an option such as --json names, if it was given. */
 export function writeJson(file: string | undefined, value: unknown): void {
-  if (file !== undefined) writeRequestedFile(file, formatJsonFile(value));
+  if (file !== undefined) writeUserFile(file, formatJsonFile(value));
 }
 
 /** Writes the results in the format of docs/reference/json.md. */

@@ -2,6 +2,7 @@
  * For `raftlab upload`, reads from a graded folder which Canvas or Moodle assignment it is for, and what each of its
  * students should get.
  */
+import { studentKey } from "../grade/student";
 import { UsageError } from "../base/usage-error";
 import { readGradesFile } from "../grade/folder/grades-file";
 import { readMemoryFile } from "../grade/folder/memory-file";
@@ -54,7 +55,7 @@ export function readGradedClass(out: string): GradedClass {
   const resultOf = (facts: Origin["students"][number]): Result => {
     const row = byUser.get(facts.user);
     const grade = row && gradeOf(row);
-    const known = { facts, handle: row && handleIn(row) };
+    const known = { facts, handle: row && studentKey(personOf(row)) };
     if (grade && hasTotal(grade)) {
       return { ...known, submission: grade.submission, mark: markFor(grade, facts.isPenalized === true, grading) };
     }
@@ -72,11 +73,6 @@ export function readGradedClass(out: string): GradedClass {
     adjustmentsFile: findAdjustmentsFile(out, memory!.choices, noListener),
     results: new Map(origin.students.map((each) => [each.user, resultOf(each)])),
   };
-}
-
-function handleIn(row: StudentRow): string {
-  const { login, id, name } = personOf(row);
-  return login || id || name;
 }
 
 function awaitsGrade(row: StudentRow): boolean {

@@ -2,6 +2,7 @@
  * The child process that `raftlab mutants` starts (tester/cli/instructor/mutants.ts). It receives the options as a
  * message.
  */
+import { writeUserFile } from "../../../tester/base/user-path";
 import "../../../tester/load-course";
 import { statSync } from "node:fs";
 import { join } from "node:path";
@@ -9,7 +10,7 @@ import { GivenUp } from "../../../tester/base/fault";
 import { reportError, watchOutput } from "../../../tester/cli/ending";
 import { interruptSignal } from "../../../tester/cli/interrupt";
 import type { MutantsOptions, MutantsRequest } from "../../../tester/cli/instructor/mutants";
-import { writeRequestedFile, writeJson } from "../../../tester/cli/output";
+import { writeJson } from "../../../tester/cli/output";
 import { EXIT } from "../../../tester/run/outcome";
 import { writeProgram } from "../../programs/build";
 import type { Changed } from "../../programs/change";
@@ -93,7 +94,7 @@ function printMatrix(matrix: Matrix, options: MutantsOptions): number {
   say(matrixText(matrix, paintOfOutput()));
   if (options.json !== undefined) writeJson(options.json, matrix);
   if (options.html !== undefined)
-    writeRequestedFile(options.html, matrixPage(matrix, new Date().toISOString().slice(0, 10)));
+    writeUserFile(options.html, matrixPage(matrix, new Date().toISOString().slice(0, 10)));
   if (options.weights === undefined) return matrix.exitCode;
   // With `--weights`, survivors don't fail the command: each mutant ran only in its own lab part, and a later part may
   // catch it.

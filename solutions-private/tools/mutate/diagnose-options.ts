@@ -4,11 +4,12 @@
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { writeUserFile } from "../../../tester/base/user-path";
 import { shownLine } from "../../../tester/base/text/shown";
 import { UsageError } from "../../../tester/base/usage-error";
 import type { MutantsOptions } from "../../../tester/cli/instructor/mutants";
 import { interruptSignal } from "../../../tester/cli/interrupt";
-import { writeRequestedFile, writeJson } from "../../../tester/cli/output";
+import { writeJson } from "../../../tester/cli/output";
 import { labNames, labPart } from "../../../tester/course/registry";
 import type { Scenario } from "../../../tester/course/scenario";
 import type { ExplainedResult } from "../../../tester/explain/explain";
@@ -187,7 +188,6 @@ export async function diagnoseBank(
   say(texts.at(-1)!);
   const json = options.styles === undefined ? bankJson(rows, silences) : stylesJson(rows, silences, selection);
   if (options.json !== undefined) writeJson(options.json, { ...json, studies });
-  if (options.writePage !== undefined)
-    writeRequestedFile(options.writePage, `\`\`\`text\n${texts.join("\n\n")}\n\`\`\`\n`);
+  if (options.writePage !== undefined) writeUserFile(options.writePage, `\`\`\`text\n${texts.join("\n\n")}\n\`\`\`\n`);
   return Math.max(alarms.length > 0 ? EXIT.fail : EXIT.pass, ...Object.values(studies).map(({ exitCode }) => exitCode));
 }

@@ -49,7 +49,7 @@ function removeAbandoned(parent: string, prefix: string, uid: number): void {
   }
 }
 
-function hasEnded(pid: number): boolean {
+export function hasEnded(pid: number): boolean {
   try {
     // Signal 0 only asks whether the process exists.
     process.kill(pid, 0);

@@ -9,7 +9,7 @@ function changesOf(file: string, raft: string): Dialect["readme"] {
 /** Adapts a page to a dialect of Raft. A passage that an instructor has reworded in her clone stays as it is. */
 export function adaptToDialect(file: string, text: string, raft: string): string {
   return changesOf(file, raft).reduce((current, { find, replace }) => {
-    const words = find.split(/\s+/).map((word) => word.replace(/[.*+?^${}()|[\]\\]/g, "\\$&"));
+    const words = find.split(/\s+/).map((word) => RegExp.escape(word));
     return current.replace(new RegExp(words.join("\\s+")), () => replace);
   }, text);
 }

@@ -11,6 +11,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
+import { hasEnded } from "../../base/platform/scratch-folder";
 import { builtPath, COURSE_NOTES } from "../../base/outputs";
 import { COURSE_KITS } from "../../base/kit-root";
 import { MachineError } from "../../base/fault";
@@ -35,11 +36,7 @@ const PROCESS_ENTRY = /^(\w+)\.([\w-]*)\.(\d+)\.(?:user|draft)$/;
 
 /** A process on another machine counts as running, because there is no way to check it. */
 function isRunning(host: string, pid: number): boolean {
-  try {
-    return host !== HOST || process.kill(pid, 0);
-  } catch (error) {
-    return systemCode(error) !== "ESRCH";
-  }
+  return host !== HOST || !hasEnded(pid);
 }
 
 /** Prevents other commands from removing a kit while this process runs. A read-only folder needs no marker. */

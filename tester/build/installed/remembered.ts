@@ -1,6 +1,6 @@
 /** Remembers one text in a course's cache, so that later commands needn't compute it again. */
 import { join } from "node:path";
-import { systemCode } from "../../base/machine-error";
+import { ignoreMachineErrors } from "../../base/machine-error";
 import { BUILT } from "../../base/outputs";
 import { sha256 } from "../../base/platform/sha256";
 import { readTextOrEmpty } from "../../base/read-text";
@@ -23,11 +23,7 @@ export class Remembered {
 
   /** Returns the text, also if the course's folder is read-only. */
   set(text: string): string {
-    try {
-      writeWholeFile(this.file, this.head + text);
-    } catch (error) {
-      if (systemCode(error) === undefined) throw error;
-    }
+    ignoreMachineErrors(() => writeWholeFile(this.file, this.head + text));
     return text;
   }
 }

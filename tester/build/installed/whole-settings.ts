@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
+import { isObject } from "../../course/definition";
 import { builtPath } from "../../base/outputs";
 import { mistakeAt } from "../../base/mistake";
 import { readTextOrEmpty } from "../../base/read-text";
@@ -13,20 +14,14 @@ import type { CourseSettings } from "../../settings";
 import { SETTING_NAMES, formatSettings } from "../course-sources/settings-text";
 import { Remembered } from "./remembered";
 
-type Values = Record<string, unknown>;
-
 /**
  * Groups of settings in which each missing member gets its default. Any other setting replaces its default entirely.
  */
 const GROUPS = ["", ".bounds", ".grading", ".grading.pages", ".grading.late"];
 
-function isGroup(value: unknown): value is Values {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
-}
-
 function fillInDefaults(given: unknown, defaults: unknown, path = ""): unknown {
   if (given === undefined) return defaults;
-  if (!GROUPS.includes(path) || !isGroup(given) || !isGroup(defaults)) return given;
+  if (!GROUPS.includes(path) || !isObject(given) || !isObject(defaults)) return given;
   const names = Object.keys({ ...defaults, ...given });
   return Object.fromEntries(
     names.map((name) => [name, fillInDefaults(given[name], defaults[name], `${path}.${name}`)]),

@@ -10,8 +10,7 @@ import { kitRoot } from "../../base/kit-root";
 import { keepOutOfGit } from "../../base/private-files";
 import { line, shown, shownLine } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
-import { writeUserPath } from "../../base/user-path";
-import { writeWholeFile } from "../../base/whole-file";
+import { writeUserFile } from "../../base/user-path";
 import { BUNDLED_NODE } from "../../build/gradescope/node";
 import { buildClassroom50Files } from "../../build/classroom50/bundle";
 import { droppedOptions, isBundle } from "../../build/earlier-bundle";
@@ -155,7 +154,7 @@ async function writeBundle(zip: string, bytes: Uint8Array, { yes }: BundleFlags)
   if (dropped.length > 0 && !yes && !(await confirm(`Replace ${zip}?`)))
     throw new UsageError(`${zip} stays as it was. Repeat its options, answer yes, or add --yes.`);
   keepOutOfGit(zip);
-  writeUserPath(zip, () => writeWholeFile(zip, bytes, 0o600));
+  writeUserFile(zip, bytes, 0o600);
 }
 
 async function bundleForClassroom50(zip: string, options: BundleFlags): Promise<number> {

@@ -4,6 +4,7 @@
  */
 import { existsSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
+import { writeUserFile } from "../../base/user-path";
 import { counted } from "../../base/text/counted";
 import { formatFixed, line, shown, shownLine, type Shown } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
@@ -18,7 +19,6 @@ import { Randomness } from "../../engine/sim/random";
 import { parseIntegerInRange } from "../choose";
 import { checkHistory } from "../student/check-history";
 import { dataFolder } from "./options";
-import { writeRequestedFile } from "../output";
 import { say } from "../say";
 
 const NO_CLUSTER_MESSAGE = "No live cluster is running here. Start one with raftlab live.";
@@ -66,7 +66,7 @@ export async function loadLive(options: LoadOptions): Promise<number> {
   say(line`Latency: median ${percentile(0.5)} ms, 99th percentile ${percentile(0.99)} ms.`);
   if (unanswered > 0) say(line`${counted(unanswered, "operation")} timed out.`);
   const file = options.history ?? relative(process.cwd(), join(data, "load.edn"));
-  writeRequestedFile(file, `${history.join("\n")}\n`);
+  writeUserFile(file, `${history.join("\n")}\n`);
   return checkHistory(file, { model: "auto" });
 }
 

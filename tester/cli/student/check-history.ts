@@ -2,6 +2,7 @@
  * `raftlab check-history`: reads a recorded history of client operations from a file, checks whether it is
  * linearizable, and reports the result as text, HTML or JSON.
  */
+import { writeUserFile } from "../../base/user-path";
 import { counted } from "../../base/text/counted";
 import { decodeInPieces } from "../../base/text/decode";
 import { FileError, readFileUpTo, STANDARD_INPUT } from "../../base/platform/text-file";
@@ -20,7 +21,7 @@ import { BUDGET } from "../../laws/linearizability/budget";
 import { readPageParts } from "../../report/page-parts";
 import { quoteArgument } from "../../report/run-commands";
 import { EXIT } from "../../run/outcome";
-import { writeRequestedFile, writeJson } from "../output";
+import { writeJson } from "../output";
 import { paintOfOutput, print, sayToStderr } from "../say";
 
 /** The raw command-line options of `raftlab check-history`. */
@@ -52,7 +53,7 @@ export function checkHistory(file: string, options: CheckHistoryOptions): number
   const report = buildHistoryReport(name, history, budget);
   const isDrawn = isDrawable(report);
   if (options.html !== undefined && isDrawn)
-    writeRequestedFile(options.html, renderHistoryPage(report, readPageParts("history-page")));
+    writeUserFile(options.html, renderHistoryPage(report, readPageParts("history-page")));
   if (options.json !== undefined) writeJson(options.json, buildHistoryResults(report));
   const picture = isDrawn ? pictureHint(file, options) : NO_PICTURE;
   print(formatHistoryReport(report, picture, paintOfOutput()));

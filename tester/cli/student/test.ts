@@ -2,6 +2,7 @@
  * `raftlab test`: selects the tests, runs them on a submission, prints the report, and saves the results for later
  * commands.
  */
+import { writeUserFile } from "../../base/user-path";
 import type { WarmChecker } from "../../run/gate/warm-checker";
 import { chooseJobs } from "../../run/jobs";
 import { chooseStopCondition } from "../../run/order/early-stop";
@@ -25,7 +26,7 @@ import { loadSavedRuns, replaceOlderRuns } from "../student-suite/saved-runs";
 import { runForStudent, type StudentSuite } from "../student-suite/student-suite";
 import { chooseConfinement } from "../../run/sandbox/choose-confinement";
 import { interruptSignal } from "../interrupt";
-import { printMarks, createTerminalReport, writeRequestedFile, writeResults } from "../output";
+import { printMarks, createTerminalReport, writeResults } from "../output";
 import { lcovText } from "../saved-coverage";
 import { saveLatestResults } from "../latest-results";
 import { sayToStderr } from "../say";
@@ -192,7 +193,7 @@ export async function test(
   saveLatestResults(suite);
   if (options.json !== undefined)
     writeResults(options.json, withSubmissionHash(inListedOrder(suite, scenarios)), seeds, base);
-  if (options.lcov !== undefined) writeRequestedFile(options.lcov, lcovText(impl, suite.coverage ?? []));
+  if (options.lcov !== undefined) writeUserFile(options.lcov, lcovText(impl, suite.coverage ?? []));
   return exitCode;
 }
 

@@ -3,8 +3,7 @@ import { existsSync, lstatSync, rmSync } from "node:fs";
 import { canWrite, formatGrade, formatOf, type FormatContext, type FormatName } from "../formats/formats";
 import type { Grade } from "../result";
 import { closeResultFile, keepOutOfGit } from "../../base/private-files";
-import { writeUserPath } from "../../base/user-path";
-import { writeWholeFile } from "../../base/whole-file";
+import { writeUserFile } from "../../base/user-path";
 
 /** A format and its destination: a file, or `-` for standard output. */
 export interface ResultTarget {
@@ -71,9 +70,4 @@ function gradeForFormat(format: FormatName, grade: Grade): Grade {
 /** The destination may also be a device or a pipe, which must stay. */
 function removeIfRegularFile(file: string): void {
   if (lstatSync(file, { throwIfNoEntry: false })?.isFile()) rmSync(file);
-}
-
-/** Like {@link writeWholeFile}, for a path from the user. @throws UsageError if the path can't be written */
-function writeUserFile(file: string, text: string | Uint8Array): void {
-  writeUserPath(file, () => writeWholeFile(file, text));
 }

@@ -1,7 +1,7 @@
 /** Splits a string into date, time and zone, and returns every point in time that it could mean. */
 import { DateTime, type Zone } from "luxon";
 import { parseDays, type Day } from "./day";
-import { isAmbiguousZone, parseZone } from "./zone";
+import { isZone, parseZone } from "./zone";
 
 export interface TimeReading extends Pick<Day, "order" | "isShort"> {
   /** For a date without a time, this is the start of the day. */
@@ -62,10 +62,6 @@ function splitTime(text: string): TimeParts | undefined {
   const zone = (offset ?? name ?? "").trim();
   if (!isZone(zone)) return { day: `${before} ${after}`.trim(), clock };
   return { day: `${before} ${after.slice(taken.length)}`.trim(), clock, zone };
-}
-
-function isZone(text: string): boolean {
-  return isAmbiguousZone(text) || parseZone(text) !== undefined;
 }
 
 /** Thrown if a string isn't a valid time. The message completes a sentence that starts by quoting the string. */

@@ -53,6 +53,10 @@ export function isAmbiguousZone(text: string): boolean {
   return AMBIGUOUS.has(text.toUpperCase());
 }
 
+export function isZone(text: string): boolean {
+  return isAmbiguousZone(text) || parseZone(text) !== undefined;
+}
+
 /** Asking the system is slow, and each date needs the answer. */
 let systemZoneName: string | undefined;
 

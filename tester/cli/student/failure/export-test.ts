@@ -3,6 +3,7 @@
  */
 import { existsSync, mkdirSync } from "node:fs";
 import { dirname } from "node:path";
+import { writeUserFile } from "../../../base/user-path";
 import { ignoreMachineErrors } from "../../../base/machine-error";
 import { line, shownLine, shownLines } from "../../../base/text/shown";
 import { UsageError } from "../../../base/usage-error";
@@ -18,7 +19,6 @@ import type { Runner } from "../../../run/runner";
 import { chooseRepeatableRun } from "../../choose";
 import { compileOrReport } from "../../compiled-program";
 import { interruptSignal } from "../../interrupt";
-import { writeRequestedFile } from "../../output";
 import { printData, say } from "../../say";
 import { submissionFolder, type SubmissionOptions } from "../../submission";
 import { findCounterexample, FINISH_MS, whyNoCounterexample } from "./find-counterexample";
@@ -44,7 +44,7 @@ export async function exportTest(token: string, options: SubmissionOptions & { o
   else {
     // The first test of a lab part has no folder yet. If this fails, writing the file says why.
     ignoreMachineErrors(() => mkdirSync(dirname(out), { recursive: true }));
-    writeRequestedFile(out, text);
+    writeUserFile(out, text);
     say(line`Test written to ${shownLine(out)}.`);
   }
   return EXIT.pass;

@@ -1,6 +1,7 @@
 /**
  * `raftlab export`: reruns a run and writes it as a Perfetto trace, JSON lines, a text log, an animated SVG or a test.
  */
+import { writeUserFile } from "../../../base/user-path";
 import { EXIT, type RunOutcome } from "../../../run/outcome";
 import { exitCodeOf } from "../../../run/verdict";
 import type { SuiteResult } from "../../../run/result";
@@ -18,7 +19,7 @@ import { Trace } from "../../../engine/trace/trace";
 import { explain } from "../../../explain/explain";
 import { rerunInChild } from "../../rerun";
 import { chooseRepeatableRun } from "../../choose";
-import { printRuns, writeRequestedFile } from "../../output";
+import { printRuns } from "../../output";
 import { isLiveRecord, loadRecordAsSuite } from "../../live/replay";
 import { printData, say, sayToStderr } from "../../say";
 import { submissionFolder, type SubmissionOptions } from "../../submission";
@@ -133,7 +134,7 @@ export async function exportRun(token: string, options: ExportOptions): Promise<
   // On a terminal, escape control characters the way JSON would.
   if (options.out === undefined) printData(process.stdout.isTTY && format !== "log" ? shownLines(text) : text);
   else {
-    writeRequestedFile(options.out, text);
+    writeUserFile(options.out, text);
     const what = format === "svg" ? line`Animation` : line`${shown.stats.events} events`;
     say(line`${what} written to ${shownLine(options.out)}.`);
   }

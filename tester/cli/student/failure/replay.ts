@@ -2,6 +2,7 @@
  * `raftlab replay`: repeats the run that a token names, or a live cluster's recording. It prints the result, can write
  * the run's log, trace or timeline, and can pause a debugger at an event.
  */
+import { writeUserFile } from "../../../base/user-path";
 import { OLD_AUDIT_TOKEN_NOTE } from "../../../extra-runs/versions";
 import { filterEdits, parseEdits } from "../../../engine/trace/edit";
 import { traceOf } from "../../../explain/parsed-trace";
@@ -18,7 +19,7 @@ import { line, paragraph, shown, shownLine } from "../../../base/text/shown";
 import { rerunInChild, rerunInThisProcess, seedsOf, type Rerun } from "../../rerun";
 import { chooseRun, type ChosenRun } from "../../choose";
 import { describeMismatches, readExpected, type Identity } from "./expect";
-import { printRuns, writeRequestedFile, writeResults } from "../../output";
+import { printRuns, writeResults } from "../../output";
 import { debugLive, isLiveRecord, replayLive } from "../../live/replay";
 import { paintOfOutput, print, say, sayToStderr, sayWrapped, widthOfOutput } from "../../say";
 import { parseBreakpoint } from "./breakpoint-choice";
@@ -123,13 +124,13 @@ function writeTrace({ scenarios }: SuiteResult, options: ReplayOptions): void {
     return;
   }
   if (options.log) print(line`\n${renderLog(traceOf(run, trace).events, [run.token], { width: widthOfOutput() })}`);
-  if (options.trace !== undefined) writeRequestedFile(options.trace, trace);
+  if (options.trace !== undefined) writeUserFile(options.trace, trace);
 }
 
 function writePage({ scenarios, impl, warnings }: Rerun, file: string): void {
   const [result] = scenarios;
   const page = result && renderRunPage({ ...withRunReport(result), warnings }, impl, readPageParts("timeline-page"));
-  if (page !== undefined) writeRequestedFile(file, page);
+  if (page !== undefined) writeUserFile(file, page);
 }
 
 /** Prints the hashes of the run's inputs and trace, for --verbose or --expect. Equal hashes mean identical replays. */

@@ -1,4 +1,5 @@
 /** The one table of a student's page that leads from the possible points to the total, like an invoice. */
+import { headCells } from "../sections/section";
 import { sumBy } from "../../../base/sum";
 import { counted } from "../../../base/text/counted";
 import { escape, isolate, table } from "../../../report/markup";
@@ -24,7 +25,7 @@ interface Row {
   certainty?: Certainty;
 }
 
-const HEAD = ["Item", "Why", "From", "Points"].map((title) => `<th scope="col">${title}</th>`).join("");
+const HEAD = headCells(["Item", "Why", "From", "Points"]);
 
 const CORRECTIONS = { lateness: "Late penalty", adjustment: "Adjustment" };
 

@@ -8,7 +8,7 @@ import { zipSync } from "fflate";
 import type { Range, SheetJSWorkSheet } from "node-xlsx";
 import { CELLS_MAX, limitError, TableError, type Cell, type CsvLayout, type Row, type TableSheet } from "./sheet";
 import { unpackedSizeError, UNPACKED_BYTES_MAX, unpackWorkbook } from "./workbook-parts";
-import { isAmbiguousZone, parseZone } from "../../time/zone";
+import { isZone } from "../../time/zone";
 
 /** The CSV layout for writing a gradebook that was read from a workbook. */
 const LAYOUT: CsvLayout = { mark: "", separator: ",", lineEnd: "\n", closing: "\n" };
@@ -142,6 +142,6 @@ function formatDateCell(value: Date, displayed: string): string {
   if (value.getUTCFullYear() <= 1904 && displayed !== "") return displayed;
   const text = new Date(value.getTime() + ROUNDING_MS).toISOString().slice(0, 19).replace("T", " ");
   const [, word = ""] = /[\d ]\(?([A-Z][A-Za-z]*(?:[+-][\d:]+)?)\)?$/.exec(displayed) ?? [];
-  const zone = word !== "" && (isAmbiguousZone(word) || parseZone(word) !== undefined) ? ` ${word}` : "";
+  const zone = word !== "" && isZone(word) ? ` ${word}` : "";
   return (displayed.includes(":") ? text : text.replace(" 00:00:00", "")) + zone;
 }
