@@ -49,16 +49,17 @@ export class SentLog {
   add(cell: Cell, mark: Mark, outcome: Partial<UploadEntry> = {}): void {
     const { user, version, pages, isPenalized, dueMs = 0 } = cell;
     const penalizedFromMs = isPenalized && !mark.isFinal ? dueMs : undefined;
-    const entry = { user, page: mark.page.name, attached: pages.at(-1) ?? "", version, penalizedFromMs, ...outcome };
-    appendUploads(this.out, [entry]);
-    this.entriesOf(user).push(entry);
+    this.append({ user, page: mark.page.name, attached: pages.at(-1) ?? "", version, penalizedFromMs, ...outcome });
   }
 
   /** Records that her correction is over. */
   addRestored(user: string): void {
-    const entry = { ...this.lastOf(user)!, frozenStage: undefined };
+    this.append({ ...this.lastOf(user)!, frozenStage: undefined });
+  }
+
+  private append(entry: UploadEntry): void {
     appendUploads(this.out, [entry]);
-    this.entriesOf(user).push(entry);
+    this.entriesOf(entry.user).push(entry);
   }
 
   lastOf(user: string): UploadEntry | undefined {

@@ -30,37 +30,10 @@ export async function uploadMarks(
   upload: Upload,
   onProgress: OnProgress,
 ): Promise<Decision[]> {
-  const lock = upload.log.lock();
-  try {
-    return await sendAll(session, plan, upload, onProgress);
-  } finally {
-    lock.release();
-  }
-}
-
-/**
- * A correction takes a released grade out of the gradebook for a moment. If an upload stopped then, this puts the grade
- * back, whatever else is decided for her, and returns her cell as it is then.
- */
-async function withStageRestored(service: Service, cell: Cell, log: SentLog): Promise<Cell> {
-  const { user, isInReview } = cell;
-  const stage = log.lastOf(user)?.frozenStage;
-  if (stage === undefined) return cell;
-  if (isInReview) await service.restoreStage!(user, log.complete(cell).points, stage);
-  const restored = isInReview ? await service.readCell(user) : cell;
-  if (!restored.isInReview) log.addRestored(user);
-  return restored;
-}
-
-async function sendAll(
-  session: Session,
-  plan: readonly Decision[],
-  upload: Upload,
-  onProgress: OnProgress,
-): Promise<Decision[]> {
   const cells = plan.filter(({ kind }) => kind === "send").map(({ cell }) => cell);
   const failures = new Failures();
   const outcomes = new Map<string, Decision>();
+  const lock = upload.log.lock();
   // Members of a group take turns, because each one's write changes the others' cells.
   await mapInParallel([...Map.groupBy(cells, (cell) => cell.group ?? cell).values()], async (members) => {
     const group = plan.map(({ cell }) => cell).filter(({ group }) => group !== undefined && group === members[0].group);
@@ -76,8 +49,22 @@ async function sendAll(
       }
       onProgress(outcomes.size, cells.length);
     }
-  });
+  }).finally(() => lock.release());
   return cells.map(({ user }) => outcomes.get(user)!);
+}
+
+/**
+ * A correction takes a released grade out of the gradebook for a moment. If an upload stopped then, this puts the grade
+ * back, whatever else is decided for her, and returns her cell as it is then.
+ */
+async function withStageRestored(service: Service, cell: Cell, log: SentLog): Promise<Cell> {
+  const { user, isInReview } = cell;
+  const stage = log.lastOf(user)?.frozenStage;
+  if (stage === undefined) return cell;
+  if (isInReview) await service.restoreStage!(user, log.complete(cell).points, stage);
+  const restored = isInReview ? await service.readCell(user) : cell;
+  if (!restored.isInReview) log.addRestored(user);
+  return restored;
 }
 
 /** Plans again for a group that gets one grade. The first write gives all members their points, so all are logged. */

@@ -5,8 +5,17 @@
 import * as z from "zod";
 import { sha256 } from "../../base/platform/sha256";
 import { tryParseJson } from "../../base/text/json";
-import { idSchema, Malfunction, Outage, Refusal, Unauthorized } from "../connection";
-import type { Attachment, Connection, Reply, Request } from "../connection";
+import {
+  idSchema,
+  Malfunction,
+  Outage,
+  Refusal,
+  Unauthorized,
+  type Attachment,
+  type Connection,
+  type Reply,
+  type Request,
+} from "../connection";
 import type { RemoteFile } from "../service";
 
 export class NotFound extends Refusal {}

@@ -10,8 +10,20 @@ import { parsePageName } from "../page-name";
 import { isPenalizedTwice, ONE_GRADE } from "../plan";
 import type { Assignment, Cell, Mark, OnProgress, RemoteFile, Service, WebPlatform } from "../service";
 import { CanvasApi, NotFound } from "./api";
-import { enteredPoints, flag, INCLUDES, pagesOf, submissionSchema, time, versionOf } from "./submissions";
-import { withWaiver, worksOf, type AttachedPage, type Submission, type TeamWork } from "./submissions";
+import {
+  enteredPoints,
+  flag,
+  INCLUDES,
+  pagesOf,
+  submissionSchema,
+  time,
+  versionOf,
+  withWaiver,
+  worksOf,
+  type AttachedPage,
+  type Submission,
+  type TeamWork,
+} from "./submissions";
 
 const DAY_S = 86_400;
 

@@ -19,8 +19,13 @@ import { UsageError } from "../../base/usage-error";
 import { labNames } from "../../course/registry";
 import { readTitle } from "../../grade/formats/gradebook-targets";
 import { noListener } from "../../grade/listener";
-import { CLASS_FILE, attemptSchema } from "../../grade/platforms/downloaded/class-file";
-import type { ClassFile, Repository, StoredSubmission } from "../../grade/platforms/downloaded/class-file";
+import {
+  CLASS_FILE,
+  attemptSchema,
+  type ClassFile,
+  type Repository,
+  type StoredSubmission,
+} from "../../grade/platforms/downloaded/class-file";
 import type { Enrolled } from "../../grade/roster/roster";
 import { loadRoster } from "../../grade/roster/roster-options";
 import { studentKey } from "../../grade/student";

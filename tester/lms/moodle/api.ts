@@ -4,8 +4,15 @@
  */
 import * as z from "zod";
 import { tryParseJson } from "../../base/text/json";
-import { Outage, Refusal, Unauthorized } from "../connection";
-import type { Attachment, Connection, Reply, Request } from "../connection";
+import {
+  Outage,
+  Refusal,
+  Unauthorized,
+  type Attachment,
+  type Connection,
+  type Reply,
+  type Request,
+} from "../connection";
 import type { RemoteFile } from "../service";
 
 export class MoodleError extends Refusal {

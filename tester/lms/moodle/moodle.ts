@@ -10,8 +10,17 @@ import { parsePageName } from "../page-name";
 import type { Assignment, Cell, Mark, OnProgress, RemoteFile, Service, WebPlatform } from "../service";
 import { MoodleApi, MoodleError, type Arguments } from "./api";
 import { parseAttempts, statusSchema, workOf, type Status } from "./attempts";
-import { gradebookSchema, gradeOf, gradesSchema, isFrozen, isUnreleased, RELEASED, IN_REVIEW } from "./grades";
-import type { GradeReading, SavedGrade } from "./grades";
+import {
+  gradebookSchema,
+  gradeOf,
+  gradesSchema,
+  isFrozen,
+  isUnreleased,
+  RELEASED,
+  IN_REVIEW,
+  type GradeReading,
+  type SavedGrade,
+} from "./grades";
 import { describeAssignment, isBlind, plainName, readSettings, type Settings } from "./settings";
 import { Teams } from "./teams";
 

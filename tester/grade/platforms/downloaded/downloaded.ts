@@ -8,9 +8,17 @@ import { isFolder, listFolder } from "../../../base/disk";
 import { isDocument } from "../../../submission/file-name";
 import { VERSION_SUFFIX } from "../canvas/names";
 import type { Assignment, ListedSubmission, Manifest, Platform, Submitter } from "../platform";
-import { CLASS_FILE, CLASS_FILE_BYTES_MAX, deadlineAt, originSchema, parseClassFile } from "./class-file";
+import {
+  CLASS_FILE,
+  CLASS_FILE_BYTES_MAX,
+  deadlineAt,
+  originSchema,
+  parseClassFile,
+  type ClassFile,
+  type StoredAttempt,
+  type StoredSubmission,
+} from "./class-file";
 import { withTeamsKept } from "./kept-teams";
-import type { ClassFile, StoredAttempt, StoredSubmission } from "./class-file";
 
 const DAY_MS = 86_400_000;
 
