@@ -1,6 +1,7 @@
 /** Writes a command's output files into a folder, and never overwrites a file that the user has changed. */
 import { existsSync, lstatSync, readdirSync, readFileSync, rmdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { sortBy } from "./sort-by";
 import { few } from "./text/few";
 import { isFile } from "./disk";
 import { FolderLock } from "./folder-lock";
@@ -64,8 +65,7 @@ export function readWrittenFiles(folder: string, paths: readonly string[]): Fold
 
 /** Returns the text of {@link SUMS}. It is sorted by path, so that equal contents give equal text. */
 export function formatChecksums(contents: FolderContents): string {
-  return [...contents]
-    .sort(([a], [b]) => (a < b ? -1 : 1))
+  return sortBy(contents, ([path]) => path)
     .map(([path, bytes]) => `${sha256([bytes])}  ${path}\n`)
     .join("");
 }

@@ -5,6 +5,7 @@
  * A handout's lock file has all of jest's dependencies, including Babel, which only coverage and inline snapshots load.
  * Leaving those out would save a third of the packages, but breaks `jest --coverage` and `npm ls`.
  */
+import { sortBy } from "../base/sort-by";
 
 /** npm's lock file, version 3. */
 export interface LockFile {
@@ -63,5 +64,5 @@ export function deriveLock(top: LockedPackage, { lockfileVersion, packages }: Lo
       if (!needed.has(path)) needed.set(path, forRuntime(packages[path]));
     }
   }
-  return { lockfileVersion, packages: Object.fromEntries([...needed].sort(([a], [b]) => (a < b ? -1 : 1))) };
+  return { lockfileVersion, packages: Object.fromEntries(sortBy(needed, ([path]) => path)) };
 }

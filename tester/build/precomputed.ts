@@ -6,6 +6,7 @@
  * result can be stale: a changed input or analysis just finds none.
  */
 import { join } from "node:path";
+import { sortBy } from "../base/sort-by";
 import { kitRoot } from "../base/kit-root";
 import { PRECOMPUTED } from "../base/outputs";
 import { sha256 } from "../base/platform/sha256";
@@ -59,7 +60,7 @@ export class Precomputed<T> {
   /** Replaces the stored results with those that this process has used, if any of them is new. */
   save(): void {
     if ([...this.used.keys()].every((key) => this.stored?.has(key))) return;
-    const results = Object.fromEntries([...this.used].sort(([a], [b]) => (a < b ? -1 : 1)));
+    const results = Object.fromEntries(sortBy(this.used, ([key]) => key));
     writeWholeFile(this.file, JSON.stringify({ analyses: hashOfAnalyses(), results } satisfies Stored<T>));
   }
 

@@ -5,6 +5,7 @@
  */
 import { gzipSync } from "fflate";
 import { createTar } from "nanotar";
+import { byName } from "../submission/tree";
 import { UsageError } from "../base/usage-error";
 
 /** The maximum length of a name in a tar header. nanotar silently truncates longer names. */
@@ -26,7 +27,7 @@ export function packageTarball(
   const entries = files.map(([path, data]) => ({ name: `package/${path}`, data }));
   const long = entries.find(({ name }) => Buffer.byteLength(name) > NAME_BYTES_MAX);
   if (long !== undefined) throw new UsageError(`Rename ${long.name.slice("package/".length)}: its path is too long.`);
-  entries.sort((a, b) => (a.name < b.name ? -1 : 1));
+  entries.sort(byName);
   const tar = createTar(entries, { attrs: { mtime: 0, mode: "644", uid: 0, gid: 0, user: "", group: "" } });
   return Buffer.from(compress(Buffer.concat([tar, END_OF_ARCHIVE])));
 }

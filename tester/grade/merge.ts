@@ -2,6 +2,7 @@
  * Merges the grades of shards, the slices of a class that separate machines graded, after checking that they were
  * graded in the same way. It also splits a class into shards.
  */
+import { sortBy } from "../base/sort-by";
 import { versionsIn } from "./execute/grader-kit";
 import { byEntry } from "./intake/ledger";
 import { withoutCounterexamples } from "./hidden";
@@ -45,7 +46,7 @@ export function mergeGrades(allShards: readonly ShardGrades[]): Merged | { confl
     if (conflict !== undefined) return { conflict };
     for (const grade of shardGrades.grades) known.set(grade.submission, { grade, folder: shardGrades.folder });
   }
-  const grades = [...known.values()].map(({ grade }) => grade).sort((a, b) => (a.submission < b.submission ? -1 : 1));
+  const grades = sortBy(known, ([submission]) => submission).map(([, { grade }]) => grade);
   const absenteeConflict = absenteeWithSubmission(grades);
   if (absenteeConflict !== undefined) return { conflict: absenteeConflict };
   const absent = mergeAbsentLists(allShards, grades);

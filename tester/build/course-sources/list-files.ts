@@ -1,5 +1,6 @@
 import { existsSync, lstatSync, readdirSync, readlinkSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { byName } from "../../submission/tree";
 import { UsageError } from "../../base/usage-error";
 
 /** @throws UsageError if the path is a link that leads nowhere. What it stood for would otherwise be left out. */
@@ -24,7 +25,7 @@ export function listFiles(root: string, path: string, onMissing = checkIsNoBroke
   if (!statSync(join(root, path)).isDirectory()) return [path];
   const entries = readdirSync(join(root, path), { withFileTypes: true }).filter(({ name }) => !name.startsWith("."));
   return entries
-    .sort((a, b) => (a.name < b.name ? -1 : 1))
+    .sort(byName)
     .flatMap((entry) =>
       entry.isFile() ? `${path}/${entry.name}` : listFiles(root, `${path}/${entry.name}`, onMissing),
     );

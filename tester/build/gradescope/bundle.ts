@@ -1,5 +1,6 @@
 /** Packs the grader as a Gradescope autograder zip. */
 import { zipSync, type Zippable, type ZippableFile } from "fflate";
+import { sortBy } from "../../base/sort-by";
 import { readFiles, readUnixText } from "../../base/read-text";
 import { UsageError } from "../../base/usage-error";
 import { DECLARATIONS } from "../../submission/type-check/declarations";
@@ -33,7 +34,7 @@ export interface BundleOptions {
 
 /** Returns a zip whose bytes depend only on these files. */
 export function createZip(files: BundleFiles): Uint8Array {
-  const entries = [...files].sort(([a], [b]) => (a < b ? -1 : 1));
+  const entries = sortBy(files, ([path]) => path);
   return zipSync(
     Object.fromEntries(
       entries.map(([name, text]) => [name, zipEntry(name, typeof text === "string" ? Buffer.from(text) : text)]),

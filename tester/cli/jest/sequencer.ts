@@ -1,10 +1,11 @@
 /** Runs a student's own suites first, and then the labs', 2A before 2B. By default, jest starts with the slowest. */
 import TestSequencer, { type TestSequencerOptions } from "@jest/test-sequencer";
 import type { AggregatedResult, Test } from "@jest/test-result";
+import { sortBy } from "../../base/sort-by";
 
 function suitesOf(project: string, tests: readonly Test[]): Test[] {
   const projectTests = tests.filter(({ context }) => context.config.displayName?.name === project);
-  return projectTests.sort((a, b) => (a.path < b.path ? -1 : 1));
+  return sortBy(projectTests, ({ path }) => path);
 }
 
 export default class LabSequencer extends TestSequencer {

@@ -2,6 +2,7 @@
  * Prints notes for the instructor about submissions that aren't in TypeScript: which edition (course and year) of the
  * labs they follow, which compiler grades them, and which tests count.
  */
+import { sortBy } from "../../base/sort-by";
 import { someNames } from "../intake/handed-in";
 import { counted } from "../../base/text/counted";
 import { isInEdition } from "../../course/editions";
@@ -32,7 +33,10 @@ export function noteEditions(
     const note = `in ${language.name} (${edition.title}): ${supportedSentence}${unsupported.length === 0 ? "" : ` No grade for ${upperCaseList(unsupported)}.`}`;
     return { name, note };
   });
-  const groups = [...Map.groupBy(notes, ({ note }) => note)].sort(([a], [b]) => (a < b ? -1 : 1));
+  const groups = sortBy(
+    Map.groupBy(notes, ({ note }) => note),
+    ([note]) => note,
+  );
   for (const [note, same] of groups) {
     listener.note(`${counted(same.length, "submission")} ${note}`);
     // The edition's skeleton code decides what the tests accept, so a student might imitate a more lenient edition.

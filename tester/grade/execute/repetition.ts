@@ -10,6 +10,7 @@
  * starting one costs more than its runs. After a confirmed difference, or with less than the default `--memory`, the
  * next lab part gets a new one.
  */
+import { sortBy } from "../../base/sort-by";
 import { indexBy } from "../../base/index-by";
 import { line, paragraph, shown } from "../../base/text/shown";
 import { sha256 } from "../../base/platform/sha256";
@@ -107,8 +108,7 @@ function pickSample<Run extends SeedOfTest>(runs: readonly Run[], plan: LabPlan,
   const secret = `${planHash(plan)} ${key}`;
   const rank = ({ scenario, seed }: Run): string => sha256([`${secret} ${scenario} ${seed}`]);
   const later = runs.slice(runs.length > REPEATED_RUNS ? Math.min(runs.length >> 1, runs.length - REPEATED_RUNS) : 0);
-  const ranked = later.map((run) => ({ run, by: rank(run) })).sort((a, b) => (a.by < b.by ? -1 : 1));
-  return ranked.slice(0, REPEATED_RUNS).map(({ run }) => run);
+  return sortBy(later, rank).slice(0, REPEATED_RUNS);
 }
 
 /** Returns a test's result, updated with the outcome of the repeated runs. */

@@ -4,6 +4,7 @@
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { sortBy } from "../../base/sort-by";
 import { sha256 } from "../../base/platform/sha256";
 import type { OutputName } from "../../base/outputs";
 import { readBuiltFile } from "../../run/kit-identity";
@@ -109,8 +110,7 @@ export function withoutNames(grades: readonly Grade[]): Grade[] {
   // A member with her own adjustments gets her own number, so that the median is that of the named report.
   const received = splitByMember(grades);
   const digits = String(received.length).length;
-  const inOrder = received.toSorted((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1));
-  return inOrder.map(({ labs, lateness, worth, adjustments, students, doubts, isForNobody }, i) => ({
+  return sortBy(received, orderOf).map(({ labs, lateness, worth, adjustments, students, doubts, isForNobody }, i) => ({
     submission: `student-${String(i + 1).padStart(digits, "0")}`,
     submissionHash: "",
     notes: [],

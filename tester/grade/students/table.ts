@@ -5,6 +5,7 @@
  * If each output matched students for itself, a correction could miss one. So the roster and the gradebook are joined
  * once, into this table.
  */
+import { sortBy } from "../../base/sort-by";
 import { aliasesOf, Directory, type StudentHistory } from "./match/directory";
 import { fullLabelOf } from "./match/match";
 import { NO_PERSON, type Person } from "../roster/table/person";
@@ -93,9 +94,9 @@ export function withKeys(rows: readonly StudentRow[]): StudentRow[] {
     taken.add(keyFor());
     return { ...row, key: keyFor() };
   };
-  const added = rows.filter(({ key }) => key === "").map((row) => ({ row, text: JSON.stringify(personOf(row)) }));
-  const keyed = added.sort((a, b) => (a.text < b.text ? -1 : 1)).map(({ row }) => withKey(row));
-  return [...rows.filter(({ key }) => key !== ""), ...keyed].sort((a, b) => (a.key < b.key ? -1 : 1));
+  const added = rows.filter(({ key }) => key === "");
+  const keyed = sortBy(added, (row) => JSON.stringify(personOf(row))).map(withKey);
+  return sortBy([...rows.filter(({ key }) => key !== ""), ...keyed], ({ key }) => key);
 }
 
 /** Returns the rows of each submission's students. */

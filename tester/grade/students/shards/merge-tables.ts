@@ -2,6 +2,7 @@
  * For `raftlab merge`: combines the tables of students of the shards (slices of a class that were graded separately)
  * with that of the merged folder.
  */
+import { byName } from "../../../submission/tree";
 import type { GradesFile } from "../../result";
 import { rowsOfDeparted, pairRows, signatureOf } from "../join/join";
 import { mergePublishedPoints } from "../published";
@@ -54,7 +55,7 @@ export function combineRows(
 }
 
 function mergeShardRows(row: StudentRow, other: StudentRow): StudentRow {
-  const submissions = [...row.submissions, ...other.submissions].sort((a, b) => (a.name < b.name ? -1 : 1));
+  const submissions = [...row.submissions, ...other.submissions].sort(byName);
   const [first, second] = other.submissions.length > 0 ? [other, row] : [row, other];
   return {
     ...row,

@@ -2,6 +2,7 @@
  * Lets `raftlab merge` combine course sections that were graded separately, each with its own roster. It checks that
  * they share no student, and rewrites them as shards: gradings that list the whole class, but grade only a part.
  */
+import { byName } from "../../../submission/tree";
 import { indexBy } from "../../../base/index-by";
 import { shownLine } from "../../../base/text/shown";
 import { UsageError } from "../../../base/usage-error";
@@ -48,9 +49,9 @@ export function sectionsToShards(sections: readonly ShardGrades[]): ShardGrades[
   const graders = assignGradesToSections(sections, owners);
   for (const section of sections) checkMatches(section, owners);
   const all = sections.flatMap(({ provenance }) => provenance!.submissions);
-  const byName = indexBy(all, "name");
-  for (const { name, hash } of all) if (byName.get(name)!.hash !== hash) throw conflictError(name, "its files");
-  const submissions = [...byName.values()].sort((a, b) => (a.name < b.name ? -1 : 1));
+  const latest = indexBy(all, "name");
+  for (const { name, hash } of all) if (latest.get(name)!.hash !== hash) throw conflictError(name, "its files");
+  const submissions = [...latest.values()].sort(byName);
   const absent = sections.flatMap((each) => each.absent ?? []);
   const entries = sections.flatMap((each) =>
     each.ledger!.filter((row) => (graders.get(row.submission) ?? each) === each),
