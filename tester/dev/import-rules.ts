@@ -14,10 +14,11 @@
  * Only entry points import the course, through load-course.ts. Other files use the registry in course/, and a run gets
  * all that it needs from its scenario. The exception is engine/cluster/bounds.ts, which imports the settings directly.
  */
-import { globSync, readFileSync } from "node:fs";
+import { globSync } from "node:fs";
 import { isBuiltin } from "node:module";
-import { join, posix, sep } from "node:path";
+import { posix, sep } from "node:path";
 import ts from "typescript";
+import { readText } from "../base/read-text";
 import { OUTPUTS, type OutputName } from "../base/outputs";
 import { importsOf } from "../build/sources";
 import { findPublic } from "./public-files";
@@ -347,5 +348,5 @@ export function targetsOf(file: string, text: string): string[] {
 
 export function buildImportGraph(root: string): ImportGraph {
   const files = ["tester", "labs", "starter"].flatMap((folder) => sourcesUnder(root, folder));
-  return new Map(files.map((file) => [file, targetsOf(file, readFileSync(join(root, file), "utf8"))]));
+  return new Map(files.map((file) => [file, targetsOf(file, readText(root, file))]));
 }

@@ -2,6 +2,7 @@
  * Discovers a course's lab parts (such as 2A) from the file names under labs/. A folder with a lab.ts is a lab part,
  * and the files in its `scenarios/`, `hidden/` and `laws/` are its public tests, hidden tests and invariants.
  */
+import { indexBy } from "../../base/index-by";
 import { UsageError } from "../../base/usage-error";
 import { CODE, LabSource } from "./lab-source";
 import { listFiles } from "./list-files";
@@ -86,7 +87,7 @@ function scanLabs(root: string): { parts: LabFiles[]; unused: Unused[] } {
   const files = listFiles(root, "labs");
   // Skip the list of lab parts, which the build regenerates.
   const code = files.filter((path) => CODE.test(path) && path !== "labs/labs.ts");
-  const sources = new Map(LabSource.readAll(root, code).map((source) => [source.path, source]));
+  const sources = indexBy(LabSource.readAll(root, code), "path");
   const labs = files.flatMap((path) => /^labs\/([^/]+)\/lab\.ts$/.exec(path)?.[1] ?? []);
   const definitions = [...sources.values()].flatMap(definitionIn);
   const orphans = definitions.filter(({ lab }) => !labs.includes(lab));

@@ -24,7 +24,7 @@ export class LabSource {
   private constructor(
     readonly path: string,
     private readonly text: string,
-    private readonly facts: SourceFacts,
+    readonly facts: SourceFacts,
   ) {
     this.hasSyntaxError = facts.hasSyntaxError;
     this.hasDefaultExport = facts.exports.includes("default");
@@ -68,14 +68,6 @@ export class LabSource {
 
   callsDefiner(): boolean {
     return this.hasSyntaxError ? this.usesKit() : this.facts.callsDefiner;
-  }
-
-  definitions(): readonly string[] {
-    return this.facts.definitions;
-  }
-
-  exportsCall(): boolean {
-    return this.facts.exportsCall;
   }
 
   /** Whether the file is a jest suite, and not a test of a lab part. */

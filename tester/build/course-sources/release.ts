@@ -11,7 +11,7 @@ import type { Plugin } from "esbuild";
 import { projectRoot } from "../../base/kit-root";
 import { realPath } from "../../base/real-path";
 import { sumBy } from "../../base/sum";
-import { joinShown, line, shownLine, type Shown } from "../../base/text/shown";
+import { line, shownLine, type Shown } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import { OMITTED_TESTS_KEY, everyTestOf, labNames, labPart, mainProtocol, scenariosOf } from "../../course/registry";
 import { fullName, partsNamed, type ListedScenario } from "../../course/choose-tests";
@@ -78,11 +78,10 @@ export function chooseReleasedLabs(typed: string | undefined, before: string[] |
 
 /** Names a release's lab parts, and those that it adds to an earlier one. */
 export function describeParts(labs: readonly string[], before: readonly string[] = []): Shown[] {
-  const named = (some: readonly string[]): Shown => joinShown(some.map(shownLine), ", ");
   const added = labs.filter((lab) => !before.includes(lab));
   return [
-    line`Lab parts: ${named(labs)}.`,
-    ...(before.length > 0 && added.length > 0 ? [line`New: ${named(added)}.`] : []),
+    line`Lab parts: ${shownLine(labs.join(", "))}.`,
+    ...(before.length > 0 && added.length > 0 ? [line`New: ${shownLine(added.join(", "))}.`] : []),
   ];
 }
 

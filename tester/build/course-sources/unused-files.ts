@@ -51,8 +51,8 @@ function reasonFor({ path, hasDefaultExport }: LabSource, sources: LabSources): 
  * one.
  */
 function isDefinition(source: LabSource, sources: LabSources): boolean {
-  if (source.definitions().length > 0) return true;
-  const isExporting = source.hasDefaultExport || source.exportsCall();
+  if (source.facts.definitions.length > 0) return true;
+  const isExporting = source.hasDefaultExport || source.facts.exportsCall;
   return isExporting && [...closureOf([source], sources)].some((each) => each.callsDefiner());
 }
 
@@ -69,9 +69,9 @@ function findUnusedDefinitions(source: LabSource, loaded: readonly LabSource[]):
   const isUsedBy = (name: string, importer: LabSource): boolean =>
     importer.namespaceImports().includes(source.path) ||
     (importer.imports().includes(source.path) && importer.count(name) > 0);
-  const names = source
-    .definitions()
-    .filter((name) => isUnusedHere(name) && !loaded.some((importer) => isUsedBy(name, importer)));
+  const names = source.facts.definitions.filter(
+    (name) => isUnusedHere(name) && !loaded.some((importer) => isUsedBy(name, importer)),
+  );
   return names.map((name) => ({
     sentence: `${name} in ${source.path} isn't used: make it the default export of its own file.`,
     isMistake: /^labs\/[^/]+\/hidden\//.test(source.path),

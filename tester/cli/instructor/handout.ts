@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { counted } from "../../base/text/counted";
-import { joinShown, line, shownLine, type Shown } from "../../base/text/shown";
+import { line, shownLine, type Shown } from "../../base/text/shown";
 import { kitRoot } from "../../base/kit-root";
 import { sumBy } from "../../base/sum";
 import { writeUserPath } from "../../base/user-path";
@@ -61,14 +61,13 @@ function describeUnusedSources(
 /** Reports which lab parts the handout includes in addition to the requested ones, and what it leaves out. */
 function describeRelease(release: Release, requested: readonly string[]): Shown[] {
   const { labs } = release;
-  const named = (some: readonly string[]): Shown => joinShown(some.map(shownLine), ", ");
   const carriedOver = labs.filter((lab) => !requested.includes(lab));
   const missing = findMissingParts(release);
   const hidden = labs.flatMap((lab) => scenariosOf(lab)).filter(({ isHidden }) => isHidden).length;
   return [
-    ...(carriedOver.length > 0 ? [line`Kept from the earlier handout: ${named(carriedOver)}.`] : []),
+    ...(carriedOver.length > 0 ? [line`Kept from the earlier handout: ${shownLine(carriedOver.join(", "))}.`] : []),
     ...(missing.length > 0
-      ? [line`The handout is missing lab parts that these need or link to: ${named(missing)}.`]
+      ? [line`The handout is missing lab parts that these need or link to: ${shownLine(missing.join(", "))}.`]
       : []),
     ...(hidden > 0 ? [line`Left out: ${counted(hidden, "hidden test")}.`] : []),
   ];

@@ -1,7 +1,8 @@
 /** Fuzzes the compiler with corrupted submissions, and also runs a few of them. */
-import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import * as fc from "fast-check";
+import { readTextOrEmpty } from "../../base/read-text";
 import { print } from "../../cli/say";
 import { stageSubmission } from "../../grade/candidate/stage";
 import { kitRoot } from "../../base/kit-root";
@@ -43,7 +44,7 @@ function stageCorrupted({ base, file, edits, encoding, mark }: SubmissionCase, f
   const impl = join(folder, "staged");
   cpSync(existsSync(source) ? source : join(kitRoot(), "starter"), submitted, { recursive: true });
   const path = join(submitted, file);
-  const text = existsSync(path) ? readFileSync(path, "utf8") : "";
+  const text = readTextOrEmpty(path);
   writeFileSync(path, Buffer.from(mark + mangle(text, edits), encoding));
   const { problem, fault } = stageSubmission("ada", submitted, impl);
   if (fault !== undefined) throw new Error(fault);

@@ -70,7 +70,7 @@ function makeEarlierStandingFinder(
   const listed = (all: readonly Standing[]): StudentRow[] =>
     all.flatMap(({ row }) => (row?.listedBy.length ? row : []));
   const { rightOf, leftOf } = pairRows(listed(after), listed(before));
-  const byRow = new Map(before.map((each) => [each.row, each]));
+  const byRow = indexBy(before, "row");
   const unpaired = before.flatMap(({ row }) => (row && !leftOf.has(row) ? row : []));
   const byKey = indexBy(unpaired, "key");
   return (row) => {
@@ -84,7 +84,10 @@ export function pairStandings(earlier: GradesFile | undefined, file: GradesFile)
   const after = collectStandings(file);
   const before = earlier === undefined ? [] : collectStandings(earlier);
   const earlierOf = makeEarlierStandingFinder(before, after);
-  const unowned = new Map(before.filter(({ row }) => !row).map((each) => [each.label, each]));
+  const unowned = indexBy(
+    before.filter(({ row }) => !row),
+    "label",
+  );
   // In a grading without a table of students, a standing is a submission, so it is matched by the submission's name.
   const hadTable = before.some(({ row }) => row);
   const pairs = after.map((is) => {

@@ -3,9 +3,9 @@
  * the grades saved in the output folder, and rewrites the outputs. No test is run, and no submission is matched to a
  * student again.
  */
-import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
+import { readText } from "../../base/read-text";
 import { isFile } from "../../base/disk";
 import { UsageError } from "../../base/usage-error";
 import { LockedFolder, readEarlierGrading, type EarlierGrading } from "../folder/graded-folder";
@@ -115,5 +115,5 @@ function readUnchangedPages(out: string, grades: readonly Grade[], before: reado
     );
   });
   const paths = unchanged.map(studentPagePath).filter((path) => isFile(join(out, path)));
-  return new Map(paths.map((path) => [path, readFileSync(join(out, path), "utf8")]));
+  return new Map(paths.map((path) => [path, readText(out, path)]));
 }

@@ -220,7 +220,7 @@ function pointsOf(grade: Grade, parts: readonly string[]): number {
 /** Gives a shared bonus to the lab parts that aren't excused. A deduction stays, so an excusal lowers no cell. */
 export function withoutExcusedShare(grade: Grade, excused: readonly string[]): Grade {
   const shared = (grade.adjustments ?? []).filter(({ lab }) => lab === undefined);
-  if (shared.reduce((sum, { points }) => sum + points, 0) <= 0) return grade;
+  if (sumBy(shared, ({ points }) => points) <= 0) return grade;
   return { ...grade, adjustments: grade.adjustments?.map((each): Adjustment => ({ ...each, excused })) };
 }
 

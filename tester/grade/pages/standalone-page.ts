@@ -2,8 +2,8 @@
  * Embeds the timelines in a student's page, so that it is one file. A platform serves each file as a separate download,
  * so a link to another file wouldn't work.
  */
-import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { readText } from "../../base/read-text";
 import { isFile } from "../../base/disk";
 import { pageFolder } from "./markup";
 import { TIMELINES } from "./timelines";
@@ -38,7 +38,7 @@ export function withTimelinesInside(page: string, folder: string): string {
   const links = new Set([...page.matchAll(LINK)].map(([, link]) => link));
   const files = [...links].filter((link) => isFile(join(folder, link)));
   if (files.length === 0) return page;
-  const timelines = files.map((link) => readFileSync(join(folder, link), "utf8"));
+  const timelines = files.map((link) => readText(folder, link));
   const anchored = new Set<number>();
   const relink = (whole: string, link: string): string => {
     const i = files.indexOf(link);
@@ -56,5 +56,5 @@ export function withTimelinesInside(page: string, folder: string): string {
 /** Returns a submission's page from a graded folder. The same grades give the same bytes. */
 export function standalonePage(out: string, submission: string): string {
   const folder = join(out, pageFolder("students", submission));
-  return withTimelinesInside(readFileSync(join(folder, "index.html"), "utf8"), folder);
+  return withTimelinesInside(readText(folder, "index.html"), folder);
 }

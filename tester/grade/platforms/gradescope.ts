@@ -1,6 +1,7 @@
 /** The adapter for Gradescope's exports. `formats/gradescope.ts` writes the results of its autograder. */
 import { parseDocument } from "yaml";
 import * as z from "zod";
+import { isObject } from "../../course/definition";
 import { FileError } from "../../base/platform/text-file";
 import { withPlainLineEnds } from "../../base/text/decode";
 import { parseMoment } from "../time/parse-date";
@@ -18,7 +19,7 @@ const text = z
 
 /** Ruby writes its keys as `:name`. We also accept `name`. */
 function withoutColons(value: unknown): unknown {
-  if (typeof value !== "object" || value === null || Array.isArray(value)) return value;
+  if (!isObject(value)) return value;
   return Object.fromEntries(Object.entries(value).map(([key, each]) => [key.replace(/^:/, ""), each]));
 }
 

@@ -4,6 +4,7 @@
  * her current entry in the gradebook, and a `Mark` is the points and page that she should get.
  */
 import * as z from "zod";
+import { indexBy } from "../../base/index-by";
 import { idSchema, Refusal, type Attachment } from "../connection";
 import { mapInParallel } from "../in-parallel";
 import { parsePageName } from "../page-name";
@@ -83,7 +84,7 @@ class MoodleService implements Service {
     const args = { assignid: this.settings.id, groupid: 0, filter: "", includeenrolments: 0 };
     const users = await this.api.read("mod_assign_list_participants", args, z.array(userSchema));
     if (users.length === 0) throw new Refusal("Moodle lists no students; with separate groups, you must see them all");
-    this.users = new Map(users.map((user) => [user.id, user]));
+    this.users = indexBy(users, "id");
     const skipSuspended = (error: unknown): Reading[] => {
       if (error instanceof MoodleError && ["suspended", "usernotconfirmed"].includes(error.code)) return [];
       throw error;

@@ -2,8 +2,9 @@
  * A grades folder saves its options in grading.json, but one from an older version has no such file. This infers the
  * options from its grades and other files.
  */
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { readText } from "../../../base/read-text";
 import { fullName } from "../../../course/choose-tests";
 import { isLab, scenariosOf } from "../../../course/registry";
 import { FORMAT_NAMES } from "../../formats/formats";
@@ -91,7 +92,7 @@ function inferOutputOptions(folder: string, outputs: readonly string[]): Choices
   const within = (name: string): string[] => outputs.filter((path) => path.startsWith(`${name}/`));
   const formats = FORMAT_NAMES.filter((name) => within(name).length > 0);
   const result = within("gradescope").find((path) => existsSync(join(folder, path)));
-  const text = result === undefined ? "" : readFileSync(join(folder, result), "utf8");
+  const text = result === undefined ? "" : readText(folder, result);
   return pickChoices({
     format: formats.length === 0 ? undefined : formats,
     ...parseChoices({ hiddenTests: /^ *"visibility": "(hidden|after_due_date|after_published)"/m.exec(text)?.[1] }),
