@@ -248,17 +248,44 @@ function addBundleCommand(raftlab: Command): void {
     .action(exitsWith(() => load.bundle().bundle));
 }
 
-function addMergeCommand(raftlab: Command): void {
-  const merge = raftlab
+/** Adds the commands that spread a grading over machines, or examine a class. */
+function addGradingTools(raftlab: Command): void {
+  raftlab
     .command("merge")
     .description("combine the grades from several machines")
     .argument("<grades...>", "folders that raftlab grade --shard wrote")
     .requiredOption("--out <dir>", "output folder for the combined grades")
-    .option("--allow-missing", "merge even if some students have no grades");
-  merge.addHelpText("after", GRADE_EXIT_CODES).action(exitsWith(() => load.grade().merge));
+    .option("--allow-missing", "merge even if some students have no grades")
+    .addHelpText("after", GRADE_EXIT_CODES)
+    .action(exitsWith(() => load.grade().merge));
+
+  raftlab
+    .command("worker")
+    .description("process jobs from raftlab grade --queue until Ctrl-C")
+    .requiredOption("--queue <url>", "redis://host:port")
+    .option(...jobsFlag("lab parts"))
+    .option("--timeout <seconds>", "time limit per lab part", "900")
+    .option(...SANDBOX, "auto")
+    .option(...MEMORY)
+    .action(exitsWith(() => load.worker().worker));
+
+  raftlab
+    .command("costs")
+    .description("show the runs and CPU time needed to grade each lab part")
+    .argument("<grades>", "output folder of raftlab grade, with at least one full score")
+    .action(exitsWith(() => load.costs().costs));
+
+  raftlab
+    .command("jplag-export")
+    .description("export submissions for JPlag, a plagiarism detector")
+    .argument("<submissions>", "a platform's download, zipped or unpacked, a folder of submissions, or a graded folder")
+    .argument("<out>", "an empty or new folder")
+    .option("--force", "overwrite this command's earlier output; keep other files")
+    .action(exitsWith(() => load.jplagExport().jplagExport));
 }
 
-function addInitCommand(raftlab: Command): void {
+/** Adds the commands that create a course and publish it. */
+function addCourseCommands(raftlab: Command): void {
   raftlab
     .command("init")
     .description("create a course: a folder for your settings and tests")
@@ -273,52 +300,7 @@ function addInitCommand(raftlab: Command): void {
       ),
     )
     .action(exitsWith(() => load.init().init));
-}
 
-function addSiteCommand(raftlab: Command): void {
-  raftlab
-    .command("site")
-    .description("write the playground and the students' pages to .raftlab/site")
-    .option(
-      "--labs <labs>",
-      "only these lab parts, separated by commas: 2a,2b (default: those of the earlier site, or all but electives whose voters change)",
-    )
-    .option(
-      "--examples <dir>",
-      "add the example programs in this folder's subfolders, and write .raftlab/lecture-site instead",
-    )
-    .action(exitsWith(() => load.site().site));
-}
-
-function addSaltCommand(raftlab: Command): void {
-  raftlab
-    .command("salt")
-    .description("print a new salt, the secret that generates hidden seeds")
-    .option("--save", "instead, give the course its salt.txt, unless it has a salt")
-    .action(exitsWith(() => load.salt().salt));
-}
-
-function addCostsCommand(raftlab: Command): void {
-  raftlab
-    .command("costs")
-    .description("show the runs and CPU time needed to grade each lab part")
-    .argument("<grades>", "output folder of raftlab grade, with at least one full score")
-    .action(exitsWith(() => load.costs().costs));
-}
-
-function addWorkerCommand(raftlab: Command): void {
-  raftlab
-    .command("worker")
-    .description("process jobs from raftlab grade --queue until Ctrl-C")
-    .requiredOption("--queue <url>", "redis://host:port")
-    .option(...jobsFlag("lab parts"))
-    .option("--timeout <seconds>", "time limit per lab part", "900")
-    .option(...SANDBOX, "auto")
-    .option(...MEMORY)
-    .action(exitsWith(() => load.worker().worker));
-}
-
-function addHandoutCommand(raftlab: Command): void {
   raftlab
     .command("handout")
     .description("write the students' repository to a folder")
@@ -333,19 +315,29 @@ function addHandoutCommand(raftlab: Command): void {
     .option("--no-hints", "disable `raftlab hint`")
     .option("--force", "overwrite the earlier handout; keep its lab parts, its options and other files")
     .action(exitsWith(() => load.handout().handout));
-}
 
-function addJplagExportCommand(raftlab: Command): void {
   raftlab
-    .command("jplag-export")
-    .description("export submissions for JPlag, a plagiarism detector")
-    .argument("<submissions>", "a platform's download, zipped or unpacked, a folder of submissions, or a graded folder")
-    .argument("<out>", "an empty or new folder")
-    .option("--force", "overwrite this command's earlier output; keep other files")
-    .action(exitsWith(() => load.jplagExport().jplagExport));
+    .command("site")
+    .description("write the playground and the students' pages to .raftlab/site")
+    .option(
+      "--labs <labs>",
+      "only these lab parts, separated by commas: 2a,2b (default: those of the earlier site, or all but electives whose voters change)",
+    )
+    .option(
+      "--examples <dir>",
+      "add the example programs in this folder's subfolders, and write .raftlab/lecture-site instead",
+    )
+    .action(exitsWith(() => load.site().site));
+
+  raftlab
+    .command("salt")
+    .description("print a new salt, the secret that generates hidden seeds")
+    .option("--save", "instead, give the course its salt.txt, unless it has a salt")
+    .action(exitsWith(() => load.salt().salt));
 }
 
-function addDialectsCommand(raftlab: Command): void {
+/** Adds the commands that give each student a different task. */
+function addVariantCommands(raftlab: Command): void {
   raftlab
     .command("dialects")
     .description("assign each student a Raft dialect and print the new roster")
@@ -353,9 +345,7 @@ function addDialectsCommand(raftlab: Command): void {
     .option("--salt <text>", "secret that picks the dialects (default: the course's salt)")
     .option("--among <names>", "choose from these dialects, separated by commas (default: all of them)")
     .action(exitsWith(() => load.dialects().dialects));
-}
 
-function addHuntCommand(raftlab: Command): void {
   raftlab
     .command("hunt")
     .description("write a buggy program for each student to debug")
@@ -383,23 +373,16 @@ export function useGradedRun(command: Command): Promise<void> {
 /** Adds the instructor commands to `raftlab`, ordered and grouped as they appear in the help. */
 export function addInstructors(raftlab: Command): void {
   raftlab.commandsGroup("Prepare a course:");
-  addInitCommand(raftlab);
-  addHandoutCommand(raftlab);
-  addSiteCommand(raftlab);
-  addSaltCommand(raftlab);
+  addCourseCommands(raftlab);
   addBundleCommand(raftlab);
-  addDialectsCommand(raftlab);
-  addHuntCommand(raftlab);
+  addVariantCommands(raftlab);
 
   raftlab.commandsGroup("Grade:");
   addDownloadCommand(raftlab);
   addGradeCommand(raftlab);
   addUploadCommand(raftlab);
   addGradeOneCommand(raftlab);
-  addMergeCommand(raftlab);
-  addWorkerCommand(raftlab);
-  addCostsCommand(raftlab);
-  addJplagExportCommand(raftlab);
+  addGradingTools(raftlab);
 
   raftlab.commandsGroup("Measure the tests:");
   addMutantsCommand(raftlab);
