@@ -1,7 +1,6 @@
 /** A checkpoint that lets long-running work resume. It is one JSON file, which is replaced atomically. */
-import { existsSync, readFileSync } from "node:fs";
+import { tryReadJson } from "./read-text";
 import { withFile } from "./machine-error";
-import { tryParseJson } from "./text/json";
 import { writeWholeFile } from "./whole-file";
 
 export class Checkpoint<State extends object> {
@@ -13,8 +12,7 @@ export class Checkpoint<State extends object> {
 
   /** Returns the saved state, or undefined if it is missing, corrupted or from a different kit. */
   read(): State | undefined {
-    if (!existsSync(this.file)) return undefined;
-    const stored = tryParseJson(withFile(this.file, () => readFileSync(this.file, "utf8")));
+    const stored = withFile(this.file, () => tryReadJson(this.file));
     const { kit, ...state } = (stored ?? {}) as { kit?: unknown };
     return kit === this.kit ? (state as State) : undefined;
   }

@@ -34,6 +34,11 @@ export function writeWholeFile(file: string, text: string | Uint8Array, mode?: n
   });
 }
 
+/** Like {@link writeWholeFile}, for a file that the command can do without, such as a cache on a read-only disk. */
+export function writeIfPossible(file: string, text: string | Uint8Array, mode?: number): void {
+  ignoreMachineErrors(() => writeWholeFile(file, text, mode));
+}
+
 /** Some file systems have no owners or permissions, and only root can give a file away. */
 function writeDraft(
   draft: string,

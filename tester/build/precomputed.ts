@@ -10,8 +10,7 @@ import { sortBy } from "../base/sort-by";
 import { kitRoot } from "../base/kit-root";
 import { PRECOMPUTED } from "../base/outputs";
 import { sha256 } from "../base/platform/sha256";
-import { readJson, readText, readTextOrEmpty } from "../base/read-text";
-import { tryParseJson } from "../base/text/json";
+import { readJson, readText, tryReadJson } from "../base/read-text";
 import { writeWholeFile } from "../base/whole-file";
 import { listFiles } from "./course-sources/list-files";
 
@@ -69,7 +68,7 @@ export class Precomputed<T> {
   }
 
   private read(): Map<string, T> {
-    const stored = tryParseJson(readTextOrEmpty(this.file)) as Stored<T> | undefined;
+    const stored = tryReadJson(this.file) as Stored<T> | undefined;
     return new Map(stored !== undefined && stored.analyses === hashOfAnalyses() ? Object.entries(stored.results) : []);
   }
 }

@@ -7,9 +7,8 @@
  */
 import { join, resolve } from "node:path";
 import { BUILT } from "../base/outputs";
-import { tryParseJson } from "../base/text/json";
 import { projectRoot } from "../base/kit-root";
-import { readTextOrEmpty } from "../base/read-text";
+import { tryReadJson } from "../base/read-text";
 import { sha256 } from "../base/platform/sha256";
 import { ignoreMachineErrors } from "../base/machine-error";
 import { writeWholeFile } from "../base/whole-file";
@@ -57,7 +56,7 @@ export const LATEST_FILE = `${BUILT}/latest.json`;
 
 function readResults(file: string): ResultsBySubmission {
   // A truncated file counts as empty. Later runs will rebuild it.
-  const saved = tryParseJson(readTextOrEmpty(file)) as { format: string; results: ResultsBySubmission } | undefined;
+  const saved = tryReadJson(file) as { format: string; results: ResultsBySubmission } | undefined;
   const results = saved?.format === FORMAT ? saved.results : {};
   for (const tests of Object.values(results)) for (const result of Object.values(tests ?? {})) upgradeResult(result);
   return results;

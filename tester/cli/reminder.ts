@@ -4,11 +4,10 @@
  */
 import { join } from "node:path";
 import { projectRoot } from "../base/kit-root";
-import { ignoreMachineErrors } from "../base/machine-error";
 import { BUILT } from "../base/outputs";
 import { readTextOrEmpty } from "../base/read-text";
 import { shownLine, type Shown } from "../base/text/shown";
-import { writeWholeFile } from "../base/whole-file";
+import { writeIfPossible } from "../base/whole-file";
 import { scenariosOf } from "../course/registry";
 import type { SuiteResult } from "../run/result";
 import { detectLanguage } from "../submission/sources";
@@ -34,6 +33,6 @@ export function takeReminder(impl: string, labs: readonly string[], project = pr
   const earlier = readTextOrEmpty(project, FILE).split("\n");
   const added = labs.map((lab) => `${folderKeyOf(impl)} ${lab}`).filter((each) => !earlier.includes(each));
   if (added.length === 0) return [];
-  ignoreMachineErrors(() => writeWholeFile(join(project, FILE), [...added, ...earlier].join("\n")));
+  writeIfPossible(join(project, FILE), [...added, ...earlier].join("\n"));
   return [shownLine(reminder)];
 }

@@ -5,11 +5,12 @@
 import { readFileSync, rmSync, statSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
+import { getOrInsert } from "../base/get-or-insert";
 import { listFolder } from "../base/disk";
 import { projectRoot } from "../base/kit-root";
 import { ignoreMachineErrors } from "../base/machine-error";
 import { sha256 } from "../base/platform/sha256";
-import { writeWholeFile } from "../base/whole-file";
+import { writeIfPossible } from "../base/whole-file";
 import type { Program } from "../engine/runtime/program";
 import { FAILURES_DIR } from "../report/run-commands";
 import { fileNameOf, filePrefixOf } from "./failure-files";
@@ -52,8 +53,7 @@ const packedPrograms = new WeakMap<Program, Buffer>();
  * gzip.
  */
 function packFailure({ program, ...rest }: SavedFailure): Buffer {
-  const tail = packedPrograms.get(program) ?? gzipSync(`${JSON.stringify(program)}}`, { level: 1 });
-  packedPrograms.set(program, tail);
+  const tail = getOrInsert(packedPrograms, program, () => gzipSync(`${JSON.stringify(program)}}`, { level: 1 }));
   return Buffer.concat([gzipSync(`${JSON.stringify(rest).slice(0, -1)},"program":`), tail]);
 }
 
@@ -67,11 +67,8 @@ interface FailedRun {
 export function saveFailure(impl: string, { verdict, shown, smaller }: FailedRun, program: Program | undefined): void {
   if (verdict !== "fail" || shown === undefined || program === undefined) return;
   const written = packFailure({ format: "raftlab/failure/1", smaller: smaller?.token, program });
-  ignoreMachineErrors(() => {
-    for (const token of [shown.token, ...(smaller === undefined ? [] : [smaller.token])]) {
-      writeWholeFile(fileOf(impl, token), written);
-    }
-  });
+  writeIfPossible(fileOf(impl, shown.token), written);
+  if (smaller !== undefined) writeIfPossible(fileOf(impl, smaller.token), written);
 }
 
 /**

@@ -8,8 +8,7 @@ import { isFile } from "../base/disk";
 import { projectRoot } from "../base/kit-root";
 import { ignoreMachineErrors } from "../base/machine-error";
 import { BUILT } from "../base/outputs";
-import { readTextOrEmpty } from "../base/read-text";
-import { tryParseJson } from "../base/text/json";
+import { tryReadJson } from "../base/read-text";
 import { line, shownLine, type Shown } from "../base/text/shown";
 import { writeWholeFile } from "../base/whole-file";
 import { editionLabNumbers } from "../course/editions";
@@ -59,10 +58,7 @@ class PerformanceFiles {
 
   /** A damaged file counts as empty. Later tests fill it again. */
   read(lab: string): SavedPart {
-    const saved = tryParseJson(readTextOrEmpty(this.folder, `${lab}.json`));
-    return (
-      (saved === undefined ? undefined : savedPartSchema.safeParse(saved).data) ?? { format: FORMAT, versions: [] }
-    );
+    return savedPartSchema.safeParse(tryReadJson(this.folder, `${lab}.json`)).data ?? { format: FORMAT, versions: [] };
   }
 
   write(lab: string, part: SavedPart): void {

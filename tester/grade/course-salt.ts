@@ -22,7 +22,7 @@ import { ignoreMachineErrors, systemCode } from "../base/machine-error";
 import { decodeTextFile, readFileUpTo, type STANDARD_INPUT } from "../base/platform/text-file";
 import { keepOutOfGit } from "../base/private-files";
 import { UsageError } from "../base/usage-error";
-import { writeWholeFile } from "../base/whole-file";
+import { writeIfPossible } from "../base/whole-file";
 import type { Listener } from "./listener";
 import { fingerprintOfSalt, isSalt, newSalt } from "./salt";
 import { findSpareCopy, keepSpareCopy } from "./salt-store";
@@ -88,7 +88,7 @@ function restoreSalt(): Salt | undefined {
   const text = recorded && findSpareCopy(recorded.fingerprint);
   if (text === undefined) return undefined;
   keepOutOfGit(saltFile());
-  ignoreMachineErrors(() => writeWholeFile(saltFile(), `${text}\n`, READ_ONLY));
+  writeIfPossible(saltFile(), `${text}\n`, READ_ONLY);
   return saltFrom(saltFile(), text);
 }
 
@@ -224,6 +224,6 @@ function writeRecord(course: string, salt: string): SaltRecord {
   // A course on a read-only disk can still grade.
   ignoreMachineErrors(() => chmodSync(saltFile(course), READ_ONLY));
   const text = `${comment}\n${record.fingerprint} ${record.machine}\n`;
-  ignoreMachineErrors(() => writeWholeFile(join(course, RECORD_FILE), text));
+  writeIfPossible(join(course, RECORD_FILE), text);
   return record;
 }

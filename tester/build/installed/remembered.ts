@@ -1,10 +1,9 @@
 /** Remembers one text in a course's cache, so that later commands needn't compute it again. */
 import { join } from "node:path";
-import { ignoreMachineErrors } from "../../base/machine-error";
 import { BUILT } from "../../base/outputs";
 import { sha256 } from "../../base/platform/sha256";
 import { readTextOrEmpty } from "../../base/read-text";
-import { writeWholeFile } from "../../base/whole-file";
+import { writeIfPossible } from "../../base/whole-file";
 
 export class Remembered {
   private readonly file: string;
@@ -23,7 +22,7 @@ export class Remembered {
 
   /** Returns the text, also if the course's folder is read-only. */
   set(text: string): string {
-    ignoreMachineErrors(() => writeWholeFile(this.file, this.head + text));
+    writeIfPossible(this.file, this.head + text);
     return text;
   }
 }

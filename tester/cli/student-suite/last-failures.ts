@@ -7,8 +7,7 @@ import { BUILT } from "../../base/outputs";
 import { projectRoot } from "../../base/kit-root";
 import { readJson } from "../../base/read-text";
 import { sha256 } from "../../base/platform/sha256";
-import { ignoreMachineErrors } from "../../base/machine-error";
-import { writeWholeFile } from "../../base/whole-file";
+import { writeIfPossible } from "../../base/whole-file";
 import { bySimplicity } from "../../run/order/simplicity";
 import type { EarlyRun } from "../../run/order/early-runs";
 import type { ScenarioResult } from "../../run/result";
@@ -53,7 +52,5 @@ export function saveLastFailures(impl: string, results: readonly ScenarioResult[
   const failed = [...inFirstLab, ...failures.filter((each) => !inFirstLab.includes(each))];
   const runs = failed.map(({ lab, scenario, shown }) => ({ lab, name: scenario, seed: shown!.seed }));
   const text = JSON.stringify([...runs, ...before.filter(isStillUnresolved)]);
-  ignoreMachineErrors(() => {
-    if (text !== JSON.stringify(before)) writeWholeFile(fileOf(impl), text);
-  });
+  if (text !== JSON.stringify(before)) writeIfPossible(fileOf(impl), text);
 }

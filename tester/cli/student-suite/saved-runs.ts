@@ -4,10 +4,9 @@
  */
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { ignoreMachineErrors } from "../../base/machine-error";
 import { sha256 } from "../../base/platform/sha256";
 import { readText } from "../../base/read-text";
-import { writeWholeFile } from "../../base/whole-file";
+import { writeIfPossible } from "../../base/whole-file";
 import { fullName, type ListedScenario } from "../../course/choose-tests";
 import { everyTestOf, findScenario, isLab, protocolOfLab, scenariosOf } from "../../course/registry";
 import type { RunName } from "../../course/run-name";
@@ -61,7 +60,7 @@ function readRuns(impl: string): RunName[] {
 function writeRuns(impl: string, runs: readonly RunName[]): void {
   const groups = Map.groupBy(runs, (run) => `${run.lab} ${isCounterexampleRun(run)}`);
   const newest = [...groups.values()].flatMap((group) => group.slice(0, RUNS_MAX));
-  ignoreMachineErrors(() => writeWholeFile(savedRunsFileOf(impl), newest.map(tokenOf).join("\n")));
+  writeIfPossible(savedRunsFileOf(impl), newest.map(tokenOf).join("\n"));
 }
 
 function readWithout(impl: string, tokens: readonly string[]): RunName[] {

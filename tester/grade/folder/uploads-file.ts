@@ -1,8 +1,9 @@
 /** uploads.jsonl, in which `raftlab upload` records what a graded folder has sent. It has an entry on each line. */
-import { appendFileSync, existsSync, readFileSync } from "node:fs";
+import { appendFileSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import * as z from "zod";
+import { readTextOrEmpty } from "../../base/read-text";
 import { withFile } from "../../base/machine-error";
 import { tryParseJson } from "../../base/text/json";
 import { readMemoryFile } from "./memory-file";
@@ -35,7 +36,7 @@ export type UploadEntry = z.infer<typeof entrySchema>;
 /** Returns each user's entries, oldest first. A kill may have cut a line short, whose grade was then never sent. */
 export function readUploads(folder: string): Map<string, UploadEntry[]> {
   const file = join(folder, UPLOADS_FILE);
-  const text = existsSync(file) ? withFile(file, () => readFileSync(file, "utf8")) : "";
+  const text = withFile(file, () => readTextOrEmpty(file));
   const entries = text.split("\n").flatMap((line) => entrySchema.safeParse(tryParseJson(line)).data ?? []);
   return Map.groupBy(entries, ({ user }) => user);
 }

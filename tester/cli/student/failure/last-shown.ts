@@ -1,12 +1,10 @@
 /** Remembers the failure that the student saw last, so that the commands about a failure need no token. */
 import { join, relative, resolve } from "node:path";
 import { BUILT } from "../../../base/outputs";
-import { tryParseJson } from "../../../base/text/json";
 import { projectRoot } from "../../../base/kit-root";
-import { readTextOrEmpty } from "../../../base/read-text";
-import { ignoreMachineErrors } from "../../../base/machine-error";
+import { tryReadJson } from "../../../base/read-text";
 import { UsageError } from "../../../base/usage-error";
-import { writeWholeFile } from "../../../base/whole-file";
+import { writeIfPossible } from "../../../base/whole-file";
 import { parseToken } from "../../../course/token";
 import { DEFAULT_IMPL } from "../../../report/run-commands";
 import { orSavedCounterexample } from "../../older-token";
@@ -28,7 +26,7 @@ const FILE = `${BUILT}/cache/last-shown.json`;
  */
 export function saveLastShown({ token, impl }: ShownFailure, project = projectRoot()): void {
   if (parseToken(token) === undefined) return;
-  ignoreMachineErrors(() => writeWholeFile(join(project, FILE), JSON.stringify({ token, impl: resolve(impl) })));
+  writeIfPossible(join(project, FILE), JSON.stringify({ token, impl: resolve(impl) }));
 }
 
 /**
@@ -37,7 +35,7 @@ export function saveLastShown({ token, impl }: ShownFailure, project = projectRo
  * @throws UsageError if no failure is remembered
  */
 export function loadLastShown(project = projectRoot()): ShownFailure {
-  const saved = tryParseJson(readTextOrEmpty(project, FILE));
+  const saved = tryReadJson(project, FILE);
   const { token, impl } = (saved ?? {}) as Partial<ShownFailure>;
   if (typeof token !== "string" || typeof impl !== "string")
     throw new UsageError("There is no recent failure. Run the tests first, or add the token of a failure.");

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import * as z from "zod";
 import { formatJsonFile, tryParseJson } from "../../../base/text/json";
 import { projectRoot } from "../../../base/kit-root";
-import { readTextOrEmpty } from "../../../base/read-text";
+import { tryReadJson } from "../../../base/read-text";
 import { readUserText } from "../../../base/user-path";
 import { UsageError } from "../../../base/usage-error";
 import { writeWholeFile } from "../../../base/whole-file";
@@ -50,6 +50,6 @@ export function takeHint(token: string, rule: string, total: number, folder = pr
 
 /** Whether the course allows hints. `raftlab handout --no-hints` disables them in package.json. */
 export function areHintsAllowed(): boolean {
-  const manifest = tryParseJson(readTextOrEmpty(projectRoot(), "package.json"));
+  const manifest = tryReadJson(projectRoot(), "package.json");
   return (manifest as { raftlab?: { hints?: boolean } } | undefined)?.raftlab?.hints !== false;
 }

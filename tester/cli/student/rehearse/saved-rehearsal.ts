@@ -5,12 +5,10 @@
 import { randomBytes } from "node:crypto";
 import { join, resolve } from "node:path";
 import { projectRoot } from "../../../base/kit-root";
-import { ignoreMachineErrors } from "../../../base/machine-error";
 import { BUILT } from "../../../base/outputs";
 import { sha256 } from "../../../base/platform/sha256";
-import { readTextOrEmpty } from "../../../base/read-text";
-import { tryParseJson } from "../../../base/text/json";
-import { writeWholeFile } from "../../../base/whole-file";
+import { tryReadJson } from "../../../base/read-text";
+import { writeIfPossible } from "../../../base/whole-file";
 import type { SeenWarning } from "../../../run/outcome";
 
 /**
@@ -36,7 +34,7 @@ export function rehearsalFile(impl: string, lab: string): string {
 
 /** Returns a new rehearsal if the file is missing, is damaged or has another subject. */
 export function loadRehearsal(file: string, subject: string): Rehearsal {
-  const saved = (tryParseJson(readTextOrEmpty(file)) ?? {}) as Partial<Rehearsal>;
+  const saved = (tryReadJson(file) ?? {}) as Partial<Rehearsal>;
   const { salt, passed = NaN, warnings } = saved;
   const isCount = Number.isInteger(passed) && passed >= 0 && passed <= TRIALS;
   if (saved.subject === subject && typeof salt === "string" && isCount)
@@ -46,7 +44,7 @@ export function loadRehearsal(file: string, subject: string): Rehearsal {
 
 /** Ignores write errors. */
 export function saveRehearsal(file: string, rehearsal: Rehearsal): void {
-  ignoreMachineErrors(() => writeWholeFile(file, JSON.stringify(rehearsal)));
+  writeIfPossible(file, JSON.stringify(rehearsal));
 }
 
 /** Returns the key for the next trial's seeds. It is no secret, so it needs no slow derivation. */

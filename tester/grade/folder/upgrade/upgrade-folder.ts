@@ -7,10 +7,8 @@ import * as z from "zod";
 import type { GradesFile } from "../../result";
 import { upgradeFields } from "./older-fields";
 import { convertOlderGrades, placementSchema, type OlderRecords } from "./student-table";
-import { join } from "node:path";
 import { MachineError } from "../../../base/fault";
-import { readTextOrEmpty } from "../../../base/read-text";
-import { tryParseJson } from "../../../base/text/json";
+import { tryReadJson } from "../../../base/read-text";
 import { isUsageError } from "../../../base/usage-error";
 import { parseGradebookNumber } from "../../formats/gradebook-column";
 import { findSingleColumn } from "../../formats/gradebook-targets";
@@ -32,7 +30,7 @@ const olderMemorySchema = z.object({
 /** Reads what a folder of version 0.8 or earlier knows about its students, besides its grades. */
 function readOlderRecords(folder: string, file: GradesFile): OlderRecords {
   const choices = ifReadable(() => readMemoryFile(folder, CHOICES))?.choices ?? {};
-  const older = olderMemorySchema.safeParse(tryParseJson(readTextOrEmpty(join(folder, MEMORY_FILE)))).data;
+  const older = olderMemorySchema.safeParse(tryReadJson(folder, MEMORY_FILE)).data;
   const gradebook = findWrittenGradebook(folder, readWrittenOutputs(folder, file));
   return {
     roster: ifReadable(() => loadRoster(choices.roster, {}, noListener)?.students) ?? [],
