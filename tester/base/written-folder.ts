@@ -2,8 +2,8 @@
 import { existsSync, lstatSync, readdirSync, readFileSync, rmdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { sortBy } from "./sort-by";
-import { few } from "./text/few";
-import { isFile } from "./disk";
+import { listFew } from "./text/few";
+import { isFile, removeAll } from "./disk";
 import { FolderLock } from "./folder-lock";
 import { BUILT } from "./outputs";
 import { readFiles, readTextOrEmpty } from "./read-text";
@@ -134,7 +134,7 @@ class Update {
   write(): UserChangedFile[] {
     const drafts = join(this.folder, DRAFTS);
     const files = new Map([...this.contents, [SUMS, Buffer.from(formatChecksums(this.contents))]]);
-    rmSync(drafts, { recursive: true, force: true });
+    removeAll(drafts);
     try {
       for (const [path, bytes] of files) writeFile(join(drafts, path), bytes);
       const obsolete = [...this.previousSums.keys()].filter((path) => !this.contents.has(path));
@@ -145,7 +145,7 @@ class Update {
       this.putInPlace(SUMS);
       return kept;
     } finally {
-      rmSync(drafts, { recursive: true, force: true });
+      removeAll(drafts);
       removeIfEmpty(dirname(drafts));
     }
   }
@@ -231,7 +231,7 @@ export function writeFolder(folder: string, contents: FolderContents, options: {
     const changed = writeUserPath(folder, () => new Update(folder, contents).listChanged());
     if (changed.length > 0)
       throw new UsageError(
-        `Nothing was written, because files were changed in ${folder}: ${few(changed, MAX_FILES_IN_MESSAGE).join(", ")}. Move them, or choose another folder.`,
+        `Nothing was written, because files were changed in ${folder}: ${listFew(changed, MAX_FILES_IN_MESSAGE)}. Move them, or choose another folder.`,
       );
     updateFolder(folder, contents, options);
   } finally {

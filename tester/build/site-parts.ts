@@ -7,10 +7,11 @@
  * 0.5 MB, but takes a dozen patterns that depend on its build. brotli needs a decoder in the page, and its best
  * compression is too slow for each install from git.
  */
-import { existsSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { basename, join, relative } from "node:path";
 import { gzipSync } from "node:zlib";
 import type { Plugin } from "esbuild";
+import { removeAll } from "../base/disk";
 import { outputsOf, SITE_PARTS } from "../base/outputs";
 import { packageFolder } from "../base/packages";
 import { readText, readTextOrEmpty } from "../base/read-text";
@@ -112,8 +113,8 @@ async function buildUnlessFresh(kit: string, esbuildWasm: string | undefined): P
   const draft = `${folder}.${process.pid}`;
   for (const [path, contents] of parts) writeWholeFile(join(draft, path), contents);
   // Another command may have built the assets in the meantime, and may be reading them.
-  if (isFresh()) return rmSync(draft, { recursive: true });
-  rmSync(folder, { recursive: true, force: true });
+  if (isFresh()) return removeAll(draft);
+  removeAll(folder);
   rename(draft, folder);
 }
 

@@ -1,8 +1,8 @@
 /** The class folder that `raftlab download` keeps up to date from any source, and its writes, each by one rename. */
 import { randomUUID } from "node:crypto";
-import { existsSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { isFolder, listFolder } from "../base/disk";
+import { isFolder, listFolder, removeAll } from "../base/disk";
 import { FolderLock } from "../base/folder-lock";
 import { withFile } from "../base/machine-error";
 import { makeFolder } from "../base/make-folder";
@@ -62,7 +62,7 @@ export async function withClassFolder<T>(
   try {
     return await update(readClassFolder(out, url));
   } finally {
-    rmSync(join(out, INCOMING_FOLDER), { recursive: true, force: true });
+    removeAll(join(out, INCOMING_FOLDER));
     lock.release();
   }
 }

@@ -2,9 +2,10 @@
  * Temporary folders. They may hold a whole class's submissions, and a killed process can't delete its own. So a
  * folder's name says which process made it, and the next process deletes those whose process has ended.
  */
-import { lstatSync, mkdtempSync, readdirSync, readlinkSync, realpathSync, rmSync } from "node:fs";
+import { lstatSync, mkdtempSync, readdirSync, readlinkSync, realpathSync } from "node:fs";
 import { hostname, tmpdir } from "node:os";
 import { join } from "node:path";
+import { removeAll } from "../disk";
 import { ignoreMachineErrors, systemCode } from "../machine-error";
 import { sha256 } from "./sha256";
 
@@ -17,7 +18,7 @@ export async function inScratchFolder<Result>(use: (folder: string) => Result | 
   try {
     return await use(folder);
   } finally {
-    rmSync(folder, { recursive: true, force: true });
+    removeAll(folder);
   }
 }
 
@@ -44,7 +45,7 @@ function removeAbandoned(parent: string, prefix: string, uid: number): void {
     if (pid === undefined || !hasEnded(Number(pid))) continue;
     const folder = join(parent, name);
     ignoreMachineErrors(() => {
-      if (lstatSync(folder).uid === uid) rmSync(folder, { recursive: true, force: true });
+      if (lstatSync(folder).uid === uid) removeAll(folder);
     });
   }
 }

@@ -6,7 +6,7 @@ import { SETTINGS_FILE } from "../../base/kit-root";
 import { BUILT } from "../../base/outputs";
 import { listUntracked } from "../../base/platform/git";
 import { readFiles } from "../../base/read-text";
-import { few } from "../../base/text/few";
+import { listFew } from "../../base/text/few";
 import { UsageError } from "../../base/usage-error";
 import { readWrittenFiles, type FolderContents } from "../../base/written-folder";
 import { isSecret } from "../course-sources/lab-files";
@@ -35,7 +35,7 @@ function describeSolution(solution: Solution, folder: string): string {
     case "no todo":
       return `${file} has no todo() left for lab ${solution.labs.join(", ")}, and may hold a solution. ${remedy} ${otherwise(`"${solution.labs.join('", "')}"`)}`;
     case "passes":
-      return `${file} may hold a solution: it passes ${few(solution.tests, NAMED_MAX).join(", ")}. ${remedy} ${otherwise("the lab part or these tests")}`;
+      return `${file} may hold a solution: it passes ${listFew(solution.tests, NAMED_MAX)}. ${remedy} ${otherwise("the lab part or these tests")}`;
   }
 }
 
@@ -97,7 +97,7 @@ export function checkOutputFolder(folder: string, contents: FolderContents, outp
   // Git ignores the files of a later lab part only until this release lists them.
   const goesOut = (path: string): boolean => contents.has(path) || !ignored.has(path);
   const paths = listAll(folder).filter((path) => goesOut(path) && isFile(join(folder, path)));
-  const secrets = few(paths.filter(isSecret), NAMED_MAX).join(", ");
+  const secrets = listFew(paths.filter(isSecret), NAMED_MAX);
   if (secrets !== "")
     throw new UsageError(`Nothing was written, because students would get ${secrets}. Move it out of ${folder}.`);
   const written = readWrittenFiles(folder, paths);

@@ -10,7 +10,7 @@ import { escapeForGit, git, listUntracked } from "../../base/platform/git";
 import { excludeFromRepository } from "../../base/private-files";
 import { readTextOrEmpty } from "../../base/read-text";
 import { realPath } from "../../base/real-path";
-import { few } from "../../base/text/few";
+import { few, listFew } from "../../base/text/few";
 import { line, shownLine, type Shown } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import { writeWholeFile } from "../../base/whole-file";
@@ -73,7 +73,7 @@ function checkListHolds(folder: string, paths: readonly string[]): void {
   const others = listUntracked(folder).filter((path) => !paths.includes(path));
   if (others.length > 0)
     throw new UsageError(
-      `Don't commit ${folder} yet. A line that starts with ! in a .gitignore or in .git/info/exclude makes git take files that this command didn't write: ${few(others, NAMED_MAX).join(", ")}. Remove that line. To hand out a file of your own, use git add --force.`,
+      `Don't commit ${folder} yet. A line that starts with ! in a .gitignore or in .git/info/exclude makes git take files that this command didn't write: ${listFew(others, NAMED_MAX)}. Remove that line. To hand out a file of your own, use git add --force.`,
     );
 }
 

@@ -11,6 +11,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
+import { removeAll } from "../../base/disk";
 import { hasEnded } from "../../base/platform/scratch-folder";
 import { builtPath, COURSE_NOTES } from "../../base/outputs";
 import { COURSE_KITS } from "../../base/kit-root";
@@ -62,7 +63,7 @@ function removeUnused(kits: string): void {
     const gone = join(kits, `gone.${HOST}.${process.pid}.draft`);
     try {
       rename(join(kits, name), gone, { patienceMs: 0 });
-      rmSync(gone, { recursive: true, force: true });
+      removeAll(gone);
     } catch {
       // Another command removed it first, or Windows is holding a file open. The next build tries again.
     }
@@ -116,7 +117,7 @@ function buildKitIfMissing(kit: string, course: string, overlay: Overlay): strin
     // Another command may have built the same kit in the meantime.
     if (!existsSync(folder)) throw error;
   } finally {
-    rmSync(draft, { recursive: true, force: true });
+    removeAll(draft);
   }
   removeUnused(kits);
   return folder;

@@ -5,7 +5,7 @@
 import { join } from "node:path";
 import { ACCESS_TOKEN } from "../../base/access-token";
 import { counted } from "../../base/text/counted";
-import { few } from "../../base/text/few";
+import { listFew } from "../../base/text/few";
 import { line, shownLine } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import { EARLIER_FOLDER, type ClassFile } from "../../grade/platforms/downloaded/class-file";
@@ -95,7 +95,7 @@ function summaryOf({ students, submissions }: ClassFile, fetched: readonly strin
 }
 
 function formatList(heading: string, names: readonly string[]): string[] {
-  return names.length === 0 ? [] : [`${heading}: ${few(names, NAMED_MAX).join(", ")}.`];
+  return names.length === 0 ? [] : [`${heading}: ${listFew(names, NAMED_MAX)}.`];
 }
 
 function describeDownload(
@@ -110,10 +110,10 @@ function describeDownload(
   const absent = without.filter(({ work, isOutsider }) => !work && !isOutsider).map(({ name }) => name);
   const teamless = without.filter(({ work }) => work?.isUnclaimed);
   const outsiders = without.filter(({ work, isOutsider }) => (work ? !work.isUnclaimed : isOutsider));
-  const candidates = few(
+  const candidates = listFew(
     teamless.map(({ name, login, id }) => `${name} (${login || id})`),
     NAMED_MAX,
-  ).join(", ");
+  );
   return [
     summaryOf(contents, fetched, out),
     ...formatList("No submission", absent),

@@ -1,9 +1,10 @@
 /**
  * Stages submissions: copies the files that count into a folder of the grader's own, where the tests run them.
  */
-import { rmSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join, dirname } from "node:path";
-import { few } from "../../base/text/few";
+import { removeAll } from "../../base/disk";
+import { listFew } from "../../base/text/few";
 import { describeMachineError, systemCode, withFile } from "../../base/machine-error";
 import { makeFolder } from "../../base/make-folder";
 import { readText } from "../../base/read-text";
@@ -28,7 +29,7 @@ export function stageSubmissions(
   labs?: readonly string[],
   substitute?: SubstituteReplica,
 ): StagedSubmission[] {
-  rmSync(staging, { recursive: true, force: true });
+  removeAll(staging);
   return submissions.map(({ name, path, open, openKind }) => {
     const staged = stageSubmission(name, path, join(staging, folderName(name)), labs, substitute, OUT_OF_SPACE_CODES);
     // The reason in `open` may name other students, so the student is told only what is wrong with the upload itself.
@@ -60,7 +61,7 @@ export function stageSubmission(
     substitute,
   );
   const stagingError = tryStageFiles(files, impl, fatalCodes);
-  const ignoredNotes = ignored.length === 0 ? [] : [`Ignored: ${few(ignored, IGNORED_MAX).join(", ")}.`];
+  const ignoredNotes = ignored.length === 0 ? [] : [`Ignored: ${listFew(ignored, IGNORED_MAX)}.`];
   const language = languageOfFiles(files);
   const replacementNotes = language === undefined ? [] : [language.replacedIn(files)];
   return {

@@ -8,7 +8,7 @@ import { isDeepStrictEqual } from "node:util";
 import { fillGradebook, type FilledGradebook } from "../formats/gradebook";
 import { isFile, listFolder } from "../../base/disk";
 import { counted } from "../../base/text/counted";
-import { few } from "../../base/text/few";
+import { listFew } from "../../base/text/few";
 import { formatJsonFile } from "../../base/text/json";
 import { buildChangeList, type ChangeList } from "../changes/change-list";
 import { formatChangeLines } from "../changes/change-text";
@@ -166,11 +166,7 @@ export class Publication {
       for (const line of [...formatChangeLines(this.changes), ...this.comparison]) this.listener.result(line);
     });
     if (this.backup.path !== undefined) this.listener.note(`The previous files are saved in ${this.backup.path}.`);
-    reportList(
-      this.listener.note,
-      "They include files that were edited or added by hand",
-      few(edited, SHOWN_MAX).join(", "),
-    );
+    reportList(this.listener.note, "They include files that were edited or added by hand", listFew(edited, SHOWN_MAX));
     if (edited.some((path) => path.endsWith(".csv") || path === GRADES_FILE))
       warning(this.listener).note(
         "Edits to the tables that raftlab wrote change no grade, because each command rewrites them. Enter them in adjustments.csv.",

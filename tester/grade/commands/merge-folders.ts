@@ -34,7 +34,7 @@ import { mergeTables } from "../students/shards/merge-tables";
 import { areSections, sectionsToShards } from "../students/shards/sections";
 import { studentKey } from "../student";
 import { withLossesSettled } from "../students/published";
-import { few } from "../../base/text/few";
+import { listFew } from "../../base/text/few";
 import { findSubmissionFolder } from "../candidate/find-folder";
 
 const MISSING_SHOWN = 20;
@@ -193,7 +193,7 @@ function mergeShards(
 ): Merged {
   const merged = mergeGrades(shardGrades);
   if ("conflict" in merged) throw new UsageError(`${merged.conflict}.`);
-  const names = few(merged.missing, MISSING_SHOWN).join(", ");
+  const names = listFew(merged.missing, MISSING_SHOWN);
   if (names !== "" && !allowMissing)
     throw new UsageError(
       `There are no grades for ${names}. Merge all shards of the class, or add --allow-missing to continue without them.`,

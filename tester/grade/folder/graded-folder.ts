@@ -2,7 +2,7 @@
  * Opens a grades folder, the output folder of `raftlab grade`: loads what earlier commands saved there, takes the lock,
  * and protects the old copies of the submissions until the new grades are written.
  */
-import { existsSync, lstatSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
+import { existsSync, lstatSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { type RememberedOptions, MEMORY_FILE, readMemoryFile, formatMemoryFile } from "./memory-file";
 import { inferSavedOptions } from "./upgrade/inferred-options";
@@ -17,7 +17,7 @@ import {
 import { FolderLock } from "../../base/folder-lock";
 import type { GradesFile } from "../result";
 import { closeToOthers } from "../../base/close-to-others";
-import { isFile, isFolder } from "../../base/disk";
+import { isFile, isFolder, removeAll } from "../../base/disk";
 import { MachineError } from "../../base/fault";
 import { projectRoot } from "../../base/kit-root";
 import { isWithin } from "../../base/real-path";
@@ -147,7 +147,7 @@ export class SubmissionCopies {
   constructor(folder: string) {
     this.path = join(folder, COPIES_FOLDER);
     this.setAsidePath = `${this.path}.before`;
-    if (existsSync(this.setAsidePath)) rmSync(this.path, { recursive: true, force: true });
+    if (existsSync(this.setAsidePath)) removeAll(this.path);
     else if (existsSync(this.path) && lstatSync(this.path).isDirectory())
       withFile(this.path, () => rename(this.path, this.setAsidePath));
   }
@@ -155,7 +155,7 @@ export class SubmissionCopies {
   /** Restores the old copies, unless {@link settle} has been called. */
   restore(): void {
     if (!existsSync(this.setAsidePath)) return;
-    rmSync(this.path, { recursive: true, force: true });
+    removeAll(this.path);
     rename(this.setAsidePath, this.path);
   }
 
@@ -173,7 +173,7 @@ export class SubmissionCopies {
       if (existsSync(now) || isOfSubmission(name)) backup.move(old, `${COPIES_FOLDER}/${name}`);
       else rename(old, now);
     }
-    rmSync(this.setAsidePath, { recursive: true });
+    removeAll(this.setAsidePath);
   }
 }
 

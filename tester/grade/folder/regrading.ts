@@ -1,5 +1,5 @@
 /** Explains why a command is about to replace a folder's grades. */
-import { few } from "../../base/text/few";
+import { listFew } from "../../base/text/few";
 import { describeChanges, type Provenance, compareClasses } from "../provenance";
 import type { GradesFile } from "../result";
 import { judgingCodeIdOf } from "../execute/grader-kit";
@@ -17,7 +17,7 @@ export interface RegradeOptions {
 const NAMES_SHOWN = 10;
 
 function listNames(heading: string, names: readonly string[]): string[] {
-  return listUnder(heading, few(names, NAMES_SHOWN).join(", "));
+  return listUnder(heading, listFew(names, NAMES_SHOWN));
 }
 
 /** Returns the reasons as sentences. The list is empty if the command grades the same class in the same way. */

@@ -2,11 +2,11 @@
  * Grades a bug hunt, an exercise in which each student gets a Raft with a planted bug, fixes it, and names the Raft
  * rule that it broke. The fix must pass the lab part's tests, and the named rule must match the planted bug.
  */
+import { removeAll } from "../../base/disk";
 import { counted } from "../../base/text/counted";
 import { indexBy } from "../../base/index-by";
 import { sha256 } from "../../base/platform/sha256";
 import { sumBy } from "../../base/sum";
-import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { makeScratchFolder } from "../../base/platform/scratch-folder";
 import { buildSync, transformSync, type BuildOptions } from "esbuild";
@@ -59,7 +59,7 @@ function compileSubmissionToLines(sources: Sources): string[] {
     stageFiles(exact, folder);
     return compileToLines({ entryPoints: [join(folder, sources.findByName("raft.ts")!.name)] });
   } finally {
-    rmSync(folder, { recursive: true });
+    removeAll(folder);
   }
 }
 

@@ -2,7 +2,7 @@
  * Turns a download (a platform's export of the class's uploads) into one submission for each student or team that
  * uploaded something. It also builds the ledger's rows, which say what became of each file and folder.
  */
-import { few } from "../../base/text/few";
+import { listFew } from "../../base/text/few";
 import { indexBy } from "../../base/index-by";
 import { showName, withoutArchiveEnding } from "../../submission/file-name";
 import { byName } from "../../submission/tree";
@@ -219,7 +219,7 @@ const NAMES_SHOWN = 5;
 
 /** Formats the first few names as a list for a message. */
 export function someNames(names: readonly string[]): string {
-  return few(names.map(showName), NAMES_SHOWN).join(", ");
+  return listFew(names.map(showName), NAMES_SHOWN);
 }
 
 /** Reports the entries that aren't graded although nothing is wrong, and those without a known author. */

@@ -3,7 +3,7 @@
  * unreadable or ambiguous, the submission is open (the instructor must decide), because an older attempt never stands
  * in for it.
  */
-import { few } from "../../base/text/few";
+import { listFew } from "../../base/text/few";
 import { isEntryFile } from "../../submission/take";
 import { createLookup, findImportedFile, resolveRelativePath, findRelativeSpecifiers } from "../../submission/imports";
 import { archiveEnding, isTestFile, showName } from "../../submission/file-name";
@@ -30,10 +30,10 @@ export interface ChosenAttempt {
 }
 
 function namesOf(attempts: readonly Attempt[]): string {
-  return few(
+  return listFew(
     attempts.flatMap(({ entries }) => entries.map(({ name }) => showName(name))),
     NAMES_SHOWN,
-  ).join(", ");
+  );
 }
 
 /**

@@ -5,7 +5,7 @@
  * A push that lies between two fetches around the deadline counts as punctual, but may not be. So the attempt before it
  * is tested as well. So is the last one by the deadline that she had before an extension, which must not cost points.
  */
-import { rmSync } from "node:fs";
+import { removeAll } from "../../base/disk";
 import { indexBy } from "../../base/index-by";
 import { readStagedFiles, stageFiles } from "../candidate/stage";
 import type { StagedSubmission } from "../candidate/staged-submission";
@@ -77,7 +77,7 @@ export function chooseBetter(
       isEarlier && all.some((each) => each.timing.isInGap && !each.timing.lateness && each.total < winner.total);
     counted.set(name, { ...winner.attempt, hasUndatedRival });
     if (isEarlier) {
-      rmSync(impl, { recursive: true });
+      removeAll(impl);
       stageFiles(readStagedFiles(winner.staged), impl);
       const newer = ledger.rows.filter(({ submission, state }) => submission === name && state === "graded");
       const lost = newer.map((row) => ({ ...row, state: "replaced" as const, reason: LOST }));

@@ -1,6 +1,6 @@
 /** The fourth stage of grading a class: copies the submissions and tests them. */
-import { rmSync } from "node:fs";
 import { join } from "node:path";
+import { removeAll } from "../../base/disk";
 import { testClass, type ExecutorContext } from "../class/class-tests";
 import { withDialects } from "../class/dialects";
 import { noteEditions, noteCompilerMismatches, noteOwnReplicas } from "../class/language-notes";
@@ -96,7 +96,7 @@ export async function runSubmissions(
   const all = attempts.map((staged, i) => ({ staged, grade: grades[i] }));
   const bySubmission = Map.groupBy(all, ({ staged }) => staged.name);
   const { ledger, counting } = chooseBetter(prepared.ledger, [...bySubmission.values()], grading);
-  if (stagedRivals.length > 0) rmSync(join(stagedRivals[0].impl, "../.."), { recursive: true });
+  if (stagedRivals.length > 0) removeAll(join(stagedRivals[0].impl, "../.."));
   const tested = counting.map(({ grade }) => grade);
   return { ...prepared, ledger, stagedSubmissions: counting.map(({ staged }) => staged), tested };
 }

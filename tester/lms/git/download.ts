@@ -6,10 +6,10 @@
  * It can be killed at any moment. A new attempt is written among the earlier ones. Then the outdated folder goes, the
  * class file lists the new attempt, and that moves into place. The next download completes a move that is missing.
  */
-import { existsSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import pLimit from "p-limit";
-import { listFolder } from "../../base/disk";
+import { listFolder, removeAll } from "../../base/disk";
 import { indexBy } from "../../base/index-by";
 import { withFile } from "../../base/machine-error";
 import { makeFolder } from "../../base/make-folder";
@@ -131,7 +131,7 @@ class ClassUpdate {
       if (!(error instanceof Refusal)) throw error;
       repository.failure = error.message;
     } finally {
-      rmSync(scratch, { recursive: true, force: true });
+      removeAll(scratch);
     }
   }
 
@@ -152,7 +152,7 @@ class ClassUpdate {
       withFile(file, () => writeFileSync(file, files[i].bytes));
     }
     const home = homeOf(this.submissions.get(owner)!);
-    rmSync(join(this.out, home), { recursive: true, force: true });
+    removeAll(join(this.out, home));
     move(this.out, draft, home);
     if (this.fetched.push(folder) % BATCH === 0) this.save();
   }

@@ -1,7 +1,7 @@
 /** The last step of `make submit-2a`: pushes a student's commit to the branch that her course fetches. */
 import { join } from "node:path";
 import { git, gitsReason } from "../../../base/platform/git";
-import { few } from "../../../base/text/few";
+import { listFew } from "../../../base/text/few";
 import { line, shownLine } from "../../../base/text/shown";
 import { UsageError } from "../../../base/usage-error";
 import { EXIT } from "../../../run/outcome";
@@ -65,7 +65,7 @@ function warnOfUncommitted(impl: string): boolean {
       .output.split("\0")
       .flatMap((entry) => entry.slice("?? ".length) || []);
   const graded = changedIn(impl);
-  const names = shownLine(few([...new Set([...graded, ...changedIn(".")])], NAMED_MAX).join(", "));
+  const names = shownLine(listFew([...new Set([...graded, ...changedIn(".")])], NAMED_MAX));
   if (names !== "")
     say(line`You have uncommitted changes, which were NOT submitted: ${names}. Commit them, and submit again.`);
   return graded.length > 0;

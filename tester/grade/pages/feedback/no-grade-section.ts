@@ -3,7 +3,7 @@
  * may name other students, hidden tests or paths of the grader's machine, so students get fixed sentences instead. The
  * exception is the reason why the kit can't test their code, which they can often fix.
  */
-import { few } from "../../../base/text/few";
+import { listFew } from "../../../base/text/few";
 import { escape, isolate } from "../../../report/markup";
 import type { OpenKind } from "../../candidate/staged-submission";
 import {
@@ -125,7 +125,7 @@ function noVerdictCauses(labs: readonly LabGrade[]): Cause[] {
     const [subject, verb] = same.length === 1 ? ["The test", "has"] : ["The tests", "have"];
     const because = reason === undefined ? "" : ` ${isolate(asSentence(reason))}`;
     return {
-      why: `${subject} ${few(names, TESTS_SHOWN).join(", ")} ${verb} no verdict.${because}`,
+      why: `${subject} ${listFew(names, TESTS_SHOWN)} ${verb} no verdict.${because}`,
       next: GRADES_AGAIN,
     };
   });

@@ -3,7 +3,7 @@
  * whose cells may have shifted.
  */
 import { getOrInsert } from "../../../base/get-or-insert";
-import { few } from "../../../base/text/few";
+import { listFew } from "../../../base/text/few";
 import { parseCanvasAssignment, IDENTITY, keyOf, lookUpColumnName, type Column, type Meaning } from "./columns";
 import { parseCsv } from "./csv";
 import {
@@ -84,7 +84,7 @@ function areAlike(one: Column, other: Column): boolean {
 
 /** Returns the first few names, each in quotes. */
 export function quotedList(names: readonly string[]): string {
-  return few(names.map(inQuotes), COLUMNS_SHOWN).join(", ");
+  return listFew(names.map(inQuotes), COLUMNS_SHOWN);
 }
 
 function missingHeaderError(sheets: readonly TableSheet[]): TableError {

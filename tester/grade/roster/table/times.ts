@@ -6,7 +6,7 @@
  * general one.
  */
 import { SystemZone, type DateTime } from "luxon";
-import { few } from "../../../base/text/few";
+import { listFew } from "../../../base/text/few";
 import { extendDeadline, latenessOf } from "../../time/deadline";
 import { deadlineOf, type TimeReading } from "../../time/readings";
 import { listUnder } from "../../listener";
@@ -129,13 +129,13 @@ export class RosterTimes {
   get cautions(): string[] {
     const unused = quotedList(this.unusedColumns().map(({ name }) => name));
     const why = this.options.dueMs === undefined ? "without --due" : 'unless you name one "submitted" or "extension"';
-    const expired = few(
+    const expired = listFew(
       [...this.expired].map((row) => describeRow(this.table, row)),
       ROWS_SHOWN,
     );
     return [
       ...listUnder(`These columns look like times or extensions, but have no effect ${why}`, unused),
-      ...listUnder("These extensions end before the deadline of the class", expired.join(", ")),
+      ...listUnder("These extensions end before the deadline of the class", expired),
     ];
   }
 
