@@ -89,18 +89,19 @@ export function keepsPoints({ verdict, earned, points }: Pick<TestGrade, "verdic
 }
 
 /** Returns the sum from the lab parts to the total, in a few lines that the student may see. */
-export function sheetLines(grade: SheetInput, sheet: GradeSheet = sheetOf(grade)): string[] {
-  const { parts, corrections, certainty } = sheet;
+export function sheetLines(grade: SheetInput): string[] {
+  const { parts, corrections, certainty } = sheetOf(grade);
   const isSingleLine = parts.length === 1 && parts[0].weight === 1 && corrections.length === 0;
   return [
     ...parts.flatMap((part, i) => partLines(part, grade.labs[i])),
     ...(certainty === "missing" ? [] : corrections.map(({ reason, points }) => `${reason} (${formatSigned(points)})`)),
-    ...(isSingleLine && certainty === parts[0].certainty ? [] : [`Total: ${totalInWords(grade, sheet)}`]),
+    ...(isSingleLine && certainty === parts[0].certainty ? [] : [`Total: ${totalInWords(grade)}`]),
   ];
 }
 
 /** Returns `62.64 of 100 points`, or what to say instead if that isn't final. */
-export function totalInWords(grade: SheetInput, sheet: GradeSheet = sheetOf(grade)): string {
+export function totalInWords(grade: SheetInput): string {
+  const sheet = sheetOf(grade);
   if (sheet.certainty === "final") return formatAmount(sheet);
   return sheet.certainty === "missing" ? noGradeWords(grade) : `${noGradeWords(grade)}, ${formatAmount(sheet)}`;
 }

@@ -56,7 +56,7 @@ export function markFor(grade: Grade, isPenalized: boolean, grading: Grading): M
     causesSince(old).length > 0 ? causesSince(old) : partsOf(grade);
   const isAdjusted = (grade.adjustments ?? []).length > 0;
   const scaled = points === sheet.earned ? [] : [`In this gradebook: ${points} of ${maximum} points`];
-  const comment = [...sheetLines(grade, sheet), ...scaled, "Download the attached page to see why."].join("\n");
+  const comment = [...sheetLines(grade), ...scaled, "Download the attached page to see why."].join("\n");
   const page = { name: pageName({ points, maximum, isAdjusted }, read()), read };
   return { points, isFinal, page, comment, explain };
 }

@@ -30,9 +30,7 @@ export function formatAutolab(grade: Grade): Shown {
     ]),
     line``,
   ]);
-  const [notes, sum] = [notesOf(grade, sheet), escapeDeep(sheetLines(grade, sheet))].map((all) =>
-    all.flatMap(indentLines),
-  );
+  const [notes, sum] = [notesOf(grade), escapeDeep(sheetLines(grade))].map((all) => all.flatMap(indentLines));
   const last = shown(JSON.stringify({ scores: Object.fromEntries(scores) as object }));
   return paragraph([...notes, ...feedback, ...sum, last, line``]);
 }

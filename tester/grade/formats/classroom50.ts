@@ -39,10 +39,10 @@ export type Classroom50Context = ReturnType<typeof classroom50Context>;
  */
 export function formatClassroom50(grade: Grade, context: Classroom50Context): string {
   const sheet = sheetOf(grade);
-  const items = itemsOf(grade, sheet);
+  const items = itemsOf(grade);
   const passed = items.every(({ status }) => status === "passed");
   const isWeighted = sheet.parts.some(({ weight }) => weight !== 1);
-  const remarks = isWeighted ? sheetLines(grade, sheet) : sheet.corrections.map(({ reason }) => reason);
+  const remarks = isWeighted ? sheetLines(grade) : sheet.corrections.map(({ reason }) => reason);
   const tests = [...items.map(itemAsTest), ...remarks.map((sentence) => remarkAsTest(sentence.trim(), passed))];
   const maxScore = isWeighted && (sheet.points < PERCENT || !Number.isInteger(sheet.points)) ? PERCENT : sheet.points;
   const score = Math.min(

@@ -16,14 +16,13 @@ import { parseFrame } from "../../engine/trace/stack-frame";
 const MESSAGE_MAX = 4_000;
 
 export function githubSummary(grade: Grade): Shown {
-  const sheet = sheetOf(grade);
-  const items = itemsOf(grade, sheet);
-  const remarks = [...notesOf(grade, sheet), ...sheetLines(grade, sheet)];
+  const items = itemsOf(grade);
+  const remarks = [...notesOf(grade), ...sheetLines(grade)];
   const rows = items.map(
     ({ name, status, ...item }) => line`| ${escapeMarkdown(name)} | ${status} | ${item.earned} | ${item.points} |`,
   );
   const lines = [
-    line`## ${escapeMarkdown(grade.submission)}: ${shown(totalInWords(grade, sheet))}`,
+    line`## ${escapeMarkdown(grade.submission)}: ${shown(totalInWords(grade))}`,
     line``,
     ...remarks.map((each) => line`- ${escapeMarkdown(each)}`),
     line``,
@@ -56,9 +55,8 @@ export function githubAnnotations(grade: Grade, folder = grade.folder ?? DEFAULT
     ...annotateProblems(lab, folder),
     ...lab.tests.flatMap((test) => annotateFailure(lab.lab, test, folder) ?? []),
   ]);
-  const sheet = sheetOf(grade);
-  const isPlain = sheet.corrections.length === 0 && grade.worth === undefined;
-  const sum = annotation("notice", { title: "Total" }, paragraph(escapeDeep(sheetLines(grade, sheet))));
+  const isPlain = sheetOf(grade).corrections.length === 0 && grade.worth === undefined;
+  const sum = annotation("notice", { title: "Total" }, paragraph(escapeDeep(sheetLines(grade))));
   return joinShown(isPlain ? found : [...found, sum], "");
 }
 

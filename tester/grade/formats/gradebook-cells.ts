@@ -101,7 +101,7 @@ export class ColumnCells {
 
   filled(row: Row, grade: Grade, student: StudentRow): CellChange {
     const { points, gradeColumn, target } = this;
-    const { sheet } = sheetForParts(grade, target.parts);
+    const sheet = sheetForParts(grade, target.parts);
     const refused =
       this.whyExcused(row) ?? gradeColumn.whyLocked?.(row) ?? gradeColumn.whyRefused?.(row, sheet.earned, sheet.points);
     if (refused !== undefined) return { note: `left out: ${refused}` };

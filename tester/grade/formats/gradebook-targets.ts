@@ -250,11 +250,11 @@ function balanceOf(grade: Grade, parts: readonly string[]): number {
 const OVERFLOW_REASON = "A lab part can't go below 0, so the others bear the rest of its deduction.";
 
 /** Returns the score sheet of some lab parts. If a deduction exceeds a part's points, the others bear the rest. */
-export function sheetForParts(grade: Grade, parts: readonly string[]): { grade: Grade; sheet: GradeSheet } {
+export function sheetForParts(grade: Grade, parts: readonly string[]): GradeSheet {
   const own = gradeForParts(grade, parts);
-  if (own.labs.length === grade.labs.length || own.labs.length === 0) return { grade, sheet: sheetOf(grade) };
+  if (own.labs.length === grade.labs.length || own.labs.length === 0) return sheetOf(grade);
   const balances = grade.labs.map(({ lab }) => ({ lab, points: balanceOf(grade, [lab]) }));
-  if (balances.every(({ points }) => points >= 0)) return { grade: own, sheet: sheetOf(own) };
+  if (balances.every(({ points }) => points >= 0)) return sheetOf(own);
   // Some part is below 0. Shrink every positive part by the same factor, so that the columns still add up to the total,
   // and record the difference as one more adjustment.
   const positiveBalances = balances.filter(({ points }) => points > 0);
@@ -262,9 +262,5 @@ export function sheetForParts(grade: Grade, parts: readonly string[]): { grade: 
   const remainingShare = Math.max(0, sumPoints(balances)) / (sumPoints(positiveBalances) || 1);
   const points =
     remainingShare * sumPoints(positiveBalances.filter(({ lab }) => parts.includes(lab))) - balanceOf(grade, parts);
-  const settled = {
-    ...own,
-    adjustments: [...own.adjustments!, { kind: "add" as const, points, reason: OVERFLOW_REASON }],
-  };
-  return { grade: settled, sheet: sheetOf(settled) };
+  return sheetOf({ ...own, adjustments: [...own.adjustments!, { kind: "add", points, reason: OVERFLOW_REASON }] });
 }

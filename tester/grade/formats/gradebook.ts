@@ -114,7 +114,7 @@ export function fillGradebook(book: Gradebook, graded: GradedClass, options: Gra
   const filled = written.filter(({ grade }) => grade !== undefined);
   const [first] = graded.grades;
   const scales = targetColumns.flatMap(({ points, target }) =>
-    first ? points.describeScaling(sheetForParts(first, target.parts).sheet) : [],
+    first ? points.describeScaling(sheetForParts(first, target.parts)) : [],
   );
   return {
     scales,

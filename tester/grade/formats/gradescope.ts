@@ -135,7 +135,7 @@ function totalTest(
   const score = roundOffNoise(sheet.earned - sumBy(tests, (test) => test.score));
   if (score === 0 && sheet.parts.every(({ weight }) => weight === 1)) return [];
   const name = sheet.corrections.length > 0 ? "Late penalty and adjustments" : "Total";
-  const output = paragraph(escapeDeep(sheetLines(grade, sheet)));
+  const output = paragraph(escapeDeep(sheetLines(grade)));
   return [
     { name, number: String(sheet.parts.length + 1), score, max_score: 0, output, output_format: "text", visibility },
   ];
@@ -148,6 +148,6 @@ function formatSummary(grade: Grade, sheet: GradeSheet, visibility: Visibility):
       ...notes,
       line`Some tests have no verdict yet. They count as 0 until the submission is graded again.`,
     ]);
-  if (visibility === "visible") return paragraph([...notesOf(grade, sheet), ...escapeDeep(sheetLines(grade, sheet))]);
+  if (visibility === "visible") return paragraph([...notesOf(grade), ...escapeDeep(sheetLines(grade))]);
   return paragraph([...notes, line`The total and the results of hidden seeds and hidden tests will be shown later.`]);
 }

@@ -12,7 +12,7 @@ import { EXTRA_RUN_EXPLANATION } from "../extra-runs";
 import { HIDDEN_TOKEN, HIDDEN_TEST_EXPLANATION } from "../hidden";
 import { type Grade, type LabGrade, type TestGrade, isOneOfSeveral, isUnsettled } from "../result";
 import { breaksOnlyUnchecked } from "../../score/run";
-import { keepsPoints, sheetOf, type GradeSheet, type LabSheet } from "../sheet";
+import { keepsPoints, sheetOf, type LabSheet } from "../sheet";
 
 /** An item's result. `unjudged` means that a machine error or a timeout prevented a verdict. */
 export type Status = "passed" | "failed" | "unjudged" | "not-run" | "rejected";
@@ -39,11 +39,8 @@ export interface ScoreItem {
 }
 
 /** Returns all items of a grade. If the total waits for a decision by the instructor, one more item says so. */
-export function itemsOf(
-  grade: Pick<Grade, "labs" | "students" | "folder">,
-  sheet: GradeSheet = sheetOf(grade),
-): ScoreItem[] {
-  return sheet.parts.flatMap((part, i) => [
+export function itemsOf(grade: Pick<Grade, "labs" | "students" | "folder">): ScoreItem[] {
+  return sheetOf(grade).parts.flatMap((part, i) => [
     ...partItems(part, grade.labs[i], grade.folder),
     ...(i === 0 && isUnsettled(grade) ? [unsettledItem(part, grade)] : []),
   ]);
@@ -57,9 +54,10 @@ export function partItems(part: LabSheet, stored: LabGrade, folder?: string): Sc
 }
 
 /** Returns a grade's notes, without those that the sum repeats. */
-export function notesOf({ notes }: Grade, { corrections, certainty }: GradeSheet): Shown[] {
+export function notesOf(grade: Grade): Shown[] {
+  const { corrections, certainty } = sheetOf(grade);
   return escapeDeep(
-    notes.filter((note) => certainty === "missing" || corrections.every(({ reason }) => reason !== note)),
+    grade.notes.filter((note) => certainty === "missing" || corrections.every(({ reason }) => reason !== note)),
   );
 }
 

@@ -17,15 +17,14 @@ const ELEMENT: Readonly<Record<Exclude<Status, "passed">, string>> = {
 export function formatJunit(grades: readonly Grade[]): Shown {
   const suites = grades.flatMap((grade) => {
     const { submission } = escapeDeep({ submission: pageNameOf(grade) });
-    const sheet = sheetOf(grade);
-    const items = itemsOf(grade, sheet);
-    return sheet.parts.map(({ lab }, i) => {
+    const items = itemsOf(grade);
+    return sheetOf(grade).parts.map(({ lab }, i) => {
       const own = items.filter((item) => item.lab === lab);
       return formatSuite(
         line`${submission}: ${labTitle(lab)}`,
         submission,
         own,
-        i === 0 ? escapeDeep(sheetLines(grade, sheet)) : [],
+        i === 0 ? escapeDeep(sheetLines(grade)) : [],
       );
     });
   });

@@ -37,7 +37,7 @@ function buildResults(grade: Grade, items: readonly ScoreItem[], max: number) {
     gradable: true,
     score: Math.min(1, share),
     message: `${earned} of ${points} points`,
-    output: paragraph([...notesOf(grade, sheet), ...escapeDeep(sheetLines(grade, sheet))]),
+    output: paragraph([...notesOf(grade), ...escapeDeep(sheetLines(grade))]),
     tests: items.map((item) => testOf(item, max)),
   };
 }
