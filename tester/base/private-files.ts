@@ -7,6 +7,7 @@
  */
 import { appendFileSync, existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
+import { unique } from "./lists";
 import { closeToOthers } from "./close-to-others";
 import { isFile, isFolder, listFolder } from "./disk";
 import { courseFolder, HANDOUT_PACKAGE, kitRoot, projectRoot, SETTINGS_FILE } from "./kit-root";
@@ -127,7 +128,7 @@ export function keepSubmissionOutOfGit(path: string): boolean {
 /** Returns the private files and folders in a folder that is about to be published, as relative paths. */
 export function findPrivateFiles(folder: string): string[] {
   const named = listFolder(folder).filter((name) => hasPrivateName(folder, name));
-  return [...new Set([...named, ...findPrivateFolders(folder, "")])].sort();
+  return unique([...named, ...findPrivateFolders(folder, "")]).sort();
 }
 
 function findPrivateFolders(root: string, path: string): string[] {

@@ -1,6 +1,7 @@
 /** Writes a command's output files into a folder, and never overwrites a file that the user has changed. */
 import { existsSync, lstatSync, readdirSync, readFileSync, rmdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { without } from "./lists";
 import { sortBy } from "./sort-by";
 import { listFew } from "./text/few";
 import { isFile, removeAll } from "./disk";
@@ -137,7 +138,7 @@ class Update {
     removeAll(drafts);
     try {
       for (const [path, bytes] of files) writeFile(join(drafts, path), bytes);
-      const obsolete = [...this.previousSums.keys()].filter((path) => !this.contents.has(path));
+      const obsolete = without(this.previousSums.keys(), this.contents.keys());
       for (const path of obsolete) if (this.isReplaceable(path, path)) this.remove(path);
       const changed = this.listChanged();
       for (const path of this.contents.keys()) if (!changed.includes(path)) this.putInPlace(path);

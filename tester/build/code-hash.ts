@@ -12,6 +12,7 @@ import { tokenizer } from "acorn";
 import { build, transform, type Loader } from "esbuild";
 import { isBuiltin } from "node:module";
 import { dirname, extname, resolve } from "node:path";
+import { unique } from "../base/lists";
 import { getOrInsert } from "../base/get-or-insert";
 import { packagePath } from "../base/packages";
 import { sha256 } from "../base/platform/sha256";
@@ -71,7 +72,7 @@ export class CodeHasher {
     for (let next = roots; next.length > 0;) {
       const modules = await Promise.all(next.map((file) => this.module(file)));
       next.forEach((file, i) => reached.set(file, modules[i]));
-      next = [...new Set(modules.flatMap(({ imports }) => imports))].filter(
+      next = unique(modules.flatMap(({ imports }) => imports)).filter(
         (file) => shouldInclude(file) && !reached.has(file),
       );
     }

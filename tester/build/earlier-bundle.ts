@@ -3,6 +3,7 @@
  * salt (the secret behind hidden seeds), would change grades.
  */
 import { strFromU8, unzipSync } from "fflate";
+import { without } from "../base/lists";
 import { LANGUAGES } from "../submission/language-list";
 
 /** The files in which the bundles of the various platforms record their options. */
@@ -38,6 +39,6 @@ export function isBundle(zip: Uint8Array): boolean {
 /** Returns the earlier bundle's options that the new one lacks or sets differently. The salt's value is left out. */
 export function droppedOptions(earlier: Uint8Array, bundle: Uint8Array): string[] {
   const current = readOptions(bundle);
-  const dropped = readOptions(earlier).filter((option) => !current.includes(option));
+  const dropped = without(readOptions(earlier), current);
   return dropped.map((option) => (option.startsWith("--salt ") ? "--salt" : option));
 }

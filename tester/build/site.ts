@@ -1,6 +1,7 @@
 /**
  * `make site` builds the playground and the handbook as a static folder that any web server can serve, under any path.
  */
+import { unique, without } from "../base/lists";
 import "../load-course";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
@@ -66,7 +67,7 @@ function listStarterSources(release: Release, folder: string, labs: readonly str
     path.startsWith(own) && allStarterFolders.every((other) => other.length <= own.length || !path.startsWith(other));
   const filesToComplete = labs.flatMap((lab) => labPart(lab).gaps);
   const paths = listStarter({ ...release, labs }).filter((path) => path.endsWith(".ts") && isOwn(path));
-  return [...new Set([...filesToComplete.filter((path) => paths.includes(path)), ...paths])].map((path) =>
+  return unique([...filesToComplete.filter((path) => paths.includes(path)), ...paths]).map((path) =>
     path.slice(own.length),
   );
 }
@@ -74,7 +75,7 @@ function listStarterSources(release: Release, folder: string, labs: readonly str
 /** Returns all data that the site needs besides its scripts. */
 export function collectSiteData(release: Release, readings: FolderContents): Kit {
   const { root } = release;
-  const names = [...new Set([...defaultLabs(), ...labNames()])].filter((lab) => release.labs.includes(lab));
+  const names = unique([...defaultLabs(), ...labNames()]).filter((lab) => release.labs.includes(lab));
   const pages = renderHandbookPages(readmesForPlayground(readings));
   const readmeOf = (lab: string): HandbookPage => pages.find(({ path }) => path === `labs/${lab}/README.md`)!;
   const labs = names.map((lab) => ({
@@ -82,7 +83,7 @@ export function collectSiteData(release: Release, readings: FolderContents): Kit
     title: labPart(lab).title,
     protocol: protocolOfLab(lab),
     main: interfaceOf(protocolOfLab(lab)).replica.file,
-    entries: [...new Set(serviceFiles())],
+    entries: unique(serviceFiles()),
     readme: renderEmbeddedPage(readings, readmeOf(lab)),
     tests: scenariosOf(lab)
       .filter((test) => release.tests.includes(fullName(test)))
@@ -100,9 +101,7 @@ export function collectSiteData(release: Release, readings: FolderContents): Kit
   };
   return {
     labs,
-    starters: Object.fromEntries(
-      [...new Set(labs.map(({ starter }) => starter))].map((each) => [each, starterIn(each)]),
-    ),
+    starters: Object.fromEntries(unique(labs.map(({ starter }) => starter)).map((each) => [each, starterIn(each)])),
     examples: {},
     files: Object.fromEntries(RUNTIME_FILES.map((file) => [`/${file}`, readText(root, file)])),
     scenes: readJson(root, SCENES) as DemoScene[],
@@ -200,7 +199,7 @@ export async function buildSite(
     compressFile("quickjs.wasm", readFileSync(require.resolve("quickjs-wasi/quickjs.wasm"))),
   ]);
   const contents = new Map([...files].map(([path, data]) => [path, Buffer.from(data)]));
-  const others = undeclared.filter((path) => !helpers.includes(path));
+  const others = without(undeclared, helpers);
   if (existsSync(folder)) await checkOutputFolder(folder, contents, { release, via: "web", kept: others });
   const notes = [
     ...describeParts(release.labs, before),

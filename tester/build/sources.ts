@@ -1,6 +1,7 @@
 /** Finds the files and packages that source files import. */
 import { isBuiltin } from "node:module";
 import { join, posix } from "node:path";
+import { unique } from "../base/lists";
 import { isFile } from "../base/disk";
 import { UsageError } from "../base/usage-error";
 import { isSecret, describeSecretImport } from "./course-sources/lab-files";
@@ -17,7 +18,7 @@ export function importsOf(text: string): string[] {
     loadTypeScript()
       .preProcessFile(text, true, true)
       .importedFiles.map(({ fileName }) => fileName);
-  return [...new Set(scanned.set(text, found))];
+  return unique(scanned.set(text, found));
 }
 
 const KIT = "raftlab/kit";

@@ -1,5 +1,6 @@
 /** Chooses the consensus protocol (Raft, one of its dialects, or another) under which a command tests a submission. */
 import { existsSync, realpathSync } from "node:fs";
+import { unique } from "../base/lists";
 import { UsageError } from "../base/usage-error";
 import { defaultProtocol, protocolOfLab, runsOnAnyReplica } from "../course/registry";
 import { chooseForLabs } from "../grade/candidate/for-labs";
@@ -25,7 +26,7 @@ function collectForProtocol(impl: string, protocol: string): Submission {
  */
 export function resolveProtocol(labs: readonly string[], { impl, protocol }: ProtocolOptions): string {
   // A lab part that tests a service, such as key/value, can run on any protocol's replica, so it names no protocol.
-  const protocolsOfLabs = [...new Set(labs.filter((lab) => !runsOnAnyReplica(lab)).map(protocolOfLab))];
+  const protocolsOfLabs = unique(labs.filter((lab) => !runsOnAnyReplica(lab)).map(protocolOfLab));
   if (protocol === undefined && protocolsOfLabs.length > 1)
     throw new UsageError(
       `These lab parts use different protocols: ${protocolsOfLabs.join(", ")}. Run one protocol at a time.`,

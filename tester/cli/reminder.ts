@@ -3,6 +3,7 @@
  * part, when that part first passes.
  */
 import { join } from "node:path";
+import { unique, without } from "../base/lists";
 import { projectRoot } from "../base/kit-root";
 import { BUILT } from "../base/outputs";
 import { readTextOrEmpty } from "../base/read-text";
@@ -19,7 +20,7 @@ const FILE = `${BUILT}/cache/reminded.txt`;
 /** Returns the lab parts in which the suite has passed all graded tests. */
 export function passedParts({ scenarios }: Pick<SuiteResult, "scenarios">): string[] {
   const passed = scenarios.filter(({ verdict }) => verdict === "pass");
-  return [...new Set(passed.map(({ lab }) => lab))].filter((lab) =>
+  return unique(passed.map(({ lab }) => lab)).filter((lab) =>
     scenariosOf(lab).every(
       ({ name, points }) => points === 0 || passed.some((each) => each.lab === lab && each.scenario === name),
     ),
@@ -31,7 +32,10 @@ export function takeReminder(impl: string, labs: readonly string[], project = pr
   const reminder = detectLanguage(impl)?.reminder;
   if (reminder === undefined) return [];
   const earlier = readTextOrEmpty(project, FILE).split("\n");
-  const added = labs.map((lab) => `${folderKeyOf(impl)} ${lab}`).filter((each) => !earlier.includes(each));
+  const added = without(
+    labs.map((lab) => `${folderKeyOf(impl)} ${lab}`),
+    earlier,
+  );
   if (added.length === 0) return [];
   writeIfPossible(join(project, FILE), [...added, ...earlier].join("\n"));
   return [shownLine(reminder)];

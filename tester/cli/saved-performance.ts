@@ -4,6 +4,7 @@
  */
 import { basename, join, relative, resolve } from "node:path";
 import * as z from "zod";
+import { unique } from "../base/lists";
 import { isFile } from "../base/disk";
 import { projectRoot } from "../base/kit-root";
 import { ignoreMachineErrors } from "../base/machine-error";
@@ -108,7 +109,7 @@ function updatePart(saved: SavedPart, part: MeasuredPart, code: string, program:
 /** @param first the lab parts that were just tested, which the page shows first */
 function renderPage(files: PerformanceFiles, impl: string, code: string, first: readonly string[]): string {
   const numbers = editionLabNumbers(detectEdition(impl));
-  const parts = [...new Set([...first, ...labNames()])].flatMap((lab): PartPerformance[] => {
+  const parts = unique([...first, ...labNames()]).flatMap((lab): PartPerformance[] => {
     const { versions, figures } = files.read(lab);
     if (versions.length === 0 && figures === undefined) return [];
     const title = `${labTitle(lab, numbers)}: ${labPart(lab).title}`;

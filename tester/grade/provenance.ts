@@ -1,4 +1,5 @@
 /** The provenance of grades: a record of how they were produced. Only grades with matching records can be merged. */
+import { without } from "../base/lists";
 import { indexBy } from "../base/index-by";
 import { sha256 } from "../base/platform/sha256";
 import { sumBy } from "../base/sum";
@@ -199,9 +200,9 @@ export function compareClasses(
   const differing = (field: "hash" | "dialect"): string[] =>
     [...is.keys()].filter((name) => was.has(name) && was.get(name)![field] !== is.get(name)![field]);
   return {
-    added: [...is.keys()].filter((name) => !was.has(name)),
+    added: without(is.keys(), was.keys()),
     changed: differing("hash"),
     moved: differing("dialect"),
-    gone: [...was.keys()].filter((name) => !is.has(name)),
+    gone: without(was.keys(), is.keys()),
   };
 }

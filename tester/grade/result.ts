@@ -8,6 +8,7 @@
  * start.
  */
 import * as z from "zod";
+import { without } from "../base/lists";
 import { CLARITIES } from "../explain/ease-of-fixing";
 import { sumBy } from "../base/sum";
 import { deductionSchema, problemSchema, thoroughnessSchema, violationSchema } from "../report/results-schema";
@@ -360,8 +361,10 @@ export type GradesFile = z.infer<typeof gradesFileSchema>;
 
 /** Returns the submissions that another shard grades. */
 export function submissionsOfOtherShards({ grades, provenance }: Pick<GradesFile, "grades" | "provenance">): string[] {
-  const graded = new Set(grades.map(({ submission }) => submission));
-  return provenance?.submissions.map(({ name }) => name).filter((name) => !graded.has(name)) ?? [];
+  return without(
+    provenance?.submissions.map(({ name }) => name) ?? [],
+    grades.map(({ submission }) => submission),
+  );
 }
 
 /** Returns whether the submission has a grade. It has none after a fault, or if a test with points has no verdict. */

@@ -3,6 +3,7 @@
  * cell (her entry in the gradebook) is read just before it is written, and again afterward. Her page follows only once
  * her points have been read back, because a platform may take one and silently drop the other.
  */
+import { groupsBy } from "../base/lists";
 import { Failures, mapInParallel } from "./in-parallel";
 import type { Session } from "./open-service";
 import { pointsOnPage } from "./page-name";
@@ -35,21 +36,29 @@ export async function uploadMarks(
   const outcomes = new Map<string, Decision>();
   const lock = upload.log.lock();
   // Members of a group take turns, because each one's write changes the others' cells.
-  await mapInParallel([...Map.groupBy(cells, (cell) => cell.group ?? cell).values()], async (members) => {
-    const group = plan.map(({ cell }) => cell).filter(({ group }) => group !== undefined && group === members[0].group);
-    let checked: Promise<Decision[]> | undefined;
-    for (const cell of members) {
-      try {
-        const decision = (await (checked ??= checkGroup(session, group, upload))).find(
-          (each) => each.cell.user === cell.user,
-        );
-        outcomes.set(cell.user, decision && decision.kind !== "send" ? decision : await deliver(session, cell, upload));
-      } catch (error) {
-        outcomes.set(cell.user, { cell, kind: "held", why: `failed: ${failures.explain(error)}` });
+  await mapInParallel(
+    groupsBy(cells, (cell) => cell.group ?? cell),
+    async (members) => {
+      const group = plan
+        .map(({ cell }) => cell)
+        .filter(({ group }) => group !== undefined && group === members[0].group);
+      let checked: Promise<Decision[]> | undefined;
+      for (const cell of members) {
+        try {
+          const decision = (await (checked ??= checkGroup(session, group, upload))).find(
+            (each) => each.cell.user === cell.user,
+          );
+          outcomes.set(
+            cell.user,
+            decision && decision.kind !== "send" ? decision : await deliver(session, cell, upload),
+          );
+        } catch (error) {
+          outcomes.set(cell.user, { cell, kind: "held", why: `failed: ${failures.explain(error)}` });
+        }
+        onProgress(outcomes.size, cells.length);
       }
-      onProgress(outcomes.size, cells.length);
-    }
-  }).finally(() => lock.release());
+    },
+  ).finally(() => lock.release());
   return cells.map(({ user }) => outcomes.get(user)!);
 }
 

@@ -1,4 +1,5 @@
 /** Spells a name without accents, so that it matches however people type it. */
+import { unique } from "../lists";
 
 /** The ASCII spellings of letters that Unicode doesn't split into a base letter and an accent. */
 const ASCII_SPELLINGS: Readonly<Record<string, string>> = {
@@ -23,5 +24,5 @@ export function plainSpellingsOf(name: string): string[] {
     .normalize("NFD")
     .replace(/[ßæœøłđðþı]/g, (letter) => ASCII_SPELLINGS[letter]);
   const spellings = [letters, letters.replace(/(?<=[aou])\u0308/g, "e")];
-  return [...new Set(spellings.map((each) => each.replace(/[\u0300-\u036f]/g, "")))];
+  return unique(spellings.map((each) => each.replace(/[\u0300-\u036f]/g, "")));
 }

@@ -5,6 +5,7 @@
 import { existsSync, realpathSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import type { Plugin } from "esbuild";
+import { unique } from "../../base/lists";
 import { ADDED_KINDS, isSecret, describeSecretImport, type LabFiles } from "./lab-files";
 
 export const LAB_LIST = "labs/labs.ts";
@@ -28,8 +29,8 @@ export function generateLabList(parts: readonly LabFiles[]): string {
       const named = files[kind].map((name) => `"${name}": ${addImport(`${lab}/${kind}/${name}`)}`);
       return `, ${kind}: { ${named.join(", ")} }`;
     });
-    const paths = new Set([...listed, ...files.scenarios.map((name) => `labs/${lab}/scenarios/${name}.ts`)]);
-    const modules = [...paths].map((path) => `"${path}": ${addImport(path.replace(/^labs\/|\.ts$/g, ""), "* as ")}`);
+    const paths = unique([...listed, ...files.scenarios.map((name) => `labs/${lab}/scenarios/${name}.ts`)]);
+    const modules = paths.map((path) => `"${path}": ${addImport(path.replace(/^labs\/|\.ts$/g, ""), "* as ")}`);
     added.push(`, modules: { ${modules.join(", ")} }`);
     const part = `withAdded(${addImport(`${lab}/lab`)}, { lab: "${lab}"${added.join("")} })`;
     return `const part${i} = ${part};\nexport { part${i} as "${lab}" };`;

@@ -8,6 +8,7 @@
  */
 import { join, relative } from "node:path";
 import type { Plugin } from "esbuild";
+import { without } from "../../base/lists";
 import { projectRoot } from "../../base/kit-root";
 import { realPath } from "../../base/real-path";
 import { sumBy } from "../../base/sum";
@@ -78,7 +79,7 @@ export function chooseReleasedLabs(typed: string | undefined, before: string[] |
 
 /** Names a release's lab parts, and those that it adds to an earlier one. */
 export function describeParts(labs: readonly string[], before: readonly string[] = []): Shown[] {
-  const added = labs.filter((lab) => !before.includes(lab));
+  const added = without(labs, before);
   return [
     line`Lab parts: ${shownLine(labs.join(", "))}.`,
     ...(before.length > 0 && added.length > 0 ? [line`New: ${shownLine(added.join(", "))}.`] : []),

@@ -2,6 +2,7 @@
  * Looks for a solution in files that are about to be published. Reading can't tell whether a program works, so it is
  * run. A run can't see a solved Lab 2B behind an unsolved Lab 2A, so each starter file must also keep its `todo` calls.
  */
+import { without } from "../../base/lists";
 import type { FolderContents } from "../../base/written-folder";
 import { isStudentFile } from "../handout/starter";
 import { listGapFiles, listOpenParts, listOriginals, type GapFile } from "./gaps";
@@ -42,7 +43,7 @@ interface Version {
 function listHelpers({ path, bytes }: Source, files: FolderContents): Source[] {
   const imported = listSources(selectImported(new Map([...files, [path, bytes]]), [path]));
   const withGaps = listVersions(imported).map(({ source }) => source);
-  return imported.filter((each) => !withGaps.includes(each));
+  return without(imported, withGaps);
 }
 
 function findClosedGaps({ source, originals }: Version, { files, given }: Publication): Solution[] {

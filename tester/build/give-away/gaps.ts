@@ -1,5 +1,6 @@
 /** Reads from a source which starter file it is a version of, and which lab parts it leaves to the students. */
 import { join, posix } from "node:path";
+import { unique } from "../../base/lists";
 import { isFile } from "../../base/disk";
 import { kitRoot } from "../../base/kit-root";
 import { readText } from "../../base/read-text";
@@ -23,7 +24,7 @@ function classesIn(text: string): string[] {
 
 /** Returns those of all lab parts, released or not. Another protocol's folder has its own copy of a service's files. */
 export function listGapFiles(): GapFile[] {
-  const protocols = [...new Set(labNames().map(protocolOfLab))];
+  const protocols = unique(labNames().map(protocolOfLab));
   const declared = labNames().flatMap((lab) =>
     labPart(lab)
       .gaps.flatMap((gap) => [gap, ...protocols.map((protocol) => inStarterOf(protocol, gap))])

@@ -1,6 +1,7 @@
 /** Runs a program that is about to be published, to see which tests it passes. */
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
+import { without } from "../../base/lists";
 import { KitError, KitGap, MachineError } from "../../base/fault";
 import { inScratchFolder } from "../../base/platform/scratch-folder";
 import { writeWholeFile } from "../../base/whole-file";
@@ -44,7 +45,7 @@ export function listPassedTests(
   given: readonly string[],
   sandbox: string,
 ): Promise<string[]> {
-  const labs = published.labs.filter((lab) => !given.includes(lab));
+  const labs = without(published.labs, given);
   if (labs.length === 0) return Promise.resolve([]);
   return inScratchFolder(async (scratch) => {
     for (const [path, bytes] of published.files) writeWholeFile(join(scratch, path), bytes);

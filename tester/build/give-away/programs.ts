@@ -1,6 +1,7 @@
 /** Puts together the programs that a student could submit, if she only copied published files into her starter. */
 import { existsSync } from "node:fs";
 import { join, posix } from "node:path";
+import { unique } from "../../base/lists";
 import { kitRoot } from "../../base/kit-root";
 import type { FolderContents } from "../../base/written-folder";
 import { defaultProtocol, labNames, labPart, protocolOfLab, runsOnAnyReplica } from "../../course/registry";
@@ -30,7 +31,7 @@ export interface PublishedProgram extends Target {
 }
 
 function listTargets(): Target[] {
-  return [...new Set(labNames().map(protocolOfLab))].flatMap((protocol) => {
+  return unique(labNames().map(protocolOfLab)).flatMap((protocol) => {
     const folder = existsSync(join(kitRoot(), "starter", protocol)) ? `starter/${protocol}` : "starter";
     const hasOwnStarter = folder !== "starter" || protocol === defaultProtocol();
     const fitting = labNames().filter(

@@ -2,6 +2,7 @@
  * Generates a handout's package.json and its lock file. The packages are pinned to the versions that the kit was tested
  * with. npm rewrites both files in a student's clone, so they don't depend on which lab parts are released.
  */
+import { unique } from "../../base/lists";
 import { wholeLabOf } from "../../base/whole-lab";
 import { HANDOUT_PACKAGE } from "../../base/kit-root";
 import { builtPath } from "../../base/outputs";
@@ -38,7 +39,7 @@ const TYPES = "tsc --noEmit -p starter";
 /** Returns the scripts that test, watch and submit each lab part. npm has no patterns like make's `test-%`. */
 function labScripts(): HandoutScripts {
   const parts = labNames();
-  const labs = [...new Set([...parts, ...parts.map(wholeLabOf)])].sort();
+  const labs = unique([...parts, ...parts.map(wholeLabOf)]).sort();
   return Object.fromEntries([
     ...[...labs, "mine"].map((name) => [`test-${name}`, `${RAFTLAB} test ${name} --variables`]),
     ...[...parts, "mine"].map((name) => [`watch-${name}`, `${RAFTLAB} test ${name} --watch`]),

@@ -5,6 +5,7 @@
 import { isUtf8 } from "node:buffer";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { unique } from "../../base/lists";
 import { defaultProtocol, labNames, labPart, labsAbout, mainProtocol, protocolOfLab } from "../../course/registry";
 import { isSecret } from "../course-sources/lab-files";
 import { LAB_LIST } from "../course-sources/lab-list";
@@ -201,7 +202,7 @@ export function generateReadme(release: Pick<Release, "root" | "labs">): string 
   // Other languages exist only for Raft.
   const languages = protocol === defaultProtocol() ? acceptedLanguages() : [];
   // The starter files that students must complete in the first lab part.
-  const files = [...new Set(filesToComplete(first))].map((file) => `\`${file}\``);
+  const files = unique(filesToComplete(first)).map((file) => `\`${file}\``);
   const page = withExample(withoutOtherParts(readText(root, README), languages), first)
     .replace("# Raft", `# ${title}`)
     .replace("`starter/raft.ts`", () => files.join(", "))

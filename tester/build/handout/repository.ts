@@ -4,6 +4,7 @@
  * would hide the students' own files from their git.
  */
 import { join, posix, resolve } from "node:path";
+import { without } from "../../base/lists";
 import { HANDOUT_PACKAGE } from "../../base/kit-root";
 import { BUILT } from "../../base/outputs";
 import { escapeForGit, git, listUntracked } from "../../base/platform/git";
@@ -70,7 +71,7 @@ function writeListOfWorktree(folder: string, shared: string, prefix: string, pat
 
 /** @throws UsageError if git would take another file all the same, as a `!` line in a .gitignore outranks the list */
 function checkListHolds(folder: string, paths: readonly string[]): void {
-  const others = listUntracked(folder).filter((path) => !paths.includes(path));
+  const others = without(listUntracked(folder), paths);
   if (others.length > 0)
     throw new UsageError(
       `Don't commit ${folder} yet. A line that starts with ! in a .gitignore or in .git/info/exclude makes git take files that this command didn't write: ${listFew(others, NAMED_MAX)}. Remove that line. To hand out a file of your own, use git add --force.`,

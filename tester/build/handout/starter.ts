@@ -8,6 +8,7 @@
  */
 import { existsSync } from "node:fs";
 import { join, posix } from "node:path";
+import { unique, without } from "../../base/lists";
 import { isFile } from "../../base/disk";
 import { UsageError } from "../../base/usage-error";
 import {
@@ -82,11 +83,11 @@ function declaredBy(root: string, lab: string): string[] {
 
 /** Returns all that the lab parts declare. Another protocol's folder has its own copy of a service's files. */
 function listDeclared(root: string): string[] {
-  const protocols = [...new Set(labNames().map(protocolOfLab))];
+  const protocols = unique(labNames().map(protocolOfLab));
   const copiesOf = (file: string): string[] =>
     protocols.map((protocol) => inStarterOf(protocol, file)).filter((path) => isFile(join(root, path)));
   const declared = labNames().flatMap((lab) => declaredBy(root, lab));
-  return [...new Set([...declared, ...declared.flatMap(copiesOf)])].sort();
+  return unique([...declared, ...declared.flatMap(copiesOf)]).sort();
 }
 
 function listNeeded({ root, labs }: Release): string[] {
@@ -103,9 +104,7 @@ function unitOf(path: string): string {
 export function isWithheld(release: Release, path: string): boolean {
   if (!isStudentFile(path)) return false;
   const released = listNeeded(release).map(unitOf);
-  const later = listDeclared(release.root)
-    .map(unitOf)
-    .filter((unit) => !released.includes(unit));
+  const later = without(listDeclared(release.root).map(unitOf), released);
   return later.some((unit) => path === unit || path.startsWith(`${unit}/`));
 }
 

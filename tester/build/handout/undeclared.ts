@@ -1,6 +1,7 @@
 /** Names the files that students don't get because no lab part declares them, such as a spare solution or notes. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { without } from "../../base/lists";
 import { projectRoot } from "../../base/kit-root";
 import { line, shownLine, type Shown } from "../../base/text/shown";
 import { labNames } from "../../course/registry";
@@ -35,7 +36,7 @@ export function findUndeclared(release: Release): string[] {
 /** @param released those of them that an earlier run has written to `folder` */
 export function describeUndeclared(paths: readonly string[], released: readonly string[], folder: string): Shown[] {
   const rows = (some: readonly string[]): Shown[] => some.map((path) => line`  ${shownLine(path)}`);
-  const left = paths.filter((path) => !released.includes(path));
+  const left = without(paths, released);
   const leftOut = [
     line`Left out, because no lab part uses them:`,
     ...rows(left),

@@ -11,6 +11,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
+import { without } from "../../base/lists";
 import { removeAll } from "../../base/disk";
 import { hasEnded } from "../../base/platform/scratch-folder";
 import { builtPath, COURSE_NOTES } from "../../base/outputs";
@@ -58,7 +59,7 @@ function removeUnused(kits: string): void {
     const [, hash, host, pid] = PROCESS_ENTRY.exec(name) ?? [];
     return hash !== undefined && isRunning(host, Number(pid)) ? [name, hash] : [];
   });
-  for (const name of names.filter((each) => !owned.includes(each))) {
+  for (const name of without(names, owned)) {
     // Rename the kit first, so that no command finds a half-deleted one.
     const gone = join(kits, `gone.${HOST}.${process.pid}.draft`);
     try {

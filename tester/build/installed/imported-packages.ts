@@ -4,6 +4,7 @@
  */
 import { join, resolve } from "node:path";
 import type { Metafile } from "esbuild";
+import { unique } from "../../base/lists";
 import { isFile } from "../../base/disk";
 import { BUILT } from "../../base/outputs";
 import { packagePath } from "../../base/packages";
@@ -26,7 +27,7 @@ export function listImportedFiles(root: string, { inputs }: Metafile): string[] 
     const bundled = imports.filter(({ external }) => !external);
     return [resolve(root, path), ...bundled.flatMap(({ original = "" }) => manifestOf(original, resolve(root, path)))];
   });
-  return [...new Set(files)].filter((file) => !file.startsWith(root) && isFile(file) && !isWithin(root, file));
+  return unique(files).filter((file) => !file.startsWith(root) && isFile(file) && !isWithin(root, file));
 }
 
 export function readImportedFiles(kit: string): string[] {

@@ -1,5 +1,6 @@
 /** Lists the files of the package as npm does, so that a linked checkout gives a course the same files as a tarball. */
 import picomatch from "picomatch";
+import { unique } from "../../base/lists";
 import { listFiles } from "../course-sources/list-files";
 import { readManifest } from "./find-course";
 
@@ -10,5 +11,7 @@ export function listPackedFiles(kit: string): string[] {
   // Every command in a course lists these files, and `path.matchesGlob` takes five times as long.
   const isLeftOut = picomatch([...leftOut, ...leftOut.map((glob) => `${glob}/**`)], { dot: true });
   const found = listed.filter((entry) => !entry.startsWith("!")).flatMap((entry) => listFiles(kit, entry));
-  return [...new Set(found)].filter((file) => listed.includes(file) || !isLeftOut(file)).sort();
+  return unique(found)
+    .filter((file) => listed.includes(file) || !isLeftOut(file))
+    .sort();
 }

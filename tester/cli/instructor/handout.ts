@@ -1,6 +1,7 @@
 /** `raftlab handout`: writes the students' repository, or adds lab parts to it. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { unique, without } from "../../base/lists";
 import { counted } from "../../base/text/counted";
 import { line, shownLine, type Shown } from "../../base/text/shown";
 import { kitRoot } from "../../base/kit-root";
@@ -50,9 +51,12 @@ function describeUnusedSources(
   contents: ReadonlyMap<string, unknown>,
   unreplaced: readonly UserChangedFile[],
 ): Shown[] {
-  const added = listFiles(out, "labs", () => undefined).filter((path) => !contents.has(path));
-  const paths = new Set([...unreplaced.map(({ path }) => path), ...added]);
-  const unused = [...paths].filter((path) => /^(labs|tester)\/.*(?<!\.test)\.ts$/.test(path));
+  const added = without(
+    listFiles(out, "labs", () => undefined),
+    contents.keys(),
+  );
+  const paths = unique([...unreplaced.map(({ path }) => path), ...added]);
+  const unused = paths.filter((path) => /^(labs|tester)\/.*(?<!\.test)\.ts$/.test(path));
   if (unused.length === 0) return [];
   const head = line`These files don't affect the handout's tests. Move their changes to your course:`;
   return [head, ...unused.map((path) => line`  ${shownLine(path)}`)];
@@ -61,7 +65,7 @@ function describeUnusedSources(
 /** Reports which lab parts the handout includes in addition to the requested ones, and what it leaves out. */
 function describeRelease(release: Release, requested: readonly string[]): Shown[] {
   const { labs } = release;
-  const carriedOver = labs.filter((lab) => !requested.includes(lab));
+  const carriedOver = without(labs, requested);
   const missing = findMissingParts(release);
   const hidden = labs.flatMap((lab) => scenariosOf(lab)).filter(({ isHidden }) => isHidden).length;
   return [

@@ -1,6 +1,7 @@
 /** Runs a student's own suites first, and then the labs', 2A before 2B. By default, jest starts with the slowest. */
 import TestSequencer, { type TestSequencerOptions } from "@jest/test-sequencer";
 import type { AggregatedResult, Test } from "@jest/test-result";
+import { without } from "../../base/lists";
 import { sortBy } from "../../base/sort-by";
 
 function suitesOf(project: string, tests: readonly Test[]): Test[] {
@@ -15,7 +16,7 @@ export default class LabSequencer extends TestSequencer {
 
   override async sort(tests: Test[]): Promise<Test[]> {
     const studentSuites = [...suitesOf("mine", tests), ...suitesOf("labs", tests)];
-    const others = await super.sort(tests.filter((test) => !studentSuites.includes(test)));
+    const others = await super.sort(without(tests, studentSuites));
     return [...studentSuites, ...others];
   }
 

@@ -3,6 +3,7 @@
  * cache.
  */
 import { join, resolve } from "node:path";
+import { without } from "../../base/lists";
 import { BUILT } from "../../base/outputs";
 import { projectRoot } from "../../base/kit-root";
 import { readJson } from "../../base/read-text";
@@ -49,7 +50,7 @@ export function saveLastFailures(impl: string, results: readonly ScenarioResult[
   const failures = results.filter(({ verdict }) => verdict === "fail");
   const inFirstLab = failures.filter(({ lab }) => lab === first?.lab);
   inFirstLab.sort((a, b) => bySimplicity(a.shown!, b.shown!) || isFirst(b) - isFirst(a));
-  const failed = [...inFirstLab, ...failures.filter((each) => !inFirstLab.includes(each))];
+  const failed = [...inFirstLab, ...without(failures, inFirstLab)];
   const runs = failed.map(({ lab, scenario, shown }) => ({ lab, name: scenario, seed: shown!.seed }));
   const text = JSON.stringify([...runs, ...before.filter(isStillUnresolved)]);
   if (text !== JSON.stringify(before)) writeIfPossible(fileOf(impl), text);

@@ -4,6 +4,7 @@
  */
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { groupsBy } from "../../base/lists";
 import { sha256 } from "../../base/platform/sha256";
 import { readText } from "../../base/read-text";
 import { writeIfPossible } from "../../base/whole-file";
@@ -58,8 +59,8 @@ function readRuns(impl: string): RunName[] {
 }
 
 function writeRuns(impl: string, runs: readonly RunName[]): void {
-  const groups = Map.groupBy(runs, (run) => `${run.lab} ${isCounterexampleRun(run)}`);
-  const newest = [...groups.values()].flatMap((group) => group.slice(0, RUNS_MAX));
+  const groups = groupsBy(runs, (run) => `${run.lab} ${isCounterexampleRun(run)}`);
+  const newest = groups.flatMap((group) => group.slice(0, RUNS_MAX));
   writeIfPossible(savedRunsFileOf(impl), newest.map(tokenOf).join("\n"));
 }
 

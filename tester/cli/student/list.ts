@@ -1,4 +1,5 @@
 /** `raftlab list`: lists the tests with their points and seeds. */
+import { unique } from "../../base/lists";
 import { DEFAULT_IMPL } from "../../report/run-commands";
 import { wrapHanging } from "../../report/terminal/wrap";
 import { labTitle } from "../../report/terminal/test-lines";
@@ -55,8 +56,7 @@ export function list(selectors: readonly string[], { impl = DEFAULT_IMPL }: { im
     if (i > 0) say(line``);
     if (edition !== undefined) say(labTitle(lab, editionLabNumbers(edition)));
     const isWhole = scenariosOf(lab).every((each) => labTests.includes(each));
-    for (const each of formatTable([...new Set([...labTests, ...(isWhole ? testsOutsideScope(lab) : [])])], width))
-      say(each);
+    for (const each of formatTable(unique([...labTests, ...(isWhole ? testsOutsideScope(lab) : [])]), width)) say(each);
   }
   sayWrapped(line`\n${LEGEND}`);
   // `untaken` is a message that lists that course's unsupported labs.

@@ -1,4 +1,5 @@
 /** `raftlab test --part-by-part`, which is `make test` in a handout: runs lab parts until one doesn't pass. */
+import { unique } from "../../base/lists";
 import { line } from "../../base/text/shown";
 import { defaultLabs, labNames } from "../../course/registry";
 import { fullName } from "../../course/choose-tests";
@@ -16,7 +17,7 @@ import { test, selectTests, type TestOptions } from "./test";
  */
 export function testsByPart(selectors: readonly string[], options: TestOptions): string[][] {
   const edition = detectEdition(options.impl);
-  const labs = [...new Set([...defaultLabs(), ...labNames()])];
+  const labs = unique([...defaultLabs(), ...labNames()]);
   const tests = selectTests(
     selectors.length > 0 ? selectors : labs.filter((lab) => isInEdition(edition, lab)),
     options,

@@ -1,4 +1,5 @@
 /** `raftlab progress`: shows the points of all lab parts, based on each test's latest result. */
+import { unique } from "../../base/lists";
 import { alignRight, joinShown, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
 import { counted } from "../../base/text/counted";
 import { KitGap } from "../../base/fault";
@@ -140,7 +141,7 @@ function formatNextStep(
 
 /** In a handout without Raft, the services come after the protocol that they run on. */
 function labsInOrder(): readonly string[] {
-  return mainProtocol() === defaultProtocol() ? labNames() : [...new Set([...defaultLabs(), ...labNames()])];
+  return mainProtocol() === defaultProtocol() ? labNames() : unique([...defaultLabs(), ...labNames()]);
 }
 
 export async function progress({ impl, protocol: named }: { impl: string; protocol?: string }): Promise<number> {
@@ -167,7 +168,7 @@ export async function progress({ impl, protocol: named }: { impl: string; protoc
   // A course may skip the elective parts, so they appear only once they have been run.
   const rows = allRows.filter(({ lab, isRun }) => isRun || !labPart(lab).isElective || defaultLabs().includes(lab));
   const digits = Math.max(3, ...rows.map(({ earned }) => String(earned).length));
-  const protocols = [...new Set(labs.map(protocolIn))];
+  const protocols = unique(labs.map(protocolIn));
   const lines = protocols.flatMap((protocol) => {
     const protocolLines = rows
       .filter(({ lab }) => protocolIn(lab) === protocol)

@@ -1,4 +1,5 @@
 /** `raftlab search`: runs a guided search for failures for a given number of minutes, resuming the previous search. */
+import { unique } from "../../base/lists";
 import { counted } from "../../base/text/counted";
 import { line, paragraph, shownLine, shownLines, type Shown } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
@@ -39,7 +40,7 @@ export async function search(names: readonly string[], options: SearchOptions): 
   const progress = createProgress(process.stderr, "s");
   const signal = interruptSignal();
   const result = await searchGuided(program, chosen, {
-    name: [...new Set(names)].join("+"),
+    name: unique(names).join("+"),
     forMs: minutes * 60_000,
     jobs: chooseJobs(options.jobs),
     signal,

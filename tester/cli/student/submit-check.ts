@@ -4,6 +4,7 @@
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { unique, without } from "../../base/lists";
 import { git, listUntracked } from "../../base/platform/git";
 import { counted } from "../../base/text/counted";
 import { few } from "../../base/text/few";
@@ -49,9 +50,7 @@ function section(heading: Shown, lines: readonly Shown[]): Shown[] {
  */
 function buildListing({ files: all, ignored, ...rest }: Submission): Submission & { hash: string } {
   const files = studentsFiles(all);
-  const testers = all
-    .filter((file) => !files.includes(file))
-    .map(({ name }) => `${name} (a course file: only your additions are used)`);
+  const testers = without(all, files).map(({ name }) => `${name} (a course file: only your additions are used)`);
   return { ...rest, files, ignored: [...ignored, ...testers], hash: hashOf(all) };
 }
 
@@ -96,7 +95,7 @@ function partText({ lab, isGradable, problems, gaps }: PartAcceptance, impl: str
 
 function formatReport({ submission, parts, warnings }: AcceptanceReport, impl: string, paint: Paint): Shown {
   const lineOf = (problem: Problem) => problemLine(problem, impl);
-  const problems = [...new Set(parts.flatMap((part) => part.problems.map(lineOf)))];
+  const problems = unique(parts.flatMap((part) => part.problems.map(lineOf)));
   // A single error needs no section of its own, since it is shown below on each lab part's line.
   const errors = problems.length > 1 ? section(line`Errors:`, problems) : [];
   const warningLines = section(line`Warnings:`, warnings.map(lineOf));

@@ -10,6 +10,7 @@
  * nothing may stop. With one, every student whose grade changes must be listed.
  */
 import { isDeepStrictEqual } from "node:util";
+import { unique, without } from "../../base/lists";
 import { counted } from "../../base/text/counted";
 import { areSameAdjustments } from "../students/adjustments/adjustments-file";
 import { parseGradebookNumber } from "../formats/gradebook-column";
@@ -228,10 +229,8 @@ function extractCommonClauses(all: readonly Change[], gradedCount: number): { co
     .filter(({ submission }) => submission !== undefined)
     .map(({ inputs, notes }) => [...inputs, ...notes]);
   const isWholeClass = lines.length === gradedCount && gradedCount >= SHARED_MIN;
-  const common = isWholeClass
-    ? [...new Set(lines[0])].filter((clause) => lines.every((line) => line.includes(clause)))
-    : [];
-  const withoutCommon = (clauses: readonly string[]): string[] => clauses.filter((each) => !common.includes(each));
+  const common = isWholeClass ? unique(lines[0]).filter((clause) => lines.every((line) => line.includes(clause))) : [];
+  const withoutCommon = (clauses: readonly string[]): string[] => without(clauses, common);
   const changes = all.map((each) =>
     each.submission === undefined
       ? each

@@ -2,6 +2,7 @@
  * Warns the instructor of likely slips (mistakes) in the inputs of a student's grade, such as an older attempt that has
  * replaced a newer one. It compares only two gradings, and never changes a grade.
  */
+import { without } from "../../base/lists";
 import { isSameAdjustment } from "../students/adjustments/adjustments-file";
 import type { Grade } from "../result";
 import { isWaived } from "../students/missing-time";
@@ -31,7 +32,7 @@ export function findSlips({ was, is }: Pair): string[] {
   if (hasNewFiles(was.grade, is.grade)) return [...findSlipsInNewFiles(was.grade, is.grade), ...states];
   // With the same files and the same time (or still no time), don't repeat the notes that the earlier grading gave.
   const oldNotes = Object.is(minuteOf(was.grade), minuteOf(is.grade)) ? currentStateNotes(was) : [];
-  return states.filter((note) => !oldNotes.includes(note));
+  return without(states, oldNotes);
 }
 
 function findSlipsInNewFiles(was: Grade, is: Grade): string[] {

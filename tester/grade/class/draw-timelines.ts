@@ -4,6 +4,7 @@
  */
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { groupsBy } from "../../base/lists";
 import { counted } from "../../base/text/counted";
 import { KitError } from "../../base/fault";
 import { describeMachineError } from "../../base/machine-error";
@@ -49,9 +50,7 @@ export async function drawTimelines(requested: readonly PlannedTimeline[], conte
   const limit = pLimit(context.atOnce);
   let count = 0;
   const onProgress = (): void => progress.update(++count, missing.length);
-  const groups = [
-    ...Map.groupBy(missing, (each) => `${labPart(each.lab).role} ${protocolOf(each)} ${each.hash}`).values(),
-  ];
+  const groups = groupsBy(missing, (each) => `${labPart(each.lab).role} ${protocolOf(each)} ${each.hash}`);
   const missed = (
     await Promise.all(groups.map((group) => limit(drawTimelinesOfProgram, group, context, onProgress)))
   ).flat();

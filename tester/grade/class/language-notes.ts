@@ -2,6 +2,7 @@
  * Prints notes for the instructor about submissions that aren't in TypeScript: which edition (course and year) of the
  * labs they follow, which compiler grades them, and which tests count.
  */
+import { without } from "../../base/lists";
 import { sortBy } from "../../base/sort-by";
 import { someNames } from "../intake/handed-in";
 import { counted } from "../../base/text/counted";
@@ -28,7 +29,7 @@ export function noteEditions(
     if (language === undefined) return [];
     const edition = language.editionOf(files);
     const unsupported = labs.filter((lab) => !isInEdition(edition, lab));
-    const supported = labs.filter((lab) => !unsupported.includes(lab));
+    const supported = without(labs, unsupported);
     const supportedSentence = `raftlab can grade ${upperCaseList(supported) || "none of these lab parts"}.`;
     const note = `in ${language.name} (${edition.title}): ${supportedSentence}${unsupported.length === 0 ? "" : ` No grade for ${upperCaseList(unsupported)}.`}`;
     return { name, note };

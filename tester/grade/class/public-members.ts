@@ -3,6 +3,7 @@
  * module loads the TypeScript compiler, which is slow.
  */
 import ts from "typescript";
+import { unique } from "../../base/lists";
 
 type Member = ts.ClassElement | ts.ParameterDeclaration;
 
@@ -53,5 +54,5 @@ export function publicMembers(text: string, className: string): string[] {
     if (flags & ts.ModifierFlags.NonPublicAccessibilityModifier && !isHandler) return [];
     return [`${flags & ts.ModifierFlags.Static ? "static " : ""}${name}${isMethod(member) ? "()" : ""}`];
   });
-  return [...new Set(named)].filter((member) => /^[\w$ ()]+$/.test(member));
+  return unique(named).filter((member) => /^[\w$ ()]+$/.test(member));
 }

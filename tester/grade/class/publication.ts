@@ -5,6 +5,7 @@
  */
 import { dirname, join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
+import { unique } from "../../base/lists";
 import { fillGradebook, type FilledGradebook } from "../formats/gradebook";
 import { isFile, listFolder } from "../../base/disk";
 import { counted } from "../../base/text/counted";
@@ -277,7 +278,7 @@ export class Publication {
     const memory = {
       ...this.memory,
       cautions: [...(this.memory.cautions ?? []), ...this.log.lasting],
-      remarks: [...new Set([...(this.memory.remarks ?? []), ...this.log.remarks])],
+      remarks: unique([...(this.memory.remarks ?? []), ...this.log.remarks]),
       history: this.history,
       exported: this.gradebook?.whole,
     };

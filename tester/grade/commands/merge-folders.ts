@@ -3,6 +3,7 @@
  * slice of the class graded separately) or of a section with its own roster.
  */
 import { join } from "node:path";
+import { without } from "../../base/lists";
 import { listFolder } from "../../base/disk";
 import { keepOutOfGit } from "../../base/private-files";
 import { realPath } from "../../base/real-path";
@@ -173,7 +174,7 @@ function withStudents(
  */
 function reportReplacedOptions(own: Choices, merged: Choices, listener: Listener): void {
   const [before, after] = [own, merged].map((choices) => argumentsOf(choices).map((words) => words.join(" ")));
-  const replaced = before.filter((option) => !after.includes(option));
+  const replaced = without(before, after);
   reportList(listener.note, "The shards' options replace this folder's own", replaced.join(", "));
 }
 

@@ -5,6 +5,7 @@
  * Diagnosis takes an eighth of the CPU time needed to grade a class, so long traces go to worker threads. Otherwise
  * every submission's child processes would sit idle while they waited for their next run.
  */
+import { groupsBy } from "../../base/lists";
 import { DEFAULT_IMPL } from "../../report/run-commands";
 import type { CodeContext } from "../../report/code-context";
 import { renderFailure } from "../../report/failure";
@@ -110,8 +111,8 @@ export async function withFirstTraces(suite: SuiteResult, { tests }: LabPlan, ru
   const isPublic = ({ scenario }: ScenarioResult): boolean =>
     tests.some((test) => test.name === scenario && test.points > 0 && !test.isHidden);
   const failed = suite.scenarios.filter(({ shown }) => shown?.violation !== undefined);
-  const laws = Map.groupBy(failed, ({ shown }) => shown!.violation!.law);
-  const firsts = [...laws.values()].map((sameLaw) => sameLaw.find(isPublic) ?? sameLaw[0]);
+  const laws = groupsBy(failed, ({ shown }) => shown!.violation!.law);
+  const firsts = laws.map((sameLaw) => sameLaw.find(isPublic) ?? sameLaw[0]);
   const scenarios: ScenarioResult[] = [];
   for (const result of suite.scenarios) {
     const needsTrace = result.traceExceeds !== undefined && firsts.includes(result);

@@ -10,6 +10,7 @@
  * starting one costs more than its runs. After a confirmed difference, or with less than the default `--memory`, the
  * next lab part gets a new one.
  */
+import { unique, without } from "../../base/lists";
 import { sortBy } from "../../base/sort-by";
 import { indexBy } from "../../base/index-by";
 import { line, paragraph, shown } from "../../base/text/shown";
@@ -76,13 +77,13 @@ export async function repeatSampleOfRuns(
   const isPlanned = planSample(plan, key);
   const planned = runs.filter(({ scenario, seed }) => isPlanned(scenario, seed));
   // A planned seed doesn't run if an earlier one has ended its test.
-  const sample = [...new Set([...planned, ...pickSample(runs, plan, key)])].slice(0, REPEATED_RUNS);
+  const sample = unique([...planned, ...pickSample(runs, plan, key)]).slice(0, REPEATED_RUNS);
   // One difference could be the machine's fault, so confirm it in a second fresh process.
   for (const run of await findDiffering(sample)) confirmed.push(...(await findDiffering([run])));
   if (confirmed.length > 0) {
     const others = results.filter(({ scenario }) => confirmed.every((run) => run.scenario !== scenario));
     const last = others.flatMap(({ scenario }) => runs.filter((run) => run.scenario === scenario).slice(-1));
-    for (const run of last.filter((each) => !sample.includes(each))) confirmed.push(...(await findDiffering([run])));
+    for (const run of without(last, sample)) confirmed.push(...(await findDiffering([run])));
   }
   return { otherwise: indexBy(confirmed, "scenario"), unfinished, cpuMs };
 }

@@ -5,6 +5,7 @@
  * They refuse rather than guess, because for another assignment both keeping the deadline and dropping it could be
  * wrong.
  */
+import { unique } from "../../base/lists";
 import { UsageError } from "../../base/usage-error";
 import { shownLine } from "../../base/text/shown";
 import type { Assignment } from "../platforms/platform";
@@ -20,7 +21,7 @@ const HUNT_PREFIX = "hunt:";
  * Returns the parts of an assignment, such as `2a`. A bug hunt in that lab part counts as a different part, `hunt:2a`.
  */
 export function partsOf(labs: readonly { lab: string }[], hunt?: string): string[] {
-  return [...new Set(labs.map(({ lab }) => (hunt === undefined ? lab : `${HUNT_PREFIX}${lab}`)))].sort();
+  return unique(labs.map(({ lab }) => (hunt === undefined ? lab : `${HUNT_PREFIX}${lab}`))).sort();
 }
 
 export function partsIn({ grades, provenance }: Pick<GradesFile, "grades" | "provenance">): string[] {

@@ -18,6 +18,7 @@ import {
 } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import * as z from "zod";
+import { unique } from "../../base/lists";
 import { isFile, listFolder } from "../../base/disk";
 import { formatJsonFile, tryParseJson } from "../../base/text/json";
 import { makeFolder } from "../../base/make-folder";
@@ -162,7 +163,7 @@ export class Outputs {
   }
 
   private hashExistingFiles(paths: readonly string[]): Map<string, string> {
-    const found = [...new Set(paths)].flatMap((path): [string, string][] => {
+    const found = unique(paths).flatMap((path): [string, string][] => {
       const bytes = readIfFile(join(this.folder, path));
       return bytes === undefined ? [] : [[path, sha256([bytes])]];
     });

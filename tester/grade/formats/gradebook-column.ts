@@ -3,6 +3,7 @@
  * column's numbers, and how to scale a total to its maximum. A `GradeColumn` has one platform's rules for such a
  * column. `table.columnsOf("most")` gives the columns that hold the maximum points.
  */
+import { unique } from "../../base/lists";
 import { hasSuffix, isCalculated } from "../platforms/platforms";
 import type { GradeColumn } from "../platforms/platform";
 import { IDENTITY, keyOf } from "../roster/table/columns";
@@ -74,7 +75,7 @@ export class ColumnPoints {
     if (isScaled && gradeColumn.holdsNoPoints)
       throw new TableError(`its column ${inQuotes(column.name)} doesn't hold points: export the grades as points`);
     this.maximumColumn = gradeColumn.maxima ?? table.columnsOf("most").at(0);
-    const texts = [...new Set(table.rows.map((row) => this.maximumText(row)))].filter(Boolean);
+    const texts = unique(table.rows.map((row) => this.maximumText(row))).filter(Boolean);
     this.greatestMaximum = texts.sort((a, b) => parseGradebookNumber(b) - parseGradebookNumber(a)).at(0) ?? "";
     this.hasDecimalComma = [this.greatestMaximum, ...table.rows.map((row) => table.peek(row, column))].some((text) =>
       /\d,\d+$/.test(text),

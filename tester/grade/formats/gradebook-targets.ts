@@ -2,6 +2,7 @@
  * Chooses the columns of an exported gradebook to fill in. Each gets the graded lab parts that its header names, such
  * as `Lab 2A`. If there are several, this also divides a student's adjustments among them.
  */
+import { unique, without } from "../../base/lists";
 import { sumBy } from "../../base/sum";
 import { electiveLabs, labNames } from "../../course/registry";
 import { parseCanvasAssignment, keyOf } from "../roster/table/columns";
@@ -25,7 +26,7 @@ export interface Target {
 }
 
 function labNamesFor(graded: readonly string[]): LabNames {
-  return new LabNames({ graded, all: [...new Set([...graded, ...labNames()])] });
+  return new LabNames({ graded, all: unique([...graded, ...labNames()]) });
 }
 
 /** Returns the lab parts that a header names. `Lab 2` names all parts of that lab. */
@@ -195,7 +196,7 @@ function mayBeOtherAssignment(column: Column, graded: readonly string[], isChose
 }
 
 function describeUnplacedParts({ name }: Column, parts: readonly string[], graded: readonly string[]): string[] {
-  const rest = graded.filter((part) => !parts.includes(part));
+  const rest = without(graded, parts);
   if (rest.length === 0) return [];
   return [`${inQuotes(name)} gets only ${labsInWords(parts)}. No column gets ${labsInWords(rest)}.`];
 }

@@ -1,5 +1,6 @@
 /** Formats grades.csv, the instructor's table of all grades (docs/instructors/grading.md#the-columns-of-gradescsv). */
 import { stringify } from "csv-stringify/sync";
+import { unique } from "../../base/lists";
 import { problemLine } from "../../report/problems";
 import { shownLine } from "../../base/text/shown";
 import { sumBy } from "../../base/sum";
@@ -55,7 +56,9 @@ function reasonsIn({ labs, doubts }: Grade): string {
     ...tests.flatMap(({ reason }) => reason ?? []),
   ]);
   const rows = (doubts ?? []).filter(({ isSettled }) => !isSettled).map(({ text }) => text);
-  return [...new Set([...rows, ...reasons, ...labs.flatMap(deductionsInWords)])].map(shownLine).join(" ");
+  return unique([...rows, ...reasons, ...labs.flatMap(deductionsInWords)])
+    .map(shownLine)
+    .join(" ");
 }
 
 /**
@@ -65,7 +68,7 @@ function reasonsIn({ labs, doubts }: Grade): string {
 function studentCells(students: readonly Student[] = []): string[] {
   return STUDENT_COLUMNS.map((column) => {
     const values = students.map((student) => shownLine(student[column]));
-    if (column === "section") return [...new Set(values)].filter(Boolean).join(TEAM_SEPARATOR);
+    if (column === "section") return unique(values).filter(Boolean).join(TEAM_SEPARATOR);
     return values.some(Boolean) ? values.join(TEAM_SEPARATOR) : "";
   });
 }

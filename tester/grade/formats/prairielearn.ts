@@ -1,4 +1,5 @@
 /** PrairieLearn's results.json (prairielearn.readthedocs.io, "External Grading"). */
+import { unique } from "../../base/lists";
 import { escapeDeep } from "../../base/text/displayed";
 import { formatJsonFile } from "../../base/text/json";
 import { line, paragraph, type Shown } from "../../base/text/shown";
@@ -50,13 +51,11 @@ function reasonsNotGradable(grade: Grade, { certainty }: GradeSheet, max: number
   const blocks = ({ status }: ScoreItem): boolean =>
     status === "unjudged" ? certainty !== "final" : isRejected && status === "rejected";
   const blocking = itemsOf(grade).filter(blocks);
-  return [
-    ...new Set(
-      blocking.map(({ status, lab, message }) => {
-        return cut(status === "rejected" ? message : line`${labTitle(lab)}: ${message}`, Math.max(max, 100));
-      }),
-    ),
-  ];
+  return unique(
+    blocking.map(({ status, lab, message }) => {
+      return cut(status === "rejected" ? message : line`${labTitle(lab)}: ${message}`, Math.max(max, 100));
+    }),
+  );
 }
 
 function testOf({ name, lab, earned, points, status, message, law }: ScoreItem, max: number) {

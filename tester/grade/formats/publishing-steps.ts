@@ -3,6 +3,7 @@
  * platform. Each platform supplies its own.
  */
 import { join } from "node:path";
+import { unique } from "../../base/lists";
 import type { Assignment, Platform } from "../platforms/platform";
 import { platformOfManifest } from "../platforms/platforms";
 import type { GradesFile } from "../result";
@@ -26,7 +27,7 @@ export function listPublishingSteps(
 ): string[] {
   if (provenance?.shard !== undefined) return [];
   const listing = ledger.map(({ entry }) => platformOfManifest(entry));
-  const offered = [...new Set([gradebook?.platform, feedback?.platform, ...listing])].flatMap(
+  const offered = unique([gradebook?.platform, feedback?.platform, ...listing]).flatMap(
     (platform) =>
       platform?.publishingSteps?.({
         out,

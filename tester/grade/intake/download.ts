@@ -3,6 +3,7 @@
  * uploaded each one. It uses the entries' names and the platform's manifest (its metadata file), if there is one.
  */
 import { join } from "node:path";
+import { without } from "../../base/lists";
 import { archiveEnding, isDocument, isSystemFile, withoutArchiveEnding } from "../../submission/file-name";
 import { byName, type TreeItem } from "../../submission/tree";
 import { FolderTree } from "../../submission/folder-tree";
@@ -86,10 +87,10 @@ export function listEntries(
   const items = [...onDisk, ...lostItems(onDisk, unpacked)];
   const stemOf = ({ name, kind }: TreeItem): string =>
     kind === "file" ? withoutArchiveEnding(name).replace(/\.(ts|go)$/, "") : name;
-  const stems = new Set(items.map(stemOf));
-  const missing = [...manifest.submissions.keys()]
-    .filter((name) => !stems.has(name))
-    .map((name): TreeItem => ({ name, kind: "other" }));
+  const missing = without(manifest.submissions.keys(), items.map(stemOf)).map((name): TreeItem => ({
+    name,
+    kind: "other",
+  }));
   const named = parseUploadNames(
     items.map(({ name }) => name).filter((name) => !isHousekeeping(name)),
     roster,

@@ -2,6 +2,7 @@
  * Turns a download (a platform's export of the class's uploads) into one submission for each student or team that
  * uploaded something. It also builds the ledger's rows, which say what became of each file and folder.
  */
+import { unique, without } from "../../base/lists";
 import { listFew } from "../../base/text/few";
 import { indexBy } from "../../base/index-by";
 import { showName, withoutArchiveEnding } from "../../submission/file-name";
@@ -95,7 +96,7 @@ export function buildInventory(
   const lastByName = indexBy(last?.graded?.grades ?? [], "submission");
   for (const ownEntries of entriesByOwner.values()) {
     const discarded = findDiscarded(ownEntries, isForNobody);
-    const kept = ownEntries.filter((entry) => !discarded.includes(entry));
+    const kept = without(ownEntries, discarded);
     const choice = chooseAttempt(kept, labs);
     const submission = buildSubmission(choice, kept, namePrefix, lastByName);
     submissions.push({
@@ -151,8 +152,8 @@ function accountOf({ owner, platform }: DownloadEntry): string {
 /** Returns the names in a user's entries that the user's newest attempt doesn't have. */
 function earlierNamesIn(entries: readonly DownloadEntry[], { name, author }: HandedIn): Pick<HandedIn, "earlierNames"> {
   if (entries.every(({ owner }) => owner === entries[0].owner)) return {};
-  const names = new Set(entries.map((entry) => entry.author ?? entry.owner));
-  return { earlierNames: [...names].filter((each) => each !== (author ?? name)).sort() };
+  const names = unique(entries.map((entry) => entry.author ?? entry.owner));
+  return { earlierNames: names.filter((each) => each !== (author ?? name)).sort() };
 }
 
 /** Whether a folder is missing from its platform's manifest, so that its author is unknown. */

@@ -2,6 +2,7 @@
  * Looks into a folder or an archive, and lists the uploads if it is a download for a class rather than one submission.
  */
 import { lstatSync } from "node:fs";
+import { unique } from "../../base/lists";
 import { decodeText } from "../../base/text/decode";
 import { FileError } from "../../base/platform/text-file";
 import { systemCode } from "../../base/machine-error";
@@ -76,8 +77,8 @@ function listedUploads(source: Platform, tree: Tree, folder: Path, items: readon
   const listed = new Map(
     names.filter(manifest.isFile).flatMap((name) => [...readManifestEntries(tree, [...folder, name], manifest)]),
   );
-  const all = new Set([...names.filter((name) => manifest.numbered?.folder.test(name)), ...listed.keys()]);
-  return [...all].map((name) => ({ source, owner: name, ...listed.get(name) }));
+  const all = unique([...names.filter((name) => manifest.numbered?.folder.test(name)), ...listed.keys()]);
+  return all.map((name) => ({ source, owner: name, ...listed.get(name) }));
 }
 
 /** Returns the uploads in a folder, or in the folders inside it if it has nothing else that may be code. */

@@ -2,6 +2,7 @@
  * Course platforms encode the student and the attempt in the names of downloaded files. This lets each platform parse
  * the names that it recognizes.
  */
+import { without } from "../../base/lists";
 import type { Classmates, Platform, Upload } from "../platforms/platform";
 import { PLATFORMS } from "../platforms/platforms";
 import type { Directory, KnownStudent } from "../students/match/directory";
@@ -27,7 +28,7 @@ export function parseUploadNames(
 ): ReadonlyMap<string, PlatformUpload> {
   const read = new Map<string, PlatformUpload>();
   for (const platform of PLATFORMS) {
-    const rest = names.filter((name) => !read.has(name));
+    const rest = without(names, read.keys());
     for (const [name, upload] of platform.names?.read(rest, roster && classmatesIn(roster, platform)) ?? [])
       read.set(name, { ...upload, platform });
   }

@@ -2,6 +2,7 @@
  * The data that the class report (report.html) embeds for its script, and the sort orders that both use for the heat
  * map of submissions and tests.
  */
+import { unique } from "../../base/lists";
 
 /** The possible results of a test. The key is used in the page's data, and the symbol and the word are displayed. */
 export const MARKS = {
@@ -82,7 +83,7 @@ export function rowsBy(order: RowOrder, { submissions }: ClassData): number[] {
 export function columnsBy(order: ColumnOrder, { tests }: ClassData): number[] {
   const sorted = mostFailedFirst(tests.map(({ lab, ran, passed }, number) => ({ lab, ran, passed, number })));
   if (order === "lab") {
-    const labs = [...new Set(tests.map(({ lab }) => lab))];
+    const labs = unique(tests.map(({ lab }) => lab));
     sorted.sort((a, b) => labs.indexOf(a.lab) - labs.indexOf(b.lab));
   }
   return sorted.map(({ number }) => number);

@@ -1,4 +1,5 @@
 /** Groups a class's failed tests by their cause, so that the class report can show the most common mistakes. */
+import { groupsBy, unique } from "../../base/lists";
 import { testsOf, type Grade, type TestGrade } from "../result";
 import { causeAmong } from "./best-explained";
 import { sheetOf } from "../sheet";
@@ -61,10 +62,6 @@ function collectFailures(grades: readonly Grade[]): FailedSubmissionTest[] {
   });
 }
 
-function unique<T>(all: readonly T[]): T[] {
-  return [...new Set(all)];
-}
-
 /**
  * Groups the failures by cause, and then by test. Causes are sorted by number of submissions, then by number of
  * failures.
@@ -81,7 +78,7 @@ export function clusterFailures(
       ).filter(Boolean),
       submissions: unique(own.map(({ submission }) => submission)),
       failures: own.length,
-      tests: [...Map.groupBy(own, ({ lab, test }) => `${lab}/${test.scenario}`).values()]
+      tests: groupsBy(own, ({ lab, test }) => `${lab}/${test.scenario}`)
         .map(testCluster)
         .sort((a, b) => b.submissions.length - a.submissions.length),
     }),

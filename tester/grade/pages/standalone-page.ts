@@ -3,6 +3,7 @@
  * so a link to another file wouldn't work.
  */
 import { join } from "node:path";
+import { unique } from "../../base/lists";
 import { readText } from "../../base/read-text";
 import { isFile } from "../../base/disk";
 import { pageFolder } from "./markup";
@@ -30,13 +31,13 @@ function frameOf(timeline: string, i: number): string {
  */
 function scriptRule(timelines: readonly string[]): string {
   const hashes = timelines.flatMap((timeline) => POLICY.exec(timeline)?.[0].match(/'sha256-[\w+/=]+'/g) ?? []);
-  return hashes.length === 0 ? "" : `; script-src ${[...new Set(hashes)].join(" ")}`;
+  return hashes.length === 0 ? "" : `; script-src ${unique(hashes).join(" ")}`;
 }
 
 /** Returns a page with the timelines that it links to. @param folder the page's folder */
 export function withTimelinesInside(page: string, folder: string): string {
-  const links = new Set([...page.matchAll(LINK)].map(([, link]) => link));
-  const files = [...links].filter((link) => isFile(join(folder, link)));
+  const links = unique([...page.matchAll(LINK)].map(([, link]) => link));
+  const files = links.filter((link) => isFile(join(folder, link)));
   if (files.length === 0) return page;
   const timelines = files.map((link) => readText(folder, link));
   const anchored = new Set<number>();

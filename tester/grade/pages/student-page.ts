@@ -2,6 +2,7 @@
  * Assembles the HTML page with one submission's results, for the student or for the instructor. Its numbers come from
  * the score sheet.
  */
+import { without } from "../../base/lists";
 import { counted } from "../../base/text/counted";
 import { DEFAULT_IMPL, implOption, WHERE_TO_RUN } from "../../report/run-commands";
 import { renderDocument, escape, isolate, topBar } from "../../report/markup";
@@ -132,13 +133,13 @@ function instructorLines(grade: Grade): string[] {
 
 /** Returns the notes, except for those whose facts the page states in another place. */
 function otherNotes(grade: Grade, sheet: GradeSheet): string[] {
-  const notesElsewhere = new Set([
+  const notesElsewhere = [
     ...sheet.corrections.map(({ reason }) => reason),
     ...(isOneOfSeveral(grade)
       ? grade.students!.filter(({ submissions }) => submissions).map(severalSubmissionsInWords)
       : []),
-  ]);
-  return grade.notes.filter((note) => !notesElsewhere.has(note));
+  ];
+  return without(grade.notes, notesElsewhere);
 }
 
 function timesLine({ times }: Grade): string[] {

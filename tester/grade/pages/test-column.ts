@@ -1,4 +1,5 @@
 /** The class's results on each test, as columns of the class report and as data for its script. */
+import { groupsBy } from "../../base/lists";
 import { displayStatusOf } from "../hand-graded";
 import { hasTotal, noGradeWords, testsOf, type Grade, type LabGrade, type TestGrade } from "../result";
 import { causeAmong } from "./best-explained";
@@ -14,7 +15,7 @@ export function buildTestColumns(grades: readonly Grade[]): TestColumn[] {
     ({ lab }) => lab,
   );
   return [...byLab].flatMap(([lab, labs]) =>
-    [...Map.groupBy(testsOf({ labs }), ({ scenario }) => scenario).values()].map((results) => columnOf(lab, results)),
+    groupsBy(testsOf({ labs }), ({ scenario }) => scenario).map((results) => columnOf(lab, results)),
   );
 }
 

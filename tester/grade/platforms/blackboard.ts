@@ -1,4 +1,5 @@
 /** The adapter for Blackboard's downloads and gradebooks. */
+import { unique } from "../../base/lists";
 import { sharedPrefix } from "../submission-names";
 import type { Upload, GradeColumn, Platform, PlatformTable } from "./platform";
 
@@ -29,7 +30,7 @@ function parseName(name: string): BlackboardName[] {
 }
 
 function distinct(names: readonly BlackboardName[], part: "owner" | "word"): string[] {
-  return [...new Set(names.map((each) => each[part]))];
+  return unique(names.map((each) => each[part]));
 }
 
 /**

@@ -1,4 +1,5 @@
 /** The adapter for Classroom 50's tables of scores. `formats/classroom50.ts` writes the results of its autograder. */
+import { groupsBy } from "../../base/lists";
 import { normalizeHandle } from "../roster/spellings";
 import { keyOf, type Column } from "../roster/table/columns";
 import type { Cell, Row, TableSheet } from "../roster/table/sheet";
@@ -53,8 +54,8 @@ function scoresAsRoster(table: PlatformTable): TableSheet | undefined {
   // attempt first.
   const byTime = attempts.reverse().sort((a, b) => a.timeMs - b.timeMs);
   const newest = new Map(byTime.map((each) => [normalizeHandle(each.login) || each.row, each]));
-  const teams = Map.groupBy([...newest.values()], ({ work }) => work);
-  const rows = [...teams.values()].flatMap((members) => {
+  const teams = groupsBy(newest.values(), ({ work }) => work);
+  const rows = teams.flatMap((members) => {
     const logins = members.map(({ login }) => login).sort();
     return members.map(({ row, login, isFirst, repository }) => {
       const own = keys.map((key, i) => {

@@ -1,4 +1,5 @@
 /** Reads the students of a gradebook that a platform exported. */
+import { groupsBy, unique } from "../../base/lists";
 import { labNames } from "../../course/registry";
 import { participantNumberOf } from "../platforms/platform";
 import { normalizeHandle } from "./spellings";
@@ -43,7 +44,7 @@ export function openGradebook(exported: TableSource, options: GradebookRowOption
   if (hunt === undefined) new LabNames({ graded: parts, all: labNames() }).selectColumnsForGradedLabs(table);
   const student = name === undefined ? undefined : table.columnNamed(name);
   const listed = table.rows.flatMap((row) => parseEntry(table, row, student));
-  const entries = [...Map.groupBy(listed, identityOf).values()].map((repeats) => ({
+  const entries = groupsBy(listed, identityOf).map((repeats) => ({
     ...repeats[0],
     rows: repeats.flatMap(({ rows }) => rows),
   }));
@@ -74,7 +75,7 @@ function parseEntry(table: Table, row: Row, student: Column | undefined): Gradeb
   const handles = [text, text === account?.participant ? participantNumberOf(account) : ""].filter(Boolean);
   const compared = { ...NO_PERSON, name: student?.meaning === "name" ? text : "", handles };
   const known = person ?? { ...NO_PERSON, login: text };
-  return [{ person: { ...known, handles: [...new Set([...known.handles, ...handles])] }, compared, rows: [row] }];
+  return [{ person: { ...known, handles: unique([...known.handles, ...handles]) }, compared, rows: [row] }];
 }
 
 /** A value that only one student has in the chosen column is the name of that student's submission. */
@@ -84,7 +85,7 @@ function withSubmissionNames(entries: readonly GradebookEntry[], table: Table, s
   return entries.map((entry) => {
     const text = textOf(entry);
     if (text === "" || holders.get(normalizeHandle(text))!.length > 1) return entry;
-    const submissionNames = [...new Set([...entry.person.submissionNames, text])];
+    const submissionNames = unique([...entry.person.submissionNames, text]);
     return { ...entry, person: { ...entry.person, submissionNames } };
   });
 }

@@ -2,6 +2,7 @@
  * Parses the roster of a class, a CSV file or a workbook with one row for each student: names, ids, logins, and
  * optionally teams, submission times and extensions.
  */
+import { without } from "../../base/lists";
 import { labNames } from "../../course/registry";
 import { Directory } from "../students/match/directory";
 import { normalizeHandle } from "./spellings";
@@ -100,7 +101,7 @@ export class Roster {
     for (const { row, student } of all)
       if (shiftedRowErrors.has(row.number)) student.problem = shiftedRowErrors.get(row.number)!.message;
     const comments = findCommentRows(all);
-    const studentRows = all.filter((each) => !comments.includes(each));
+    const studentRows = without(all, comments);
     if (studentRows.length === 0) throw new TableError("it has no students in it");
     const uniqueRows = withoutRepeats(studentRows);
     this.students = uniqueRows.map(({ student }) => student);

@@ -1,4 +1,5 @@
 /** The third stage of grading a class: decides which submissions take which tests. */
+import { without } from "../../base/lists";
 import { findNearestName, UsageError } from "../../base/usage-error";
 import type { Choices } from "../options";
 import { ClassList } from "../students/adjustments/class-list";
@@ -40,8 +41,8 @@ function classListOf({ submissions, table, rows }: Ledger): ClassList {
     submission: name,
     students: owners.filter((owner) => authors.includes(owner) || !allAuthors.has(owner)),
   }));
-  const owners = new Set(entries.flatMap(({ students }) => students));
-  const studentsWithoutSubmission = table?.students.filter((student) => !owners.has(student)) ?? [];
+  const owners = entries.flatMap(({ students }) => students);
+  const studentsWithoutSubmission = without(table?.students ?? [], owners);
   return new ClassList(
     entries,
     studentsWithoutSubmission.filter(({ isOffRoster }) => !isOffRoster),

@@ -1,5 +1,6 @@
 /** The fourth stage of grading a class: copies the submissions and tests them. */
 import { join } from "node:path";
+import { groupsBy } from "../../base/lists";
 import { removeAll } from "../../base/disk";
 import { testClass, type ExecutorContext } from "../class/class-tests";
 import { withDialects } from "../class/dialects";
@@ -94,8 +95,8 @@ export async function runSubmissions(
   const grades = await testClass(attempts, tests, again, context);
   if (grades === undefined) return undefined;
   const all = attempts.map((staged, i) => ({ staged, grade: grades[i] }));
-  const bySubmission = Map.groupBy(all, ({ staged }) => staged.name);
-  const { ledger, counting } = chooseBetter(prepared.ledger, [...bySubmission.values()], grading);
+  const bySubmission = groupsBy(all, ({ staged }) => staged.name);
+  const { ledger, counting } = chooseBetter(prepared.ledger, bySubmission, grading);
   if (stagedRivals.length > 0) removeAll(join(stagedRivals[0].impl, "../.."));
   const tested = counting.map(({ grade }) => grade);
   return { ...prepared, ledger, stagedSubmissions: counting.map(({ staged }) => staged), tested };

@@ -3,6 +3,7 @@
  * the course is elsewhere. This finds the submissions whose penalty would then differ.
  */
 import { FixedOffsetZone, type Zone } from "luxon";
+import { unique } from "../../base/lists";
 import type { ResolvedOptions } from "../class/resolve-options";
 import type { Download } from "../intake/download";
 import { lateRuleFrom, notBeforeAssignment } from "../rules";
@@ -45,7 +46,7 @@ function otherZonesIn(texts: readonly (string | undefined)[], late: LateRule): Z
     .flatMap((text) => (text && parseZoned(text, late)) || [])
     .filter((time) => time.offset !== 0 && time.offset !== late.zone!.offset(time.toMillis()))
     .map(({ offset }) => offset);
-  return [...new Set(offsets)].map((offset) => FixedOffsetZone.instance(offset));
+  return unique(offsets).map((offset) => FixedOffsetZone.instance(offset));
 }
 
 function penaltiesIn({ submissions, table }: Ledger, late: LateRule): Map<string, number> {

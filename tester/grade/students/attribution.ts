@@ -6,6 +6,7 @@
  * their teammates. Its `students` are the owners for whom it counts, since teammates may each have handed in a copy.
  * `confirmed` is the instructor's --match for it, and is "" if that gives it to nobody.
  */
+import { unique, without } from "../../base/lists";
 import type { HandedIn } from "../intake/handed-in";
 import { type LateRule, deadlineOf } from "../time/deadline";
 import type { Grade } from "../result";
@@ -177,7 +178,7 @@ export function attributeGrades(
     attributed.filter(matches).map(({ name }) => name);
   const hasAnyTimes = attributed.some(showsLateness) || !!roster?.students.some(hasTimeOrStatus);
   const untimed = namesOf((each) => isUntimed(each) && !vouched?.has(each.name));
-  const teammates = attributed.flatMap(({ students, authors }) => students.filter((owner) => !authors.includes(owner)));
+  const teammates = attributed.flatMap(({ students, authors }) => without(students, authors));
   return {
     grades: grades.map((grade) => {
       const counted = records.counted?.get(grade.submission);
@@ -190,7 +191,7 @@ export function attributeGrades(
       .filter((each) => each.isOffRoster && each.exportedTeam !== undefined)
       .map(studentOf),
     attempts,
-    sharingTeams: [...new Set(teammates.map(({ team }) => team))].sort(),
+    sharingTeams: unique(teammates.map(({ team }) => team)).sort(),
     strangers: roster === undefined ? [] : namesOf(({ owners, confirmed }) => owners.length === 0 && confirmed !== ""),
     lacksNames: roster?.students.every(({ name }) => name === "") === true && attributed.some(isUnmatchedFullName),
     undecided: roster === undefined ? new Map<string, Caution>() : findUndecidedMatches(attributed, roster),

@@ -5,6 +5,7 @@
  * If each output matched students for itself, a correction could miss one. So the roster and the gradebook are joined
  * once, into this table.
  */
+import { unique } from "../../base/lists";
 import { sortBy } from "../../base/sort-by";
 import { aliasesOf, Directory, type StudentHistory } from "./match/directory";
 import { fullLabelOf } from "./match/match";
@@ -19,9 +20,8 @@ export function personOf({ roster, gradebook }: StudentRow): Person {
   const sources = [roster, gradebook].filter((person) => person !== undefined);
   const first = (field: "name" | "canvasId" | "participant"): string =>
     sources.find((person) => person[field] !== "")?.[field] ?? "";
-  const all = (field: "handles" | "ids" | "logins" | "submissionNames"): string[] => [
-    ...new Set(sources.flatMap((person) => person[field])),
-  ];
+  const all = (field: "handles" | "ids" | "logins" | "submissionNames"): string[] =>
+    unique(sources.flatMap((person) => person[field]));
   return {
     ...(sources.at(0) ?? NO_PERSON),
     name: first("name"),

@@ -4,6 +4,7 @@
  * A column named "Group" often lists tutorials, where sharing would give an absent student a classmate's grade. So the
  * submissions decide what the column means, once for the whole class.
  */
+import { groupsBy, unique } from "../../base/lists";
 import { matchSubmission } from "./match/owners";
 import type { AuthorInfo } from "../intake/author-info";
 import type { Enrolled, Enrollment } from "../roster/roster";
@@ -44,13 +45,13 @@ export class Teams {
   /** Authors from several teams contradict the roster, so they share with no one. */
   withTeammates(authors: readonly Enrolled[]): readonly Enrolled[] {
     const teams = this.teamsOf(authors);
-    return this.areShared && teams.length === 1 ? [...new Set([...authors, ...teams[0]])] : authors;
+    return this.areShared && teams.length === 1 ? unique([...authors, ...teams[0]]) : authors;
   }
 
   /** Returns the members of each team that one of these students is on. */
   teamsOf(students: readonly Enrolled[]): (readonly Enrolled[])[] {
-    const teams = new Set(students.map(({ team, formerTeam = team }) => this.members.get(teamKey(formerTeam))));
-    return [...teams].filter((team) => team !== undefined);
+    const teams = unique(students.map(({ team, formerTeam = team }) => this.members.get(teamKey(formerTeam))));
+    return teams.filter((team) => team !== undefined);
   }
 
   private authorsOf(submission: NamedAuthor): readonly Enrolled[] {
@@ -62,7 +63,7 @@ export class Teams {
    */
   private areGroupsTeams(handedIn: readonly NamedAuthor[]): boolean {
     const groups = handedIn.flatMap((each) => this.teamsOf(this.authorsOf(each))).filter(({ length }) => length > 1);
-    const byGroup = [...Map.groupBy(groups, ([{ team }]) => team).values()];
+    const byGroup = groupsBy(groups, ([{ team }]) => team);
     const teams = byGroup.filter(([members, ...more]) => more.length === 0 && members.length <= TEAM_SIZE_MAX);
     return teams.length > byGroup.length / 2;
   }

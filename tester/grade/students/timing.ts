@@ -1,4 +1,5 @@
 /** Chooses the submission time and the extension that count, among those of the platform and of a team's members. */
+import { unique } from "../../base/lists";
 import { counted } from "../../base/text/counted";
 import type { HandedIn } from "../intake/handed-in";
 import type { Grade } from "../result";
@@ -77,7 +78,7 @@ function resolvePushTiming(submission: HandedIn & Ownership, timed: readonly Enr
     lateness: at(submittedAtMs),
     isFlagged: false,
     dispute: isDisputed ? `counts as ${daysInWords(at(rosterMs)?.days)}, but the fetches contradict that` : undefined,
-    problems: [...new Set(owners.flatMap(({ problem }) => problem ?? []))],
+    problems: unique(owners.flatMap(({ problem }) => problem ?? [])),
   };
 }
 
@@ -118,7 +119,7 @@ export function resolveTiming(submission: HandedIn & Ownership, timed: readonly 
     ),
     ...(rule.percentADay > 0 ? findCommitMismatch(submission, timed) : []),
   ];
-  return { ...times, isFlagged, mayBeLate: !!lateness?.days, dispute, lateness, problems: [...new Set(problems)] };
+  return { ...times, isFlagged, mayBeLate: !!lateness?.days, dispute, lateness, problems: unique(problems) };
 }
 
 /** Returns a sentence if the roster's time is that of other files. A student may have pushed again since. */

@@ -1,5 +1,6 @@
 /** Parses Canvas's submissions: their attempts, who handed them in together, and the attached pages. */
 import * as z from "zod";
+import { groupsBy } from "../../base/lists";
 import { idSchema } from "../connection";
 import { parsePageName } from "../page-name";
 import type { Attempt, Work } from "../service";
@@ -91,7 +92,7 @@ export function worksOf(submissions: readonly Submission[]): Map<string, TeamWor
   const newestFirst = submissions.filter((each) => each.submitted_at).sort((a, b) => b.submitted_at! - a.submitted_at!);
   const taken = new Set<string>();
   const works = new Map<string, TeamWork>();
-  for (const authors of Map.groupBy(newestFirst, keyOf).values()) {
+  for (const authors of groupsBy(newestFirst, keyOf)) {
     const [{ group, user_id }] = authors;
     // The group may have submitted again after these students left it.
     const isGroups = Boolean(group?.id) && !taken.has(group!.id!);

@@ -1,5 +1,6 @@
 /** Parses the options of the grading commands. */
 import { IANAZone } from "luxon";
+import { unique } from "../../../base/lists";
 import { findNearestName, UsageError } from "../../../base/usage-error";
 import {
   CHOICES,
@@ -42,7 +43,7 @@ export function parseForgetOption(typed: readonly string[] = []): Forgettable[] 
     throw new UsageError(
       `--forget: "${unknownName}" is not a saved option. Did you mean ${findNearestName(unknownName, [...known.keys()])}?`,
     );
-  return names.includes("all") ? [...new Set(known.values())] : names.map((name) => known.get(name)!);
+  return names.includes("all") ? unique(known.values()) : names.map((name) => known.get(name)!);
 }
 
 /** Returns the time zone's canonical name. @throws UsageError */

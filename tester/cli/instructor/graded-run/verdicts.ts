@@ -2,6 +2,7 @@
  * For `--grades DIR NAME`: describes what a saved grade records about a test, and warns if the runs that the instructor
  * has just made disagree with it.
  */
+import { unique } from "../../../base/lists";
 import { parseToken } from "../../../course/token";
 import { forStudents } from "../../../grade/hidden";
 import { testsOf, type Grade, type TestGrade } from "../../../grade/result";
@@ -29,9 +30,7 @@ function testIn({ labs }: Grade, { lab, scenario }: TestName): TestGrade | undef
  */
 export function describeRecordedResults(grade: Grade, names: readonly TestName[]): string[] {
   const graded = names.filter((name) => hasRecordedResult(grade, name));
-  return [
-    ...new Set((graded.length > 0 ? graded : names).flatMap((name) => describeRecordedResult(grade, name) ?? [])),
-  ];
+  return unique((graded.length > 0 ? graded : names).flatMap((name) => describeRecordedResult(grade, name) ?? []));
 }
 
 /** Returns the token of the counterexample that the grade has for a failed run. */

@@ -1,5 +1,6 @@
 /** The last step of `make submit-2a`: pushes a student's commit to the branch that her course fetches. */
 import { join } from "node:path";
+import { unique } from "../../../base/lists";
 import { git, gitsReason } from "../../../base/platform/git";
 import { listFew } from "../../../base/text/few";
 import { line, shownLine } from "../../../base/text/shown";
@@ -65,7 +66,7 @@ function warnOfUncommitted(impl: string): boolean {
       .output.split("\0")
       .flatMap((entry) => entry.slice("?? ".length) || []);
   const graded = changedIn(impl);
-  const names = shownLine(listFew([...new Set([...graded, ...changedIn(".")])], NAMED_MAX));
+  const names = shownLine(listFew(unique([...graded, ...changedIn(".")]), NAMED_MAX));
   if (names !== "")
     say(line`You have uncommitted changes, which were NOT submitted: ${names}. Commit them, and submit again.`);
   return graded.length > 0;

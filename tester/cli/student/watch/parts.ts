@@ -1,4 +1,5 @@
 /** The lab parts that `make watch` goes through, and what their latest results say. */
+import { unique } from "../../../base/lists";
 import { fullName, labsIn, type ListedScenario } from "../../../course/choose-tests";
 import { allLabsAbout, defaultLabs, defaultProtocol, labNames, labPart, partsBelow } from "../../../course/registry";
 import { chooseProtocol, labsFor } from "../../choose";
@@ -23,7 +24,7 @@ function labsOfSubmission({ impl, protocol }: TestOptions): readonly string[] {
   if (requested !== undefined) return labsFor(requested);
   const edition = detectEdition(impl);
   const all = edition === undefined ? labNames() : allLabsAbout(defaultProtocol());
-  return [...new Set([...defaultLabs(), ...all])].filter((lab) => isInEdition(edition, lab));
+  return unique([...defaultLabs(), ...all]).filter((lab) => isInEdition(edition, lab));
 }
 
 /**
@@ -33,7 +34,7 @@ function labsOfSubmission({ impl, protocol }: TestOptions): readonly string[] {
 export function partsToWatch(what: readonly string[], options: TestOptions): WatchedPart[] {
   const labs = labsOfSubmission(options);
   const selected = selectTests(what.length > 0 ? what : labs, options);
-  return [...new Set([...labs, ...labsIn(selected)])].flatMap((lab) => {
+  return unique([...labs, ...labsIn(selected)]).flatMap((lab) => {
     const tests = selected.filter((test) => test.lab === lab);
     const graded = tests.filter(({ points }) => points > 0);
     return tests.length === 0 ? [] : { lab, tests: graded.length > 0 ? graded : tests };

@@ -1,6 +1,7 @@
 /**
  * The contract between the grader and the workers of a Redis grading queue: the queue's name and the contents of a job.
  */
+import { unique } from "../../../base/lists";
 import { LANGUAGES } from "../../../submission/language-list";
 import type { LabPlan } from "../../plan";
 import { versionsIn, type GraderKit } from "../grader-kit";
@@ -30,5 +31,5 @@ export function queueName(kit: GraderKit): string {
  */
 export function queueNamesForWorker(kit: GraderKit): string[] {
   const kits = LANGUAGES.reduce((all, { id }) => all.flatMap((each) => [{ ...each, [id]: undefined }, each]), [kit]);
-  return [...new Set(kits.map(queueName))];
+  return unique(kits.map(queueName));
 }

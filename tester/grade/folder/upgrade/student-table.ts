@@ -3,6 +3,7 @@
  * 0.8 or earlier, which has none.
  */
 import * as z from "zod";
+import { groupsBy, unique } from "../../../base/lists";
 import { hasTotal, type Grade, type GradesFile } from "../../result";
 import type { GradebookEntry } from "../../roster/gradebook-rows";
 import type { ConfirmedMatches } from "../../students/match/confirmed";
@@ -54,7 +55,7 @@ export function withStudentTable(file: GradesFile, roster: readonly Person[] = [
   if (listed.length === 0) return file;
   const known = new Map(roster.map((person) => [textOf(person), asPerson(person)]));
   const keys = new Set<string>();
-  const rows = [...Map.groupBy(listed, ({ student }) => textOf(student)).values()].map((own): StudentRow => {
+  const rows = groupsBy(listed, ({ student }) => textOf(student)).map((own): StudentRow => {
     const [{ student }] = own;
     // A duplicate key is left empty, so that `withKeys` assigns a unique one.
     const key = keys.has(studentKey(student)) ? "" : studentKey(student);
@@ -120,7 +121,7 @@ function oldKeysOf({ canvasId, participant, login, id, name, handles }: Person):
 function entryFor({ row, students = [] }: Placement): GradebookEntry {
   const known = students.length === 1 ? personFrom(students[0]) : NO_PERSON;
   const kind = /^\d+$/.test(row) && row !== known.id ? "canvasId" : isParticipant(row) ? "participant" : "login";
-  const person = { ...known, id: known.id || row, [kind]: row, handles: [...new Set([...known.handles, row])] };
+  const person = { ...known, id: known.id || row, [kind]: row, handles: unique([...known.handles, row]) };
   return { person, compared: person, rows: [] };
 }
 

@@ -3,6 +3,7 @@
  * mistake is a `Loss`: either the failed tests that have one cause, or the lab parts that weren't tested for one
  * reason.
  */
+import { unique } from "../../../base/lists";
 import { counted } from "../../../base/text/counted";
 import { escape, escapeLines, isolate } from "../../../report/markup";
 import { problemLine } from "../../../report/problems";
@@ -38,7 +39,9 @@ export function lossCards(
   const linksTo: LinksTo = (lab, tests) => {
     // Without tests, look once for the card about the whole lab part.
     const own = (tests ?? [undefined]).flatMap((test) => cards.find(({ loss }) => isAbout(loss, lab, test)) ?? []);
-    return [...new Set(own)].map(({ anchor, name }) => `<a href="#${escape(anchor)}">${name}</a>`).join(", ");
+    return unique(own)
+      .map(({ anchor, name }) => `<a href="#${escape(anchor)}">${name}</a>`)
+      .join(", ");
   };
   return { cards: cards.map((card) => cardMarkup(card, grade.labs.length > 1)), linksTo };
 }
@@ -60,7 +63,7 @@ function bestExplainedFirst(losses: readonly Loss[], options: FailedTestOptions)
       .filter(({ points, failure, hidden }) => points > 0 && failure !== undefined && !hidden),
     options,
   );
-  return [...new Set([...groups.filter(({ tests }) => tests.includes(best)), ...losses])];
+  return unique([...groups.filter(({ tests }) => tests.includes(best)), ...losses]);
 }
 
 function cardMarkup({ loss, name, anchor, headline, body }: Card, namesLab: boolean): string {

@@ -1,6 +1,7 @@
 /**
  * Groups the points that a submission lost by their cause, for the student's page. No lost point belongs to two losses.
  */
+import { groupsBy } from "../../../base/lists";
 import { sumBy } from "../../../base/sum";
 import { type LabGrade, type TestGrade, isPending } from "../../result";
 import { causeAmong } from "../best-explained";
@@ -43,7 +44,7 @@ function groupLossesInLab(lab: LabGrade, part: LabSheet): Loss[] {
     deduction,
     by: deduction.tests.flatMap((name) => failed.filter(({ scenario }) => scenario === name)),
   }));
-  return [...Map.groupBy(failed, (test) => keyOf(test, failed)).values()].map((tests): FailedTests => {
+  return groupsBy(failed, (test) => keyOf(test, failed)).map((tests): FailedTests => {
     const caused = causes.filter(({ by: causingTests }) => causingTests.some((test) => tests.includes(test)));
     const countedHere = caused.filter(({ by: causingTests }) => tests.includes(causingTests[0]));
     const lost =

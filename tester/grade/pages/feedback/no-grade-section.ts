@@ -3,6 +3,7 @@
  * may name other students, hidden tests or paths of the grader's machine, so students get fixed sentences instead. The
  * exception is the reason why the kit can't test their code, which they can often fix.
  */
+import { groupsBy, unique } from "../../../base/lists";
 import { listFew } from "../../../base/text/few";
 import { escape, isolate } from "../../../report/markup";
 import type { OpenKind } from "../../candidate/staged-submission";
@@ -100,7 +101,7 @@ function faultCauses(labs: readonly LabGrade[]): Cause[] {
   if (open?.objection !== undefined) return [{ why: isolate(open.objection), next: CORRECT_UPLOAD }];
   if (open !== undefined) return [open.openKind === undefined ? UNKNOWN_OPEN_CAUSE : OPEN_CAUSES[open.openKind]];
   const faults = labs.filter(({ status }) => status === "fault");
-  return [...Map.groupBy(faults, ({ isUnsupported }) => isUnsupported).values()].map((same) => {
+  return groupsBy(faults, ({ isUnsupported }) => isUnsupported).map((same) => {
     const names = escape(labsInWords(same));
     return same[0].isUnsupported
       ? {
@@ -145,7 +146,7 @@ function hasPublicReason({ isUnsupported, hasHiddenTests, isInDoubt }: LabGrade)
 
 /** Returns the distinct reasons, as markup. */
 function reasonsOf(labs: readonly LabGrade[]): string[] {
-  return [...new Set(labs.flatMap(({ because }) => because ?? []))].map((reason) => isolate(reason));
+  return unique(labs.flatMap(({ because }) => because ?? [])).map((reason) => isolate(reason));
 }
 
 function instructorOnlyReasons(labs: readonly LabGrade[]): string[] {

@@ -2,6 +2,7 @@
  * The class report's lists of what it has no regular result for: lab parts and tests, with the reason for each;
  * students who submitted nothing; and goals that a passing test didn't reach, so that a bug there went unnoticed.
  */
+import { groupsBy } from "../../../base/lists";
 import { displayStatusOf } from "../../hand-graded";
 import { counted } from "../../../base/text/counted";
 import { escape, isolate, table } from "../../../report/markup";
@@ -118,7 +119,7 @@ function rowOf(misses: readonly MissedGoal[]): string {
 }
 
 export function goalsSection(grades: readonly Grade[]): string {
-  const groups = [...Map.groupBy(grades.flatMap(missedGoalsOf), ({ test, goal }) => `${test} ${goal}`).values()];
+  const groups = groupsBy(grades.flatMap(missedGoalsOf), ({ test, goal }) => `${test} ${goal}`);
   if (groups.length === 0) return "";
   const rows = groups.sort((a, b) => b.length - a.length).map(rowOf);
   return section(

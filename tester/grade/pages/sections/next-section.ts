@@ -1,6 +1,7 @@
 /**
  * The class report's section "What to do next": the instructor's steps to finish the grading, or to publish the grades.
  */
+import { unique } from "../../../base/lists";
 import { counted } from "../../../base/text/counted";
 import { listed } from "../../../base/text/shown";
 import { escape } from "../../../report/markup";
@@ -111,7 +112,7 @@ function stepsForSeveralSubmissions(grades: readonly Grade[]): string[] {
 function stepsForUnsupportedLabs(grades: readonly Grade[]): string[] {
   const affected = grades.map(untaken).filter((labs) => labs.length > 0);
   if (affected.length === 0) return [];
-  const labs = [...new Set(affected.flat())].sort();
+  const labs = unique(affected.flat()).sort();
   const names = escape(listed(labs));
   const them = labs.length === 1 ? "it" : "them";
   return [

@@ -1,4 +1,5 @@
 /** The class report's table of submissions, and its list of the totals that the instructor adjusted. */
+import { unique } from "../../../base/lists";
 import { displayStatusOf } from "../../hand-graded";
 import { escape, isolate, table } from "../../../report/markup";
 import { statusOf } from "../../formats/grades-csv";
@@ -78,7 +79,7 @@ function searchTextOf({
 }: Pick<Grade, "submission" | "students" | "submitters">): string {
   const people = [...students, ...submitters].flatMap(({ name, id, login }) => [name, id, login]);
   const texts = [visibleName(submission), ...people, ...students.flatMap(({ aliases = [] }) => aliases)];
-  return [...new Set(texts.flatMap(plainSpellingsOf))].join(" ");
+  return unique(texts.flatMap(plainSpellingsOf)).join(" ");
 }
 
 /** Returns the students' names from the roster, which may differ from the submission's name. */
@@ -87,7 +88,7 @@ function studentsOf(grade: Grade): string {
 }
 
 function sectionCell({ students = [] }: Grade): string {
-  return cell(escape([...new Set(students.map(({ section }) => section))].join(", ")));
+  return cell(escape(unique(students.map(({ section }) => section)).join(", ")));
 }
 
 function lateCell({ lateness }: Grade): string {

@@ -3,6 +3,7 @@
  * a file's name. The dates, such as `7 déc. 2026 21 h 12` and `2026년 12월 7일 오후 912`, have no time zone and follow the
  * locale of whoever downloads. Their formats are those of D2L's library BrightspaceUI/intl.
  */
+import { groupsBy } from "../../../base/lists";
 import { withoutArchiveEnding } from "../../../submission/file-name";
 import type { Upload } from "../platform";
 import { DATE_ORDERS, parseDays, type DateOrder, type Day } from "../../time/day";
@@ -127,7 +128,7 @@ export function parseBrightspaceNames(names: readonly string[]): [string, Upload
   const all = names.flatMap(parseName);
   const timesOf = (parts: readonly BrightspaceName[]): BrightspaceName["time"][] => parts.map(({ time }) => time);
   const dateOrders = dateOrdersOf(timesOf(all));
-  return [...Map.groupBy(all, ({ owner }) => owner).values()].flatMap((own) => {
+  return groupsBy(all, ({ owner }) => owner).flatMap((own) => {
     const orders = rankAttempts(timesOf(own), dateOrders);
     return own.map(({ name, owner, author, attempt, file, time }, i): [string, Upload] => {
       return [

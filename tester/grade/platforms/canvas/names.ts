@@ -2,6 +2,7 @@
  * Parses the file names that Canvas gives to submissions. It also checks that they really are Canvas's, because a
  * course's own names, such as `lab_2_7001_ada.zip`, can fit the same pattern.
  */
+import { groupsBy } from "../../../base/lists";
 import { archiveEnding, withoutArchiveEnding } from "../../../submission/file-name";
 import { isAssignmentName } from "../../submission-names";
 import type { Classmates, Upload } from "../platform";
@@ -100,9 +101,7 @@ function isWholeClass(uploads: readonly Upload[], classmates: Classmates | undef
 /** Canvas marks late and anonymous uploads unmistakably. Otherwise, the majority of the names decides. */
 function isFromCanvas(uploads: readonly Upload[], classmates: Classmates | undefined): boolean {
   if (uploads.some(({ isLate, owner }) => isLate || owner.startsWith("anon_"))) return true;
-  const nonCanvasGroups = [...Map.groupBy(uploads, ({ owner }) => owner).values()].filter((own) =>
-    isWholeClass(own, classmates),
-  );
+  const nonCanvasGroups = groupsBy(uploads, ({ owner }) => owner).filter((own) => isWholeClass(own, classmates));
   return 2 * nonCanvasGroups.flat().length <= uploads.length;
 }
 

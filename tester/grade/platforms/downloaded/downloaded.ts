@@ -4,6 +4,7 @@
  */
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { groupsBy } from "../../../base/lists";
 import { isFolder, listFolder } from "../../../base/disk";
 import { isDocument } from "../../../submission/file-name";
 import { VERSION_SUFFIX } from "../canvas/names";
@@ -86,9 +87,7 @@ function submittersOf(authors: readonly Student[]): Submitter[] {
 
 /** Of equally common times, it returns the earliest. */
 function commonest(timesMs: readonly number[]): number | undefined {
-  const groups = Map.groupBy(timesMs, (ms) => ms)
-    .values()
-    .toArray();
+  const groups = groupsBy(timesMs, (ms) => ms);
   return groups.sort((a, b) => b.length - a.length || a[0] - b[0]).at(0)?.[0];
 }
 

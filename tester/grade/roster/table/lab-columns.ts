@@ -2,6 +2,7 @@
  * Recognizes lab parts in the column names of a roster or a gradebook. Among columns such as `Team (2A)` and `Team
  * (2B)`, only those of the graded lab parts count.
  */
+import { unique } from "../../../base/lists";
 import { parseCanvasAssignment, keyOf, lookUpColumnName, remarkIn, type Meaning } from "./columns";
 import { teamKey } from "./person";
 import { inQuotes, RowError } from "./sheet";
@@ -92,7 +93,7 @@ export class LabNames {
     const [labelled, ...others] = general.filter(({ name }) => remarkIn(name) !== "");
     for (const other of others.filter(({ name }) => lookUpColumnName(name) === lookUpColumnName(labelled.name)))
       checkSame(table, [labelled], [other], `name the lab part in each, as in "${meaning} (2A)"`);
-    return [...new Set([...exact, ...own, ...general])];
+    return unique([...exact, ...own, ...general]);
   }
 
   /** Returns a column's meaning, ignoring any lab part in its name. */

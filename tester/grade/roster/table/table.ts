@@ -2,6 +2,7 @@
  * A roster or a gradebook as a table with named columns. It finds the header below any title rows, and rejects rows
  * whose cells may have shifted.
  */
+import { without } from "../../../base/lists";
 import { getOrInsert } from "../../../base/get-or-insert";
 import { listFew } from "../../../base/text/few";
 import { parseCanvasAssignment, IDENTITY, keyOf, lookUpColumnName, type Column, type Meaning } from "./columns";
@@ -133,9 +134,8 @@ export class Table {
     if (filled.length > ROWS_MAX) throw limitError(ROWS_MAX, "rows");
     // Short rows count as if they were as wide as the header, because each column is looked up in each row.
     if (this.columns.length * filled.length > CELLS_MAX) throw limitError(CELLS_MAX, "cells");
-    const skipped = new Set(filled.filter((row) => this.isSkipped(row)));
-    this.skipped = [...skipped];
-    this.rows = filled.filter((row) => !skipped.has(row));
+    this.skipped = filled.filter((row) => this.isSkipped(row));
+    this.rows = without(filled, this.skipped);
     this.platform = platformOfTable(this);
     checkLayout(this, shifted);
   }

@@ -6,6 +6,7 @@
  * general one.
  */
 import { SystemZone, type DateTime } from "luxon";
+import { without } from "../../../base/lists";
 import { listFew } from "../../../base/text/few";
 import { extendDeadline, latenessOf } from "../../time/deadline";
 import { deadlineOf, type TimeReading } from "../../time/readings";
@@ -114,13 +115,10 @@ export class RosterTimes {
    * `rows`.
    */
   unparsedColumns(rows: readonly Row[]): UnreadColumn[] {
-    const read = this.columns;
-    const unparsedColumns = this.timeColumns()
-      .filter((column) => !read.includes(column))
-      .map((column) => ({
-        name: column.name,
-        cells: rows.map((row) => this.table.peek(row, column).replace(NO_VALUE, "")),
-      }));
+    const unparsedColumns = without(this.timeColumns(), this.columns).map((column) => ({
+      name: column.name,
+      cells: rows.map((row) => this.table.peek(row, column).replace(NO_VALUE, "")),
+    }));
     const cells = this.status === undefined ? statusExtensions(this.table, rows) : [];
     return cells.some((cell) => cell !== "") ? [...unparsedColumns, { name: "status", cells }] : unparsedColumns;
   }

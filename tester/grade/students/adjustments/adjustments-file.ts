@@ -4,6 +4,7 @@
  *
  * Additions and totals have separate columns, because a spreadsheet saves `+5` as `5` and `=80` as `80`.
  */
+import { unique, without } from "../../../base/lists";
 import { isAscii } from "../../../base/text/ascii";
 import { getOrInsert } from "../../../base/get-or-insert";
 import { type Grade } from "../../result";
@@ -82,15 +83,14 @@ export class AdjustmentsTable {
     [this.reason] = this.requireColumns(this.findColumns("reason"), '"reason"');
     const used = [...this.studentColumns, this.reason];
     const labs = new LabNames({ graded: [], all: labNames() }).labColumnsIn(this.table);
-    this.labs = [...this.findColumns("lab"), ...labs].filter((column) => !used.includes(column));
+    this.labs = without([...this.findColumns("lab"), ...labs], used);
     this.checkRowsAboveHeader();
     const rows = this.table.rows.filter((row) => shifted.has(row.number) || !this.isBlank(row));
     const usedAmountColumns = new Set(rows.flatMap((row, i) => this.read(row, rows[i - 1], shifted.get(row.number))));
-    const filled = new Set(rows);
-    const reasons = this.table.rows.filter((row) => !filled.has(row)).map((row) => this.table.peek(row, this.reason));
+    const reasons = without(this.table.rows, rows).map((row) => this.table.peek(row, this.reason));
     this.cautions = listUnder(
       "These reasons have no points, and no effect",
-      quotedList([...new Set(reasons)].filter((each) => !NO_AMOUNT.test(each))),
+      quotedList(unique(reasons).filter((each) => !NO_AMOUNT.test(each))),
     );
     const texts = rows.flatMap((row) => this.studentColumns.map((column) => this.table.peek(row, column)));
     this.words = new Map(

@@ -6,6 +6,7 @@
  * Added points still count after a resubmission, because a bonus for finding a mistake in the handout holds for any
  * files.
  */
+import { without } from "../../../base/lists";
 import { sumBy } from "../../../base/sum";
 import type { Adjustment } from "../../../score/corrections";
 import { type Absent, type Grade, type GradesFile, type LabGrade } from "../../result";
@@ -37,7 +38,7 @@ export function withAdjustments(file: GradesFile, adjustments: Adjustments): Gra
     grades: applyAdjustments(grades, adjustments).map((grade) =>
       withTotalChecked(withWaiver(withProblems(grade, adjustments))),
     ),
-    absent: file.absent && absent.filter((student) => !adjustedAbsentees.includes(student)),
+    absent: file.absent && without(absent, adjustedAbsentees),
   });
 }
 

@@ -225,7 +225,7 @@ export function reportUnusedAdjustments(
   const byName = indexBy(grades, "submission");
   const problems = problemsWithoutGrade(adjustments, grades);
   for (const { text } of problems) listener.result(`${text} That row has no effect.`);
-  for (const [reason, names] of Map.groupBy([...adjustments.keys()], (name) =>
+  for (const [reason, names] of Map.groupBy(adjustments.keys(), (name) =>
     whyUnused(name, adjustments.get(name)!, byName.get(name)),
   ))
     if (reason !== undefined)

@@ -2,6 +2,7 @@
  * Builds the table of students, with one row for each person. It decides which rows of the roster, the gradebook and
  * the folder's earlier table are the same student, and carries over her key, submissions and published points.
  */
+import { unique, without } from "../../../base/lists";
 import { indexBy } from "../../../base/index-by";
 import type { GradebookEntry } from "../../roster/gradebook-rows";
 import { fullLabelOf } from "../match/match";
@@ -43,7 +44,7 @@ export function joinStudents(sources: Sources, links: readonly Link[] = []): Joi
   const pairs = pairTables(sources, links);
   const current = [
     ...roster.map((person) => rowOf(person, pairs.rightOf.get(person), pairs.reasons.get(person))),
-    ...entries.filter((entry) => !pairs.leftOf.has(entry)).map((entry) => rowOf(undefined, entry)),
+    ...without(entries, pairs.leftOf.keys()).map((entry) => rowOf(undefined, entry)),
   ];
   return { rows: withHistory(current, sources), refusals: describeUnpaired(pairs).sort() };
 }
@@ -111,7 +112,7 @@ function pairTables(sources: Sources, links: readonly Link[]): Pairs<Person, Gra
     return pairs;
   const isTrusted = makeUsernameCheck(sources);
   const ifUsernameTrusted = (person: Person): Person | undefined => (isTrusted(person) ? person : undefined);
-  const unpairedStudents = roster.filter((student) => !pairs.rightOf.has(student));
+  const unpairedStudents = without(roster, pairs.rightOf.keys());
   pairs.add(
     [...RULES.certain, ...RULES.guessed],
     [roster, ifUsernameTrusted],
@@ -167,11 +168,8 @@ export function pairRows(now: readonly StudentRow[], before: readonly StudentRow
   for (const view of views) pairs.add(RULES.overTime, [now, view], [before, view]);
   // The rules can't tell apart namesakes without an id or a login, but such a row may simply be unchanged.
   const textOf = (row: StudentRow): string => signatureOf(personOf(row));
-  const unpaired = Map.groupBy(
-    before.filter((row) => !pairs.leftOf.has(row)),
-    textOf,
-  );
-  for (const row of now.filter((each) => !pairs.rightOf.has(each))) {
+  const unpaired = Map.groupBy(without(before, pairs.leftOf.keys()), textOf);
+  for (const row of without(now, pairs.rightOf.keys())) {
     const same = unpaired.get(textOf(row))?.shift();
     if (same !== undefined) pairs.set(row, same);
   }
@@ -240,7 +238,7 @@ function formerLoginsOf(storedRow: StudentRow, row: StudentRow, more: readonly s
     (table) => (row[table] && storedRow[table]?.logins) ?? [],
   );
   const own = new Set(personOf(row).handles.map(normalizeHandle));
-  return [...new Set([...storedRow.formerLogins, ...replaced, ...more])]
+  return unique([...storedRow.formerLogins, ...replaced, ...more])
     .filter((login) => !own.has(normalizeHandle(login)))
     .sort();
 }

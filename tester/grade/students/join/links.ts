@@ -2,6 +2,7 @@
  * Uses the instructor's --match options to join the roster and the gradebook. If a match gives a roster student's
  * submission to a student of the gradebook, the two rows may be one person.
  */
+import { unique, without } from "../../../base/lists";
 import type { AuthorInfo } from "../../intake/author-info";
 import { confirmedOwners, matchSubmission } from "../match/owners";
 import { isSameName, mayBeSamePerson } from "../../roster/spellings";
@@ -27,11 +28,11 @@ export function inferLinks(
   const earlier = Map.groupBy(students, ({ row }) => row.published?.submission ?? row.submissions.at(0)?.name);
   return submissions.flatMap((each) => {
     const named = each.confirmed ? confirmedOwners(directory, each.confirmed) : [];
-    const gradebookOnly = [...new Set(named.filter(isOnlyIn("gradebook")))];
+    const gradebookOnly = unique(named.filter(isOnlyIn("gradebook")));
     if (gradebookOnly.length === 0) return [];
     const { owners, candidates } = matchSubmission(directory, each.name, { ...each, confirmed: undefined });
-    const likelyOwners = new Set([...owners, ...(earlier.get(each.name) ?? [])]);
-    const rosterOnly = [...likelyOwners].filter(isOnlyIn("roster")).filter((student) => !named.includes(student));
+    const likelyOwners = unique([...owners, ...(earlier.get(each.name) ?? [])]);
+    const rosterOnly = without(likelyOwners.filter(isOnlyIn("roster")), named);
     const fits = gradebookOnly.length === 1 && rosterOnly.length === 1 ? namesFit : mayBeSamePerson;
     return gradebookOnly.flatMap((member): Link[] => {
       const { name, row } = member;

@@ -3,6 +3,7 @@
  * each on the people who are still unpaired, and a pair needs a match that is unique in both directions. So the order
  * of the lists changes nothing.
  */
+import { groupsBy, unique } from "../../../base/lists";
 import { Directory } from "../match/directory";
 import { participantNumberOf } from "../../platforms/platform";
 import { exactMatch, isExact, NOBODY, type Match } from "../match/match";
@@ -26,7 +27,7 @@ function byValue(valuesOf: (person: Person) => readonly string[], fits: PairChec
     const holders = Map.groupBy(values, ({ value }) => value);
     return (person) => {
       const found = valuesOf(person).flatMap((value) => (value && holders.get(value)?.slice(0, HOLDERS_MAX)) || []);
-      return exactMatch([...new Set(found.map(({ other }) => other))].filter((other) => fits(person, other))) ?? NOBODY;
+      return exactMatch(unique(found.map(({ other }) => other)).filter((other) => fits(person, other))) ?? NOBODY;
     };
   };
 }
@@ -149,7 +150,7 @@ export class Pairs<Left, Right> {
         if (owners.length === 0 && reasons.length > 0) this.doubts.set(item, reasons);
         return owners.length === 1 && !haveTwoAccounts(person, owners[0]) ? [{ item, other: owners[0], reasons }] : [];
       });
-      for (const [{ item, other, reasons }, rival] of Map.groupBy(claims, (claim) => claim.other).values()) {
+      for (const [{ item, other, reasons }, rival] of groupsBy(claims, (claim) => claim.other)) {
         if (rival !== undefined) continue;
         this.set(item, others.get(other)!);
         if (reasons.length > 0) this.reasons.set(item, reasons);

@@ -3,6 +3,7 @@
  *
  * The grades folder saves them, because a column in the roster would be lost with the next export.
  */
+import { without } from "../../../base/lists";
 import { findNearestName, UsageError } from "../../../base/usage-error";
 import { shownLine } from "../../../base/text/shown";
 import type { AuthorInfo } from "../../intake/author-info";
@@ -74,8 +75,7 @@ export class ConfirmedMatches {
 
   /** Returns the submissions that a match names, but the class lacks. */
   unknownAmong(names: readonly string[]): Set<string> {
-    const known = new Set(names.map(keyOf));
-    return new Set([...this.texts.keys()].filter((submission) => !known.has(submission)));
+    return new Set(without(this.texts.keys(), names.map(keyOf)));
   }
 
   /**

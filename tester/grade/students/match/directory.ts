@@ -9,6 +9,7 @@
  * A match by a whole name gives the grade, as a guess, because downloads from Canvas and Moodle often share nothing
  * else with a roster.
  */
+import { unique } from "../../../base/lists";
 import { plainSpellingsOf } from "../../../base/text/plain-spellings";
 import type { Student } from "../../student";
 import type { Person } from "../../roster/table/person";
@@ -138,12 +139,12 @@ export class Directory<T extends KnownStudent> {
   /** Finds people by name. Accents that match exactly tell students apart, but missing ones never do. */
   byName(name: string): readonly T[] {
     const found = [...this.bySpelling(name), ...this.byPlainSpelling(name)];
-    return [...new Set(found.length > 0 ? found : plainSpellingsOf(name).flatMap(this.byPlainSpelling))];
+    return unique(found.length > 0 ? found : plainSpellingsOf(name).flatMap(this.byPlainSpelling));
   }
 
   /** Returns everyone whom a typed text could mean: as an id, a login, a full name or the start of an email address. */
   lookUp(text: string): readonly T[] {
-    return [...new Set([...this.byHandle(text), ...this.byName(text), ...this.byMailbox(text)])];
+    return unique([...this.byHandle(text), ...this.byName(text), ...this.byMailbox(text)]);
   }
 
   /** Returns a string for which {@link lookUp} finds only this person, if the table has one. */

@@ -1,4 +1,5 @@
 /** The result of matching a submission to students, and the messages that report it. */
+import { unique } from "../../../base/lists";
 import { counted } from "../../../base/text/counted";
 import { inQuotes } from "../../roster/table/sheet";
 import type { Directory, KnownStudent } from "./directory";
@@ -43,7 +44,7 @@ export function guessByName<T extends KnownStudent>(namesakes: readonly T[]): Ma
 }
 
 export function combineMatches<T>(matches: readonly Match<T>[]): Match<T> {
-  const all = <V>(of: (match: Match<T>) => readonly V[]): V[] => [...new Set(matches.flatMap(of))];
+  const all = <V>(of: (match: Match<T>) => readonly V[]): V[] => unique(matches.flatMap(of));
   return {
     owners: all(({ owners }) => owners),
     candidates: all(({ candidates }) => candidates),

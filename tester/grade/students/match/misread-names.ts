@@ -2,6 +2,7 @@
  * Finds the submissions that may lack their student only because a name was misread. The bytes of a table or a zip that
  * isn't in Unicode don't say which code page they are in, and no detector is reliable on a list of names.
  */
+import { without } from "../../../base/lists";
 import { isAscii } from "../../../base/text/ascii";
 import { showName } from "../../../submission/file-name";
 import type { HandedIn } from "../../intake/handed-in";
@@ -29,8 +30,7 @@ export function findMisreadNames(
   if (table === undefined || !Object.values(legacy).includes(true)) return found;
   const teams = new Teams(table, all);
   const ownersOf = (each: HandedIn): readonly Enrolled[] => teams.ownershipOf(each).owners;
-  const owners = new Set(all.flatMap(ownersOf));
-  const absent = table.students.filter((student) => !owners.has(student));
+  const absent = without(table.students, all.flatMap(ownersOf));
   const undecided = all.filter(({ confirmed }) => confirmed === undefined);
   const withhold = ({ name }: HandedIn, students: readonly ClassMember[], problem: string, remedy: string): void => {
     const reason = describeDoubt(name, problem, remedy);

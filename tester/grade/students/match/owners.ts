@@ -8,6 +8,7 @@
  * user number is a platform's permanent number for a student, as in Canvas. A participant number holds for one
  * assignment only, as in Moodle.
  */
+import { groupsBy, unique } from "../../../base/lists";
 import { isAssignmentName, TEAM_SEPARATOR } from "../../submission-names";
 import type { AuthorInfo } from "../../intake/author-info";
 import { accountIn } from "../../platforms/platforms";
@@ -98,7 +99,7 @@ export function confirmedOwners<T extends KnownStudent>(directory: Directory<T>,
   const found = directory.lookUp(who);
   if (found.length > 0) return found.length === 1 && !directory.isOtherTeam(who, found[0]) ? found : [];
   const each = who.split("+").map((part) => directory.lookUp(part));
-  return each.every(({ length }) => length === 1) ? [...new Set(each.flat())] : directory.team(who);
+  return each.every(({ length }) => length === 1) ? unique(each.flat()) : directory.team(who);
 }
 
 /**
@@ -112,7 +113,7 @@ export function possibleTeamsAmong(directory: Directory<KnownStudent>, names: re
     const word = suffixes.find((end) => directory.byHandle(end).length + directory.team(end).length > 0) ?? "";
     return { name, word, isTeam: directory.team(word).length > 0, isStudent: directory.byHandle(word).length > 0 };
   });
-  const forms = [...Map.groupBy(readings, ({ word }) => /\D/.test(word)).values()];
+  const forms = groupsBy(readings, ({ word }) => /\D/.test(word));
   const unclear = forms.filter(
     (all) =>
       all.every(({ isTeam, isStudent }) => isTeam || !isStudent) ||
@@ -145,7 +146,7 @@ class OwnerFinder<T extends KnownStudent> {
   matchSubmitter(student: KnownStudent, part: string): Match<T> {
     const match = findIdLoginConflict(this.directory, student) ?? findSameStudent(this.directory, student);
     const listed = student.id === "" ? this.directory.bySubmission(part.slice(part.lastIndexOf("_") + 1)) : [];
-    if (isExact(match)) return exactMatch([...new Set([...listed, ...match.owners])])!;
+    if (isExact(match)) return exactMatch(unique([...listed, ...match.owners]))!;
     return exactMatch(listed) ?? (match === NOBODY ? (this.matchPartially(student.name) ?? NOBODY) : match);
   }
 
@@ -193,7 +194,7 @@ class OwnerFinder<T extends KnownStudent> {
 
     const namesakes = this.directory.byName(words.filter((word) => !/\d/.test(word)).join(" "));
     return (
-      guessedMatch([...new Set(numbered.map(({ person }) => person))], "it has this student's id") ??
+      guessedMatch(unique(numbered.map(({ person }) => person)), "it has this student's id") ??
       guessByName(namesakes.filter(({ ids = [] }) => ids.length === 0))
     );
   }
@@ -201,7 +202,7 @@ class OwnerFinder<T extends KnownStudent> {
   private matchById(name: string): Match<T> | undefined {
     const { directory } = this;
     // Blind marking names a folder `Participant_40213`.
-    const found = [...new Set([...directory.byHandle(name), ...directory.byParticipant(name)])];
+    const found = unique([...directory.byHandle(name), ...directory.byParticipant(name)]);
     return (
       exactMatch(directory.bySubmission(name)) ??
       (found.length === 1 ? this.matchHandleOwner(found[0], name) : guessedMatch(found, ""))
@@ -329,7 +330,7 @@ class OwnerFinder<T extends KnownStudent> {
     const found = directory.lookUp(name);
     const namedStudents = found.length > 0 ? found : wordsOf(name).flatMap(directory.byWord);
     if (namedStudents.length === 0 || namedStudents.includes(user)) return undefined;
-    return doubt([...new Set([user, ...namedStudents])], "its number and its name belong to different students");
+    return doubt(unique([user, ...namedStudents]), "its number and its name belong to different students");
   }
 
   /**
@@ -396,7 +397,7 @@ class OwnerFinder<T extends KnownStudent> {
    */
   private matchIdAndLogin(name: string): Match<T> | undefined {
     const suffixes = splitsOf(name).map(([, after]) => after);
-    const found = [...new Set([...longWordsOf(name), ...suffixes])].flatMap(this.directory.byHandle);
+    const found = unique([...longWordsOf(name), ...suffixes]).flatMap(this.directory.byHandle);
     return found.length > 1 && new Set(found).size === 1
       ? guessedMatch([found[0]], "it has this student's id and login")
       : undefined;
@@ -425,8 +426,8 @@ class OwnerFinder<T extends KnownStudent> {
         .slice(0, 1)
         .filter((person) => isClue(piece, person)),
     );
-    const candidates = new Set([...(rarest.length <= RARE_WORD_HOLDERS_MAX ? rarest : []), ...withHandle]);
-    return doubt([...candidates], PARTIAL_MATCH_REASON);
+    const candidates = unique([...(rarest.length <= RARE_WORD_HOLDERS_MAX ? rarest : []), ...withHandle]);
+    return doubt(candidates, PARTIAL_MATCH_REASON);
   }
 }
 

@@ -2,6 +2,7 @@
  * Finds the submissions whose author is in doubt. Each gets no grade (it is open) until the instructor adds a --match,
  * and neither does any student whom it may belong to.
  */
+import { unique } from "../../../base/lists";
 import { few } from "../../../base/text/few";
 import { showName } from "../../../submission/file-name";
 import { labelOf, shellWord } from "./match";
@@ -29,7 +30,7 @@ export function addClaim({ students }: Unclaimed, student: Enrolled, submission:
 export function mergeClaims(first: Unclaimed, second: Unclaimed): Unclaimed {
   const students = new Map(first.students);
   for (const [key, { open, mayOwn }] of second.students)
-    students.set(key, { open, mayOwn: [...new Set([...(students.get(key)?.mayOwn ?? []), ...mayOwn])] });
+    students.set(key, { open, mayOwn: unique([...(students.get(key)?.mayOwn ?? []), ...mayOwn]) });
   return { submissions: new Map([...first.submissions, ...second.submissions]), students };
 }
 

@@ -2,6 +2,7 @@
  * For `raftlab merge`: combines the tables of students of the shards (slices of a class that were graded separately)
  * with that of the merged folder.
  */
+import { unique, without } from "../../../base/lists";
 import { byName } from "../../../submission/tree";
 import type { GradesFile } from "../../result";
 import { rowsOfDeparted, pairRows, signatureOf } from "../join/join";
@@ -28,7 +29,7 @@ export function mergeTables(shards: readonly GradesFile[], own: readonly Student
   // A shard can't tell what became of its points, so the merged folder's own record of them comes first.
   const withOwn = (row: StudentRow, was: StudentRow): StudentRow => ({
     ...row,
-    formerLogins: [...new Set([...row.formerLogins, ...was.formerLogins])].sort(),
+    formerLogins: unique([...row.formerLogins, ...was.formerLogins]).sort(),
     published: mergePublished(was.published, row.published),
   });
   const rows = combineRows(merged, own, withOwn, rowsOfDeparted);
@@ -47,7 +48,7 @@ export function combineRows(
 ): StudentRow[] {
   const { rightOf, leftOf } = pairRows(rows, others);
   const keys = new Set(rows.map(({ key }) => key));
-  const added = keep(others.filter((row) => !leftOf.has(row)));
+  const added = keep(without(others, leftOf.keys()));
   return withKeys([
     ...rows.map((row) => (rightOf.has(row) ? combine(row, rightOf.get(row)!) : row)),
     ...added.map((row) => (keys.has(row.key) ? { ...row, key: "" } : row)),
@@ -109,8 +110,8 @@ export function disagreementBetween(one: ShardTable, other: ShardTable): string 
   const { rightOf, leftOf } = pairRows(left, right);
   const clauses = [
     ...[...rightOf].flatMap(([row, twin]) => differenceBetween(row, twin)),
-    ...left.filter((row) => !rightOf.has(row)).map((row) => `only ${one.folder} lists ${labelOfRow(row)}`),
-    ...right.filter((row) => !leftOf.has(row)).map((row) => `only ${other.folder} lists ${labelOfRow(row)}`),
+    ...without(left, rightOf.keys()).map((row) => `only ${one.folder} lists ${labelOfRow(row)}`),
+    ...without(right, leftOf.keys()).map((row) => `only ${other.folder} lists ${labelOfRow(row)}`),
   ];
   if (clauses.length === 0) return undefined;
   return `${other.folder} can't be merged with ${one.folder}: ${few(clauses, STUDENTS_SHOWN).join("; ")}. Run grade again for each shard, with the same roster, gradebook and matches`;

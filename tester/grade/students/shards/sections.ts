@@ -2,6 +2,7 @@
  * Lets `raftlab merge` combine course sections that were graded separately, each with its own roster. It checks that
  * they share no student, and rewrites them as shards: gradings that list the whole class, but grade only a part.
  */
+import { groupsBy } from "../../../base/lists";
 import { byName } from "../../../submission/tree";
 import { indexBy } from "../../../base/index-by";
 import { shownLine } from "../../../base/text/shown";
@@ -98,7 +99,7 @@ function checkTeams(sections: readonly ShardGrades[]): void {
   for (const { row, team } of all)
     if (row.submissions.some(({ matchedBy }) => matchedBy === "teammate")) tutorials.delete(teamKey(team));
   const members = all.filter(({ team }) => !isNoTeam(team) && !tutorials.has(teamKey(team)));
-  for (const [first, ...others] of Map.groupBy(members, ({ team }) => teamKey(team)).values()) {
+  for (const [first, ...others] of groupsBy(members, ({ team }) => teamKey(team))) {
     const other = others.find(({ section }) => section !== first.section);
     if (other === undefined) continue;
     const who = [first, other].map(({ row, section }) => `${labelOfRow(row)} in ${section.folder}`).join(" and ");
