@@ -8,13 +8,13 @@ import { familyOf } from "../extra-runs/family";
 import { harmlessWarning, type SeenWarning } from "../run/outcome";
 import { wordsOfLaw } from "../explain/law-words";
 import type { Family } from "../score/families";
-import type { Grade, TestGrade, LabGrade } from "./result";
+import type { Grade, TestGrade, LabGrade, Failure } from "./result";
 
 /**
  * A failure, with the `family` (kind) of its extra run, which a redacted failure can't derive from its token. That
  * field is never stored.
  */
-type GradedFailure = NonNullable<TestGrade["failure"]> & { family?: Family | undefined };
+type GradedFailure = Failure & { family?: Family | undefined };
 
 /** The placeholder for a withheld token. It can't be replayed. */
 export const HIDDEN_TOKEN = "hidden";

@@ -7,10 +7,10 @@
  * with packages, a loose file counts as being in its package's folder.
  */
 import { DEFAULT_IMPL, implOption, REPLAY_FIRST, WHERE_TO_RUN, withoutFetching } from "../report/run-commands";
-import type { Grade, LabGrade, TestGrade } from "./result";
+import type { Grade, LabGrade, TestGrade, Failure } from "./result";
 import { HIDDEN_TOKEN } from "./hidden";
 
-type StoredText = Pick<NonNullable<TestGrade["failure"]>, "message" | "token">;
+type StoredText = Pick<Failure, "message" | "token">;
 
 export function ownPath(folder: string, file: string): string {
   return ["", "."].includes(folder) ? file : `${folder}/${file}`;

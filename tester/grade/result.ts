@@ -249,6 +249,7 @@ export const unitSchema = doneSchema.extend({
   explanations: z.string().optional(),
 });
 
+export type Failure = z.infer<typeof failureSchema>;
 export type TestGrade = z.infer<typeof testSchema>;
 export type LabGrade = z.infer<typeof labSchema>;
 /** A finished lab part of one submission, as one line of the journal records it. */

@@ -23,7 +23,7 @@ import type { RunOutcome } from "../../run/outcome";
 import type { RunRequest } from "../../run/child/child-messages";
 import type { ScenarioResult } from "../../run/result";
 import { planHash, scheduleOf, type LabPlan } from "../plan";
-import type { TestGrade } from "../result";
+import type { TestGrade, Failure } from "../result";
 
 /**
  * The number of runs to repeat for each lab part. They share one process, because starting one takes longer than a run.
@@ -129,7 +129,7 @@ export function asUnrepeatable(test: TestGrade, run: RunOutcome): TestGrade {
     : noted;
 }
 
-function buildUnrepeatableFailure({ token }: RunOutcome): NonNullable<TestGrade["failure"]> {
+function buildUnrepeatableFailure({ token }: RunOutcome): Failure {
   const words = wordsOfLaw(REPEATABILITY_LAW);
   const facts = { expected: "the same events for the same seed, in every process", got: "different events" } as const;
   const text = [

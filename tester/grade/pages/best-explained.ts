@@ -4,7 +4,7 @@ import { LONG_EVENTS } from "../../run/limits";
 import { isOwnError } from "../../run/order/simplicity";
 import { extraRunName } from "../extra-runs";
 import { HIDDEN_TOKEN } from "../hidden";
-import type { TestGrade } from "../result";
+import type { TestGrade, Failure } from "../result";
 
 function traitsOf(test: TestGrade): FailureTraits {
   const { failure, points } = test;
@@ -29,8 +29,6 @@ export function bestExplained(tests: readonly TestGrade[]): TestGrade | undefine
   const alike = others.filter(({ failure, points }) => points > 0 && failure?.cause === first.failure!.cause);
   return alike.find(({ failure }) => failure!.clarity !== "law" && failure!.token !== HIDDEN_TOKEN) ?? first;
 }
-
-type Failure = NonNullable<TestGrade["failure"]>;
 
 /**
  * Returns the cause under which a failure is listed. One without a diagnosis, as of a long run, joins the submission's

@@ -1,6 +1,6 @@
 /** Groups a class's failed tests by their cause, so that the class report can show the most common mistakes. */
 import { groupsBy, unique } from "../../base/lists";
-import { testsOf, type Grade, type TestGrade } from "../result";
+import { testsOf, type Grade, type TestGrade, type Failure } from "../result";
 import { causeAmong } from "./best-explained";
 import { sheetOf } from "../sheet";
 
@@ -38,7 +38,7 @@ interface FailedSubmissionTest {
   points: number;
   lab: string;
   test: TestGrade;
-  failure: NonNullable<TestGrade["failure"]>;
+  failure: Failure;
 }
 
 function collectFailures(grades: readonly Grade[]): FailedSubmissionTest[] {

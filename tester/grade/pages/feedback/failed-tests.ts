@@ -16,7 +16,7 @@ import { EXTRA_RUN_EXPLANATION, extraRunName } from "../../extra-runs";
 import { rewritePaths, ownPath, splitMessage } from "../../own-paths";
 import { bestExplained } from "../best-explained";
 import { HIDDEN_TOKEN, HIDDEN_TEST_EXPLANATION, isMasked, WITHHELD_EXPLANATION } from "../../hidden";
-import type { LabGrade, TestGrade } from "../../result";
+import type { LabGrade, TestGrade, Failure } from "../../result";
 import { commandMarkup, fixMarkup, replayMarkup, type GradedSubmission } from "../markup";
 import type { FailedTests } from "./losses";
 import { describeHarm } from "../../../report/harm-note";
@@ -63,8 +63,6 @@ export function explainTests({ lab, tests }: FailedTests, options: FailedTestOpt
   const isDiagnosed = !!failure && (hasMark || failure.cause !== failure.violation.title);
   return { anchor: testAnchor(lab.lab, mainTest), headline, isDiagnosed, body };
 }
-
-type Failure = NonNullable<TestGrade["failure"]>;
 
 function headlineOf(lab: LabGrade, test: TestGrade): string {
   return test.failure?.violation.what ?? `The result of “${test.title}” is: ${markFor(lab, test).word}.`;
