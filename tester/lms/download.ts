@@ -36,31 +36,24 @@ export function downloadClass(
   out: string,
   progressOf: (what: string) => OnProgress,
 ): Promise<DownloadResult> {
-  return withClassFolder(out, session.url, (previous) => updateFolder(session, out, previous, progressOf));
-}
-
-async function updateFolder(
-  session: Session,
-  out: string,
-  previous: ClassFile | undefined,
-  progressOf: (what: string) => OnProgress,
-): Promise<DownloadResult> {
-  const cells = await session.service.listCells(progressOf("read"));
-  const plan = new ClassPlan(session, cells, previous, out);
-  const { contents, drafts } = plan;
-  const current = new Set(contents.submissions.map(({ folder, version }) => `${folder}/${version}`));
-  const outdated = (previous?.submissions ?? []).filter(
-    ({ folder, version }) => !current.has(`${folder}/${version}`) && existsSync(join(out, folder)),
-  );
-  for (const { folder, version } of outdated) setAside(out, folder, earlierFolderOf(folder, version));
-  put(out, CLASS_FILE, formatJsonFile(contents));
-  for (const { folder } of contents.submissions) makeFolder(join(out, folder));
-  const pending = contents.submissions.filter(({ missing }) => missing.length > 0);
-  const attempts = [...pending, ...contents.submissions.flatMap(({ earlier }) => earlier)];
-  const problems = await fetchFiles(session, plan, attempts, out, progressOf("fetched"));
-  put(out, CLASS_FILE, formatJsonFile(contents));
-  const fetched = pending.filter(({ missing }) => missing.length === 0).map(({ folder }) => folder);
-  return { contents, cells, fetched, replaced: outdated.map(({ folder }) => folder), drafts, problems };
+  return withClassFolder(out, session.url, async (previous) => {
+    const cells = await session.service.listCells(progressOf("read"));
+    const plan = new ClassPlan(session, cells, previous, out);
+    const { contents, drafts } = plan;
+    const current = new Set(contents.submissions.map(({ folder, version }) => `${folder}/${version}`));
+    const outdated = (previous?.submissions ?? []).filter(
+      ({ folder, version }) => !current.has(`${folder}/${version}`) && existsSync(join(out, folder)),
+    );
+    for (const { folder, version } of outdated) setAside(out, folder, earlierFolderOf(folder, version));
+    put(out, CLASS_FILE, formatJsonFile(contents));
+    for (const { folder } of contents.submissions) makeFolder(join(out, folder));
+    const pending = contents.submissions.filter(({ missing }) => missing.length > 0);
+    const attempts = [...pending, ...contents.submissions.flatMap(({ earlier }) => earlier)];
+    const problems = await fetchFiles(session, plan, attempts, out, progressOf("fetched"));
+    put(out, CLASS_FILE, formatJsonFile(contents));
+    const fetched = pending.filter(({ missing }) => missing.length === 0).map(({ folder }) => folder);
+    return { contents, cells, fetched, replaced: outdated.map(({ folder }) => folder), drafts, problems };
+  });
 }
 
 /**

@@ -59,27 +59,23 @@ async function captureOutput(work: () => Promise<void>): Promise<string> {
 
 function judgeOnce<Case>(boundary: Boundary<Case>, input: Case): Promise<JudgedCase> {
   return inScratchFolder(async (folder) => {
-    const { output, ...rest } = await judgeIn(folder, boundary, input);
-    return { output: output.replaceAll(basename(folder), "fuzz"), ...rest };
+    let isFault = false;
+    const printed = await captureOutput(async () => {
+      try {
+        await boundary.judge(input, folder);
+      } catch (error) {
+        // A MachineError, such as a modified file of the kit, is expected and has its own helpful message.
+        isFault = reportError(error) === EXIT.testerError && (error as Error).name !== "MachineError";
+      }
+    });
+    const output = printed.replaceAll(basename(folder), "fuzz");
+    const [controlSequence] = findControlSequences(output);
+    if (isFault) return { output, finding: "it exits with code 3" };
+    if (KIT_STACK.test(output)) return { output, finding: "it prints a stack trace of the kit" };
+    return controlSequence === undefined
+      ? { output }
+      : { output, finding: `${JSON.stringify(controlSequence)} is printed unescaped` };
   });
-}
-
-async function judgeIn<Case>(folder: string, boundary: Boundary<Case>, input: Case): Promise<JudgedCase> {
-  let isFault = false;
-  const output = await captureOutput(async () => {
-    try {
-      await boundary.judge(input, folder);
-    } catch (error) {
-      // A MachineError, such as a modified file of the kit, is expected and has its own helpful message.
-      isFault = reportError(error) === EXIT.testerError && (error as Error).name !== "MachineError";
-    }
-  });
-  const [controlSequence] = findControlSequences(output);
-  if (isFault) return { output, finding: "it exits with code 3" };
-  if (KIT_STACK.test(output)) return { output, finding: "it prints a stack trace of the kit" };
-  return controlSequence === undefined
-    ? { output }
-    : { output, finding: `${JSON.stringify(controlSequence)} is printed unescaped` };
 }
 
 /** Runs a case twice. Different output counts as a finding. */

@@ -138,7 +138,7 @@ export class Publication {
       [GRADES_FILE, formatJsonFile(graded)],
       ["grades.csv", gradesCsv(graded.grades, graded.absent)],
       ...(graded.ledger === undefined ? [] : [[LEDGER_FILE, ledgerCsv(graded.ledger)] as const]),
-      ...this.gradebookFiles(),
+      ...(this.gradebook === undefined ? [] : [[GRADEBOOK_FILE, this.gradebook.csv] as const]),
       ...this.formatFiles(),
       ...this.anonymousFiles(),
       ...sent,
@@ -314,10 +314,6 @@ export class Publication {
       );
     if (formatOf(name).chargesLateness && grades.some(({ lateness }) => lateness?.percent))
       listener.result(`${name}: the scores include the late penalty, so turn off the platform's own.`);
-  }
-
-  private gradebookFiles(): [string, string][] {
-    return this.gradebook === undefined ? [] : [[GRADEBOOK_FILE, this.gradebook.csv]];
   }
 
   private formatFiles(): [string, string][] {

@@ -126,7 +126,11 @@ export async function exportRun(token: string, options: ExportOptions): Promise<
   options.compareWithGrade?.(suite.scenarios);
   // `shown` is the outcome of the run, and `states` has the servers' fields over time, for the animation.
   const { shown, trace, states } = suite.scenarios[0] ?? {};
-  if (shown === undefined || trace === undefined) return reportNoTrace(suite);
+  if (shown === undefined || trace === undefined) {
+    // The submission doesn't compile, the run never finished, or it was interrupted.
+    printRuns(suite);
+    return exitCodeOf(suite);
+  }
   const text =
     format === "svg"
       ? renderSvg(shown, trace, states, suite.impl, range)
@@ -145,10 +149,4 @@ function rerunForExport(token: string, options: ExportOptions): Promise<SuiteRes
   const chosen = chooseRepeatableRun(token);
   const impl = submissionFolder(options, chosen.run.protocol);
   return rerunInChild(chosen, impl, options.to === "svg" ? "all" : undefined);
-}
-
-/** Reports why there is no trace: the submission doesn't compile, the run never finished, or it was interrupted. */
-function reportNoTrace(suite: SuiteResult): number {
-  printRuns(suite);
-  return exitCodeOf(suite);
 }
