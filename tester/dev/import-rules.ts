@@ -130,7 +130,6 @@ const LOADS_FOREIGN: Readonly<Record<string, string>> = {
   "tester/build/installed/whole-settings.ts": "the default settings",
   "tester/build/kit-hashes.ts": "the course's settings",
   "tester/grade/course-code.ts": "the course's settings and labs",
-  "tester/cli/instructor/graded-run/graded-run.ts": "the course's settings",
   "tester/grade/settings.ts": "the course's settings",
   "tester/run/library.ts": "loads the built raftlab/kit if a script imported the TypeScript source instead",
   "tester/run/own-scenarios/script.ts": "the Node modules that a student's scenario imports",

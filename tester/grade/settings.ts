@@ -4,7 +4,7 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { IANAZone, type Zone } from "luxon";
 import * as z from "zod";
-import { builtPath } from "../base/outputs";
+import { builtFilePath } from "../run/kit-identity";
 import { kitRoot, SETTINGS_FILE } from "../base/kit-root";
 import { findNearestName, UsageError } from "../base/usage-error";
 import { sumBy } from "../base/sum";
@@ -132,11 +132,16 @@ function hasChanged(built: Readonly<Record<string, unknown>>): boolean {
 
 let cachedSettings: Settings | undefined;
 
+/** Returns the settings that runs use, even if their source has changed since the kit was built. */
+export function builtSettings(): Settings & Record<string, unknown> {
+  const built = builtFilePath("settings.js");
+  return { ...(createRequire(built)(built) as Settings) };
+}
+
 /** @throws UsageError if the settings are invalid, or have changed since the kit was built */
 export function courseSettings(zone?: Zone): Settings {
   if (cachedSettings !== undefined) return cachedSettings;
-  const built = join(kitRoot(), builtPath("settings.js"));
-  const settings = { ...(createRequire(built)(built) as Settings) };
+  const settings = builtSettings();
   if (hasChanged(settings)) throw new UsageError(`${SETTINGS_FILE} has changed. Run make build to apply the change.`);
   // A bundle's settings were validated when it was built. Validating again could fail, as the hidden tests' points may
   // be missing.

@@ -3,8 +3,8 @@
  * submission. It points the command at the graded files, and first reports anything that differs from the conditions of
  * the grading.
  */
-import { createRequire } from "node:module";
 import type { Command } from "commander";
+import { builtSettings } from "../../../grade/settings";
 import { few } from "../../../base/text/few";
 import { isUsageError, UsageError } from "../../../base/usage-error";
 import { line, shown } from "../../../base/text/shown";
@@ -18,7 +18,6 @@ import { graderKit, findInstalled } from "../../../grade/execute/grader-kit";
 import { readGradesFile, hasGrades } from "../../../grade/folder/grades-file";
 import { testsOf, type Grade, type GradesFile } from "../../../grade/result";
 import type { Provenance } from "../../../grade/provenance";
-import { builtFilePath } from "../../../run/kit-identity";
 import { isSubstitute } from "../../../submission/substitute-file";
 import { languageOfFiles } from "../../../submission/languages";
 import { showName } from "../../../submission/file-name";
@@ -114,11 +113,8 @@ async function describeChangedConditions(
   const files = readSubmittedFiles(impl);
   const language = languageOfFiles(files);
   const kit = graderKit(language === undefined ? [] : [await findInstalled(language)]);
-  // Runs use the built settings, even if their source has changed since.
-  const built = builtFilePath("settings.js");
-  const settings: unknown = createRequire(built)(built);
   return [
-    ...describeDifferences(recorded, { kit, settings }, labs),
+    ...describeDifferences(recorded, { kit, settings: builtSettings() }, labs),
     ...(files.some(({ text }) => isSubstitute(text)) ? [SUBSTITUTE_WARNING] : []),
   ];
 }
