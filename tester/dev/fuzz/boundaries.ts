@@ -42,20 +42,14 @@ const anyCaseOf = (boundaries: readonly Boundary<unknown>[]): fc.Arbitrary<Gener
     })),
   );
 
-/** Generates the nth case of a seed on demand, so that processes can refer to a case by its number. */
-export class CaseGenerator {
-  private readonly anyCase: fc.Arbitrary<GeneratedCase>;
+/** Returns the nth case of a campaign, so that processes can refer to a case by its number. */
+export type CaseGenerator = (number: number) => GeneratedCase;
 
-  /** @param only the name of one boundary, or "" for all */
-  constructor(
-    private readonly seed: number,
-    only: string,
-  ) {
-    this.anyCase = anyCaseOf(BOUNDARIES.filter(({ name }) => only === "" || name === only));
-  }
-
-  case(number: number): GeneratedCase {
-    const seed = createHash("sha256").update(`${this.seed}/${number}`).digest().readInt32LE();
-    return draw(this.anyCase, { seed, numRuns: 1 })[0];
-  }
+/** @param only the name of one boundary, or "" for all */
+export function caseGenerator(campaignSeed: number, only: string): CaseGenerator {
+  const anyCase = anyCaseOf(BOUNDARIES.filter(({ name }) => only === "" || name === only));
+  return (number) => {
+    const seed = createHash("sha256").update(`${campaignSeed}/${number}`).digest().readInt32LE();
+    return draw(anyCase, { seed, numRuns: 1 })[0];
+  };
 }

@@ -1,5 +1,5 @@
 import * as fc from "fast-check";
-import { BOUNDARIES, CaseGenerator } from "./boundaries";
+import { BOUNDARIES, caseGenerator } from "./boundaries";
 import { judge, type Boundary } from "./boundary";
 import { CASES_FD, CaseProcess } from "./case-process";
 import { readCorpus } from "./corpus";
@@ -43,7 +43,7 @@ test.each<[string, () => void, RegExp | undefined]>([
 });
 
 test("the same seed generates the same cases for every fuzz target", () => {
-  const drawn = (seed: number) => BOUNDARIES.map(({ name }) => new CaseGenerator(seed, name).case(7));
+  const drawn = (seed: number) => BOUNDARIES.map(({ name }) => caseGenerator(seed, name)(7));
   expect(drawn(1).map(({ boundary }) => boundary)).toEqual(BOUNDARIES);
   expect(drawn(1)).toEqual(drawn(1));
   expect(drawn(1)).not.toEqual(drawn(2));

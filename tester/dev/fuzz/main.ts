@@ -15,7 +15,7 @@ import { sha256 } from "../../base/platform/sha256";
 import { createProgress } from "../../report/terminal/progress";
 import { readBuiltFile } from "../../run/kit-identity";
 import { EXIT } from "../../run/outcome";
-import { CaseGenerator, type GeneratedCase } from "./boundaries";
+import { caseGenerator, type CaseGenerator, type GeneratedCase } from "./boundaries";
 import { judge } from "./boundary";
 import { CASES_FD, CaseProcess, type CaseAnswer } from "./case-process";
 import { saveToCorpus } from "./corpus";
@@ -41,7 +41,7 @@ async function runCampaign(seed: number, total: number, only: string): Promise<n
   const checkpoint = new Checkpoint<CaseProgress>(file, kit);
   const state = (process.env.FRESH ? undefined : checkpoint.read()) ?? { done: 0, findings: 0, digest: "" };
   if (state.done > 0) say(line`Resuming after ${state.done} cases (FRESH=1 starts over).`);
-  const generator = new CaseGenerator(seed, only);
+  const generate = caseGenerator(seed, only);
   const caseProcess = new CaseProcess([__filename, "judge", String(seed), only], LIMIT_MS);
   const signal = interruptSignal();
   signal.addEventListener("abort", () => caseProcess.end());
@@ -52,7 +52,7 @@ async function runCampaign(seed: number, total: number, only: string): Promise<n
     if (answer.finding !== undefined) {
       progress.clear();
       state.findings++;
-      reportFinding(state.done, generator.case(state.done), answer);
+      reportFinding(state.done, generate(state.done), answer);
     }
     state.digest = sha256([state.digest, answer.hash]);
     if (++state.done % CHECKPOINT_EVERY === 0) checkpoint.write(state);
@@ -75,10 +75,10 @@ function reportFinding(number: number, drawn: GeneratedCase, answer: CaseAnswer)
   sayToStderr(shown((answer.output ?? "").slice(-OUTPUT_MAX)));
 }
 
-function serveCases(generator: CaseGenerator): void {
+function serveCases(generate: CaseGenerator): void {
   const parent = new Socket({ fd: CASES_FD, readable: true, writable: true });
   const handleCase = async (number: string): Promise<void> => {
-    const { boundary, input } = generator.case(Number(number));
+    const { boundary, input } = generate(Number(number));
     const { output, finding } = await judge(boundary, input);
     const answer: CaseAnswer = { hash: sha256([output]), ...(finding !== undefined && { finding, output }) };
     parent.write(`${JSON.stringify(answer)}\n`);
@@ -88,7 +88,7 @@ function serveCases(generator: CaseGenerator): void {
 }
 
 const [, , task, seed, boundary] = process.argv;
-if (task === "judge") serveCases(new CaseGenerator(Number(seed), boundary));
+if (task === "judge") serveCases(caseGenerator(Number(seed), boundary));
 else {
   const { SEED, CASES, ONLY = "" } = process.env;
   void runCampaign(Number(SEED || 1), Number(CASES || 100_000), ONLY).then((code) => process.exit(code));
