@@ -360,12 +360,13 @@ export const gradesFileSchema = z.strictObject({
 
 export type GradesFile = z.infer<typeof gradesFileSchema>;
 
+export function submissionNamesOf(grades: readonly Grade[]): string[] {
+  return grades.map(({ submission }) => submission);
+}
+
 /** Returns the submissions that another shard grades. */
 export function submissionsOfOtherShards({ grades, provenance }: Pick<GradesFile, "grades" | "provenance">): string[] {
-  return without(
-    provenance?.submissions.map(({ name }) => name) ?? [],
-    grades.map(({ submission }) => submission),
-  );
+  return without(provenance?.submissions.map(({ name }) => name) ?? [], submissionNamesOf(grades));
 }
 
 /** Returns whether the submission has a grade. It has none after a fault, or if a test with points has no verdict. */

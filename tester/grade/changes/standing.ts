@@ -3,7 +3,7 @@
  * grading gives one student: the grade, the total, and the deadline that applied.
  */
 import { indexBy } from "../../base/index-by";
-import { hasTotal, type Grade, type GradesFile } from "../result";
+import { hasTotal, submissionNamesOf, type Grade, type GradesFile } from "../result";
 import { sheetOf } from "../sheet";
 import { pairRows } from "../students/join/join";
 import { gradeFinder, isInOtherShard } from "../students/published";
@@ -95,7 +95,7 @@ export function pairStandings(earlier: GradesFile | undefined, file: GradesFile)
     return { is, was: byStudent ?? (is.row && hadTable ? undefined : is.grade && unowned.get(is.grade.submission)) };
   });
   const paired = new Set(pairs.map(({ was }) => was));
-  const names = new Set(file.grades.map(({ submission }) => submission));
+  const names = new Set(submissionNamesOf(file.grades));
   // A submission that had no owner isn't gone if it still has a grade: it has been matched to students, or to nobody.
   const isClaimed = ({ row, label }: Standing): boolean => row === undefined && names.has(label);
   return [...pairs, ...before.filter((was) => !paired.has(was) && !isClaimed(was)).map((was) => ({ was }))];

@@ -25,7 +25,7 @@ import { Publication } from "../class/publication";
 import { noListener, type Listener, reportList, warning } from "../listener";
 import { NoticeLog } from "../notices";
 import { GradeJournal } from "../execute/journal";
-import type { GradesFile } from "../result";
+import { submissionNamesOf, type GradesFile } from "../result";
 import { mergeMatches } from "../folder/saved-options";
 import { existsSync, lstatSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { folderName } from "../candidate/folder-name";
@@ -72,10 +72,7 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
     const contents = { graded, adjustments, timelines, isMerge: true };
     const publication = new Publication(contents, outputs, lockedState, log);
     reportReplacedOptions(lockedState.memory?.choices ?? {}, memory.choices, warning(listener));
-    gatherSubmissions(folders, lockedFolder.copies.path, [
-      ...grades.map(({ submission }) => submission),
-      ...merged.missing,
-    ]);
+    gatherSubmissions(folders, lockedFolder.copies.path, [...submissionNamesOf(grades), ...merged.missing]);
     const journal = new GradeJournal(join(out, JOURNAL_FILE));
     for (const folder of folders) journal.importFrom(join(folder, JOURNAL_FILE));
     publication.write(lockedFolder.copies);
@@ -117,7 +114,7 @@ function readShards(
 function asSection(shard: Shard, { folder, ...sectionGrades }: ShardGrades): Shard {
   const { choices, cautions } = shard.memory!;
   const submissions = sectionGrades.provenance!.submissions.map(({ name }) => name);
-  const graded = sectionGrades.grades.map(({ submission }) => submission);
+  const graded = submissionNamesOf(sectionGrades.grades);
   const [unknownToClass, notGradedHere] = [submissions, graded].map((names) =>
     new ConfirmedMatches(choices.match).unknownAmong(names),
   );
@@ -160,7 +157,7 @@ function withStudents(
   const matches = new ConfirmedMatches(choices.match);
   if (rows === undefined) return { format: "raftlab/grades/1", ...merged };
   const { students, lost } = withLossesSettled(rows, {
-    names: new Set([...merged.grades.map(({ submission }) => submission), ...missing]),
+    names: new Set([...submissionNamesOf(merged.grades), ...missing]),
     isDecided: (name) => matches.of(name) !== undefined,
     wordFor: () => "LOGIN",
   });

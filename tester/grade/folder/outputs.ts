@@ -28,7 +28,7 @@ import { rename } from "../../base/platform/rename.cjs";
 import { MEMORY_FILE } from "./memory-file";
 import { folderName } from "../candidate/folder-name";
 import { olderFolderName } from "./upgrade/older-names";
-import type { GradesFile } from "../result";
+import { submissionNamesOf, type GradesFile } from "../result";
 
 const BACKUPS_FOLDER = "earlier";
 
@@ -197,7 +197,7 @@ export type IsOfSubmission = (name: string) => boolean;
 
 /** Returns a predicate that matches every submission that was ever graded into the folder. */
 export function makeSubmissionNameMatcher(folder: string, before: GradesFile | undefined): IsOfSubmission {
-  const graded = before?.grades.map(({ submission }) => submission) ?? [];
+  const graded = submissionNamesOf(before?.grades ?? []);
   const staged = before?.provenance?.submissions.map(({ name }) => name) ?? [];
   const names = [...graded, ...staged, ...namesInJournal(join(folder, JOURNAL_FILE))];
   const known = new Set([...names.map(folderName), ...names.map(olderFolderName)]);

@@ -97,10 +97,11 @@ function adjustmentCells(grade: Grade): (string | number)[] {
 export function gradesCsv(stored: readonly Grade[], absent: readonly Absent[] = []): string {
   const grades = splitByMember(stored);
   const labs = grades[0]?.labs.map(({ lab }) => lab) ?? [];
-  const hasStudents = absent.length > 0 || grades.some(({ students }) => students !== undefined);
-  const isLate = grades.some(({ lateness }) => lateness !== undefined);
-  const isAdjusted = grades.some(({ adjustments }) => adjustments !== undefined);
-  const hasCommits = grades.some(({ commit }) => commit !== undefined);
+  const anyHas = (field: keyof Grade): boolean => grades.some((grade) => grade[field] !== undefined);
+  const hasStudents = absent.length > 0 || anyHas("students");
+  const isLate = anyHas("lateness");
+  const isAdjusted = anyHas("adjustments");
+  const hasCommits = anyHas("commit");
   const rowOf = (
     submission: string,
     students: readonly Student[] | undefined,

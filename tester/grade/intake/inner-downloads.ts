@@ -22,7 +22,7 @@ import { GENERIC_FOLDER_NAME, isCollection, mayNameStudent } from "./folder-name
 
 import { type HandedIn, someNames } from "./handed-in";
 import { listInnerUploads, type InnerUpload } from "./inner-uploads";
-import { addClaim, type Unclaimed } from "../students/match/unclaimed";
+import { addClaim, noClaims, type Unclaimed } from "../students/match/unclaimed";
 
 /**
  * Returns a folder's name without the assignment, as `ada` for `raft-labs-ada` or for GitHub's `raft-labs-ada-main`.
@@ -148,7 +148,7 @@ export function findInnerDownloads(
   roster: Enrollment | undefined,
   listener: Listener,
 ): Unclaimed {
-  const found: Unclaimed = { submissions: new Map(), students: new Map() };
+  const found = noClaims();
   const downloads = new InnerDownloads(all, roster);
   for (const each of all) {
     const download = downloads.inspect(each);

@@ -57,8 +57,12 @@ export function personFinder(rows: readonly StudentRow[]): (row: StudentRow) => 
 
 /** Returns a function that says whether a student is in the class: on the roster, or without one, in the gradebook. */
 export function makeEnrollmentCheck(rows: readonly StudentRow[]): (row: StudentRow) => boolean {
-  const listing = rows.some(({ listedBy }) => listedBy.includes("roster")) ? "roster" : "gradebook";
+  const listing = rows.some(isOnRoster) ? "roster" : "gradebook";
   return ({ listedBy }) => listedBy.includes(listing);
+}
+
+export function isOnRoster({ listedBy }: StudentRow): boolean {
+  return listedBy.includes("roster");
 }
 
 export function labelOfRow(row: StudentRow): string {

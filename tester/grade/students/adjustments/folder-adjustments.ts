@@ -9,7 +9,7 @@ import { isFile, listFolder } from "../../../base/disk";
 import { realPath } from "../../../base/real-path";
 import { UsageError } from "../../../base/usage-error";
 import { type Listener, noListener, emitNotice, reportList, noteSummary, warning, warnOfAll } from "../../listener";
-import { hasTotal, rowProblemsOf, type Grade, type GradesFile } from "../../result";
+import { hasTotal, rowProblemsOf, submissionNamesOf, type Grade, type GradesFile } from "../../result";
 import { EXIT } from "../../../run/outcome";
 import { NO_SUBMISSION_PREFIX } from "../../student";
 import { quotedList, Table } from "../../roster/table/table";
@@ -258,7 +258,7 @@ export interface Shard extends EarlierGrading {
 export function mergeShardAdjustments(shards: readonly Shard[], list: ClassList, listener: Listener): Adjustments {
   const tables = shards.map((shard) => ({ shard, rows: [...readCurrentAdjustments(shard, list, listener)] }));
   const own = tables.flatMap(({ shard, rows }) => {
-    const graded = new Set(shard.before?.grades.map(({ submission }) => submission));
+    const graded = new Set(submissionNamesOf(shard.before?.grades ?? []));
     return rows.filter(([name]) => graded.has(name));
   });
   const all = new Map([...tables.flatMap(({ rows }) => rows), ...own]);

@@ -3,11 +3,11 @@
  * submissions.
  */
 import type { Caution } from "../../listener";
-import type { GradesFile } from "../../result";
+import { submissionNamesOf, type GradesFile } from "../../result";
 import type { GradebookEntry } from "../../roster/gradebook-rows";
 import { NO_SUBMISSION_PREFIX, studentKey } from "../../student";
 import { joinStudents, type Sources } from "./join";
-import { personFinder, rowsBySubmission, studentOf } from "../table";
+import { isOnRoster, personFinder, rowsBySubmission, studentOf } from "../table";
 import type { StudentRow } from "../row";
 
 export interface WithExport {
@@ -34,7 +34,7 @@ export function withExport(file: GradesFile, entries: readonly GradebookEntry[])
 
 /** The roster is the one that the table was made with. */
 export function sourcesOf({ students: stored = [] }: GradesFile, entries: readonly GradebookEntry[]): Sources {
-  const roster = stored.filter(({ listedBy }) => listedBy.includes("roster")).map((row) => row.roster!);
+  const roster = stored.filter(isOnRoster).map((row) => row.roster!);
   return { roster: roster.length === 0 ? undefined : roster, entries, stored };
 }
 
@@ -49,8 +49,8 @@ export function withStudents(file: GradesFile, students: StudentRow[]): GradesFi
   });
   const submitters = new Set(students.filter(({ submissions }) => submissions.length > 0).map(({ key }) => key));
   const absent = file.absent?.filter((student) => !submitters.has(studentKey(student)));
-  if (students.some(({ listedBy }) => listedBy.includes("roster"))) return { ...file, grades, absent, students };
-  const names = new Set(grades.map(({ submission }) => submission));
+  if (students.some(isOnRoster)) return { ...file, grades, absent, students };
+  const names = new Set(submissionNamesOf(grades));
   const known = new Set([...submitters, ...(absent ?? []).map(studentKey)]);
   const added = students.filter(
     ({ key, listedBy, isWaiting }) =>

@@ -10,7 +10,7 @@ import type { ClassMember, ClassTable } from "../enrollment";
 import type { Enrolled } from "../../roster/roster";
 import { Teams } from "../teams";
 import { shellWord } from "./match";
-import { addClaim, type Unclaimed } from "./unclaimed";
+import { addClaim, noClaims, type Unclaimed } from "./unclaimed";
 
 /** Which inputs aren't in Unicode. */
 export type LegacyInputs = Readonly<Record<"roster" | "gradebook" | "download", boolean | undefined>>;
@@ -26,7 +26,7 @@ export function findMisreadNames(
   table: ClassTable | undefined,
   legacy: LegacyInputs,
 ): Unclaimed {
-  const found: Unclaimed = { submissions: new Map(), students: new Map() };
+  const found = noClaims();
   if (table === undefined || !Object.values(legacy).includes(true)) return found;
   const teams = new Teams(table, all);
   const ownersOf = (each: HandedIn): readonly Enrolled[] => teams.ownershipOf(each).owners;

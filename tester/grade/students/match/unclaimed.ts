@@ -21,6 +21,10 @@ export interface Unclaimed {
   students: Map<string, { open: string; mayOwn: string[] }>;
 }
 
+export function noClaims(): Unclaimed {
+  return { submissions: new Map(), students: new Map() };
+}
+
 export function addClaim({ students }: Unclaimed, student: Enrolled, submission: string, reason: string): void {
   const key = studentKey(student);
   students.set(key, { open: reason, mayOwn: [...(students.get(key)?.mayOwn ?? []), submission] });
@@ -45,7 +49,7 @@ function describeOwnerDoubt(name: string, students: readonly Enrolled[]): string
 }
 
 export function findUnclaimed(all: readonly HandedIn[], roster: Enrollment | undefined): Unclaimed {
-  const found: Unclaimed = { submissions: new Map(), students: new Map() };
+  const found = noClaims();
   if (roster === undefined) return found;
   const teams = new Teams(roster, all);
   const owned = new Map<Enrolled, HandedIn[]>(roster.students.map((student) => [student, []]));

@@ -15,11 +15,11 @@ import { studentKey } from "../../student";
 import { pairRows } from "../join/join";
 import { combineRows, exportedFactsOf } from "./merge-tables";
 import type { StudentRow } from "../row";
-import { labelOfRow, rowsBySubmission } from "../table";
+import { isOnRoster, labelOfRow, rowsBySubmission } from "../table";
 import { quotedList } from "../../roster/table/table";
 
 function rosterOf({ students = [] }: ShardGrades): StudentRow[] {
-  return students.filter(({ listedBy }) => listedBy.includes("roster"));
+  return students.filter(isOnRoster);
 }
 
 /**
@@ -113,7 +113,7 @@ function checkTeams(sections: readonly ShardGrades[]): void {
 
 /** A student's row comes from the section whose roster has her, or else from one that has her submission. */
 function mergeStudents(sections: readonly ShardGrades[]): StudentRow[] {
-  const tables = sections.map(({ students = [] }) => students.filter(({ listedBy }) => !listedBy.includes("roster")));
+  const tables = sections.map(({ students = [] }) => students.filter((row) => !isOnRoster(row)));
   const submitters = tables.map((rows) => rows.filter(({ submissions }) => submissions.length > 0));
   return [...submitters, ...tables].reduce(
     (rows, others) => combineRows(rows, others, (row) => row),
