@@ -5,7 +5,7 @@
 import { existsSync, realpathSync } from "node:fs";
 import { KitGap } from "../base/fault";
 import { UsageError } from "../base/usage-error";
-import { whyNotInEdition, editionLabNumbers } from "../course/editions";
+import { isInEdition, whyNotInEdition, editionLabNumbers } from "../course/editions";
 import { labNames } from "../course/registry";
 import { collectSubmission, type SubmittedFile } from "../grade/candidate/submission";
 import { quoteArgument } from "../report/run-commands";
@@ -30,6 +30,11 @@ export function readSubmittedFiles(impl: string | undefined): SubmittedFile[] {
 export function detectEdition(impl: string | undefined): CourseEdition | undefined {
   const files = readSubmittedFiles(impl);
   return languageOfFiles(files)?.editionOf(files);
+}
+
+/** Returns those of the lab parts that the edition has. */
+export function labsInEdition(edition: CourseEdition | undefined, labs: readonly string[]): string[] {
+  return labs.filter((lab) => isInEdition(edition, lab));
 }
 
 /** Returns the lab parts that `typedLab` selects: one part, or all parts of a lab. `nameOf` gives each part's name. */

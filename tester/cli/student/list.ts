@@ -6,9 +6,9 @@ import { labTitle } from "../../report/terminal/test-lines";
 import { allLabsAbout, defaultProtocol, labNames, scenariosOf, testsOutsideScope } from "../../course/registry";
 import { chooseScenarios, fullName, type ListedScenario } from "../../course/choose-tests";
 import { endsAtGoals, seedCountOf, type Tier } from "../../course/tiers";
-import { isInEdition, editionLabNumbers } from "../../course/editions";
+import { editionLabNumbers } from "../../course/editions";
 import { alignRight, joinShown, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
-import { checkLabsSupported, detectEdition } from "../course-numbers";
+import { checkLabsSupported, detectEdition, labsInEdition } from "../course-numbers";
 import { say, sayWrapped, widthOfOutput } from "../say";
 import { checkExists } from "../submission";
 
@@ -50,7 +50,7 @@ export function list(selectors: readonly string[], { impl = DEFAULT_IMPL }: { im
   const edition = detectEdition(impl);
   if (edition !== undefined) checkLabsSupported(selectors, impl, edition);
   const all = edition === undefined ? labNames() : allLabsAbout(defaultProtocol());
-  const chosen = chooseScenarios(selectors.length === 0 ? all.filter((lab) => isInEdition(edition, lab)) : selectors);
+  const chosen = chooseScenarios(selectors.length === 0 ? labsInEdition(edition, all) : selectors);
   const width = widthOfOutput();
   for (const [i, [lab, labTests]] of [...Map.groupBy(chosen, (each) => each.lab)].entries()) {
     if (i > 0) say(line``);

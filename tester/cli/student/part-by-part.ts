@@ -3,9 +3,8 @@ import { unique } from "../../base/lists";
 import { line } from "../../base/text/shown";
 import { defaultLabs, labNames } from "../../course/registry";
 import { fullName } from "../../course/choose-tests";
-import { isInEdition } from "../../course/editions";
 import { EXIT } from "../../run/outcome";
-import { detectEdition } from "../course-numbers";
+import { detectEdition, labsInEdition } from "../course-numbers";
 import { interruptSignal } from "../interrupt";
 import { isMine } from "../own/own-files";
 import { say } from "../say";
@@ -18,10 +17,7 @@ import { test, selectTests, type TestOptions } from "./test";
 export function testsByPart(selectors: readonly string[], options: TestOptions): string[][] {
   const edition = detectEdition(options.impl);
   const labs = unique([...defaultLabs(), ...labNames()]);
-  const tests = selectTests(
-    selectors.length > 0 ? selectors : labs.filter((lab) => isInEdition(edition, lab)),
-    options,
-  );
+  const tests = selectTests(selectors.length > 0 ? selectors : labsInEdition(edition, labs), options);
   return labs.map((lab) => tests.filter((each) => each.lab === lab).map(fullName)).filter((names) => names.length > 0);
 }
 

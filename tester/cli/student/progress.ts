@@ -16,14 +16,14 @@ import {
   protocolOfLab,
   scenariosOf,
 } from "../../course/registry";
-import { whyNotInEdition, isInEdition, editionLabNumbers } from "../../course/editions";
+import { whyNotInEdition, editionLabNumbers } from "../../course/editions";
 import { hiddenLines, HOW_TO_MEASURE } from "../../report/terminal/summary";
 import { labName, labTitle, type LabNumbers } from "../../report/terminal/test-lines";
 import { isMeasured, scoreLab, type LabScore } from "../../report/lab-scores";
 import type { Paint } from "../../report/terminal/paint";
 import { chooseProtocol, labsFor } from "../choose";
 import { resolveProtocol } from "../choose-protocol";
-import { detectEdition } from "../course-numbers";
+import { detectEdition, labsInEdition } from "../course-numbers";
 import { resolveSubmission, starterFor } from "../submission";
 import { latestResults, storedScore } from "../latest-results";
 import { CurrentPrograms } from "../student-suite/current-programs";
@@ -154,7 +154,7 @@ export async function progress({ impl, protocol: named }: { impl: string; protoc
   const edition = detectEdition(submissionFolder);
   const defaultLabList = edition === undefined ? labsInOrder() : labsAbout(defaultProtocol());
   const requestedLabs = requestedProtocol === undefined ? defaultLabList : labsFor(requestedProtocol);
-  const labs = requestedLabs.filter((lab) => isInEdition(edition, lab));
+  const labs = labsInEdition(edition, requestedLabs);
   if (labs.length === 0 && requestedLabs.length > 0) throw new KitGap(whyNotInEdition(edition, requestedLabs[0]));
   const programs = new CurrentPrograms();
   const allRows = await Promise.all(

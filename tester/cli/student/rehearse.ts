@@ -6,7 +6,6 @@
 import { sha256 } from "../../base/platform/sha256";
 import { line, type Shown } from "../../base/text/shown";
 import { partsNamed } from "../../course/choose-tests";
-import { isInEdition } from "../../course/editions";
 import { labPart, hiddenTestPoints } from "../../course/registry";
 import type { Program } from "../../engine/runtime/program";
 import { planHash } from "../../grade/plan";
@@ -23,7 +22,7 @@ import { defaultConfinement } from "../../run/sandbox/sandbox";
 import { exitCodeOf } from "../../run/verdict";
 import { resolveProtocol } from "../choose-protocol";
 import { chooseScope } from "../choose-scope";
-import { checkLabsSupported, detectEdition } from "../course-numbers";
+import { checkLabsSupported, detectEdition, labsInEdition } from "../course-numbers";
 import { interruptSignal } from "../interrupt";
 import { createTerminalReport } from "../output";
 import { paintOfOutput, print, say, sayWrapped, widthOfOutput } from "../say";
@@ -74,7 +73,10 @@ export async function rehearseUntil(
 function chooseParts(names: readonly string[], impl: string): string[] {
   const edition = detectEdition(impl);
   if (edition !== undefined) checkLabsSupported(names, impl, edition, "rehearse");
-  return names.flatMap((name) => partsNamed(name.toLowerCase())).filter((lab) => isInEdition(edition, lab));
+  return labsInEdition(
+    edition,
+    names.flatMap((name) => partsNamed(name.toLowerCase())),
+  );
 }
 
 /** Returns each lab part's program. If the code has errors, prints them and returns undefined. */

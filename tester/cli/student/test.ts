@@ -15,11 +15,10 @@ import { UsageError } from "../../base/usage-error";
 import { chooseSeed, chooseSeeds } from "../choose";
 import { resolveProtocol } from "../choose-protocol";
 import { findTestsBeyondCourse } from "../choose-scope";
-import { checkLabsSupported, detectEdition } from "../course-numbers";
+import { checkLabsSupported, detectEdition, labsInEdition } from "../course-numbers";
 import { defaultLabs } from "../../course/registry";
 import type { RunName } from "../../course/run-name";
 import { filterScenarios, labsIn, type ListedScenario } from "../../course/choose-tests";
-import { isInEdition } from "../../course/editions";
 import { chooseTests, isMine } from "../own/own-files";
 import { testMine } from "../own/test-mine";
 import { loadSavedRuns, replaceOlderRuns } from "../student-suite/saved-runs";
@@ -117,9 +116,7 @@ function loadEarlierFailures(options: TestOptions, tests: readonly ListedScenari
 export function selectTests(selectors: readonly string[], { name, beyond, impl }: TestOptions): ListedScenario[] {
   const edition = detectEdition(impl);
   if (edition !== undefined) checkLabsSupported(selectors, impl, edition);
-  const tests = chooseTests(
-    selectors.length > 0 ? selectors : defaultLabs().filter((lab) => isInEdition(edition, lab)),
-  );
+  const tests = chooseTests(selectors.length > 0 ? selectors : labsInEdition(edition, defaultLabs()));
   const named = beyond ? findTestsBeyondCourse(tests) : tests;
   return name === undefined ? named : filterScenarios(named, name);
 }

@@ -8,8 +8,7 @@ import { latestResults, type LatestResult } from "../../latest-results";
 import { CurrentPrograms } from "../../student-suite/current-programs";
 import { submissionFolder } from "../../submission";
 import { selectTests, type TestOptions } from "../test";
-import { detectEdition } from "../../course-numbers";
-import { isInEdition } from "../../../course/editions";
+import { detectEdition, labsInEdition } from "../../course-numbers";
 import { isCounterexampleRun, loadSavedRuns } from "../../student-suite/saved-runs";
 import type { RunName } from "../../../course/run-name";
 
@@ -24,7 +23,7 @@ function labsOfSubmission({ impl, protocol }: TestOptions): readonly string[] {
   if (requested !== undefined) return labsFor(requested);
   const edition = detectEdition(impl);
   const all = edition === undefined ? labNames() : allLabsAbout(defaultProtocol());
-  return unique([...defaultLabs(), ...all]).filter((lab) => isInEdition(edition, lab));
+  return labsInEdition(edition, unique([...defaultLabs(), ...all]));
 }
 
 /**
