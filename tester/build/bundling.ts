@@ -57,7 +57,7 @@ function replaceFile({ path, contents }: OutputFile): void {
 export async function bundleInMemory(
   kit: string,
   names: readonly OutputName[],
-  extraOptions: BuildOptions = {},
+  extraOptions: BuildOptions,
   parts: readonly LabFiles[] = findLabs(kit),
 ): Promise<OutputFile[]> {
   const plugins = [...(extraOptions.plugins ?? []), withLabs(kit, parts)];

@@ -56,7 +56,7 @@ export class CodeHasher {
    */
   constructor(
     private readonly aliases: ReadonlyMap<string, string>,
-    private readonly isLabFile: (file: string) => boolean = () => false,
+    private readonly isLabFile: (file: string) => boolean,
   ) {}
 
   /**

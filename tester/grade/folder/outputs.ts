@@ -107,7 +107,7 @@ export class Outputs {
     private readonly folder: string,
     private written: WrittenHashes,
     private readonly backup: Backup,
-    private readonly inputs: readonly string[] = [],
+    private readonly inputs: readonly string[],
   ) {}
 
   /**

@@ -36,7 +36,7 @@ export function parseMoment(text: string, locale: DateLocale = {}): number | und
 }
 
 /** Like {@link parseMoment}, but a time without seconds means the end of that minute. */
-export function parseDeadline(text: string, locale: DateLocale = {}): number | undefined {
+export function parseDeadline(text: string, locale: DateLocale): number | undefined {
   const reading = parseUnambiguous(text, locale);
   return reading && deadlineOf(reading).toMillis();
 }
