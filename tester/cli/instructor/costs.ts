@@ -31,7 +31,7 @@ export function computeCosts(units: readonly Unit[]): Cost[] {
       ({ result, cost }) =>
         result.lab === lab && result.earned === result.points && result.points > 0 && cost.cpuMs > 0,
     );
-    const inOrder = [...fullScores].sort((a, b) => a.cost.cpuMs - b.cost.cpuMs);
+    const inOrder = fullScores.toSorted((a, b) => a.cost.cpuMs - b.cost.cpuMs);
     const median = inOrder.at(Math.floor((inOrder.length - 1) / 2));
     if (median === undefined) return [];
     const runs = sumBy(median.result.tests, ({ seedsRun }) => seedsRun);

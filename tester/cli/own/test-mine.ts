@@ -75,7 +75,7 @@ function jestArguments(files: readonly string[], { name, first }: OwnTestOptions
 async function runJest(files: readonly string[], options: OwnTestOptions, mustMatch: boolean): Promise<number> {
   const args = jestArguments(files, options, mustMatch);
   const env = { ...process.env, IMPL: options.impl === DEFAULT_IMPL ? "" : resolve(options.impl) };
-  await new Promise<void>((done) => whenPrinted(done));
+  await new Promise<void>(whenPrinted);
   // Jest reports on standard error. Redirect that to standard output, because the report is this command's main output.
   const jest = spawn(process.execPath, args, { cwd: projectRoot(), env, stdio: ["ignore", 1, 1] });
   const stop = (): void => void jest.kill();

@@ -61,7 +61,7 @@ export function failureRate({ ran, passed }: Pick<TestColumn, "ran" | "passed">)
 
 /** Sorts tests by failure rate, highest first. Ties keep their order. */
 export function mostFailedFirst<T extends Pick<TestColumn, "ran" | "passed">>(tests: readonly T[]): T[] {
-  return [...tests].sort((a, b) => failureRate(b) - failureRate(a));
+  return tests.toSorted((a, b) => failureRate(b) - failureRate(a));
 }
 
 /** The orders in which the heat map can show submissions (rows) and tests (columns). */

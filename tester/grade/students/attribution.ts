@@ -273,7 +273,7 @@ function selectCountingSubmissions(
   if (submissions.length === 1 || submissions.some(({ open }) => open !== undefined)) return submissions;
   if (new Set(submissions.map(({ name }) => hashes.get(name) ?? name)).size > 1) return submissions;
   const own = submissions.filter(({ authors }) => authors.includes(student));
-  return own.length > 0 ? own : [...submissions].sort((a, b) => daysLateOf(a) - daysLateOf(b)).slice(0, 1);
+  return own.length > 0 ? own : submissions.toSorted((a, b) => daysLateOf(a) - daysLateOf(b)).slice(0, 1);
 }
 
 /**

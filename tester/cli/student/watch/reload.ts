@@ -64,7 +64,7 @@ export class Reloader {
   async reload(signal: AbortSignal, release: () => void): Promise<void> {
     this.seen = stampOfTests();
     say(line`\nThe tests have changed. Loading them ...`);
-    await new Promise<void>((resolve) => whenPrinted(resolve));
+    await new Promise<void>(whenPrinted);
     const { status } = spawnSync(process.execPath, [launcher(), "list"], { stdio: ["ignore", "ignore", "inherit"] });
     // A Ctrl-C during the build arrives only now.
     await new Promise((resolve) => setTimeout(resolve, 10));
