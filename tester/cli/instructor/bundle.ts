@@ -8,7 +8,7 @@ import { counted } from "../../base/text/counted";
 import { isFile } from "../../base/disk";
 import { kitRoot } from "../../base/kit-root";
 import { keepOutOfGit } from "../../base/private-files";
-import { line, shown, shownLine } from "../../base/text/shown";
+import { line, shown, shownLine, type Shown } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import { writeUserFile } from "../../base/user-path";
 import { BUNDLED_NODE } from "../../build/gradescope/node";
@@ -108,7 +108,11 @@ export async function bundle(platform: string, zip: string, rawOptions: RawBundl
   throw new UsageError(`There is no bundle for "${platform}". Use gradescope, classroom50 or prairielearn.`);
 }
 
-const PUBLIC_SEEDS = line`raftlab grade gives the same scores only with --salt none.`;
+function reportImageBundle(zip: string, labs: readonly string[], lacking: Shown): void {
+  say(line`${shownLine(zip)}: labs ${shown(labs.join(", "))}, with no ${lacking}.`);
+  for (const each of describeGivenAway({ root: kitRoot(), labs })) say(each);
+  say(line`raftlab grade gives the same scores only with --salt none.`);
+}
 
 /**
  * Plans a bundle that is a Docker image with its own compilers. Such a bundle can't hold a secret, so `--salt` and
@@ -127,8 +131,7 @@ async function bundleForPrairieLearn(zip: string, options: BundleFlags): Promise
   const labs = labsIn(plan.labs);
   const args = buildGraderArgs(options, PLATFORMS.prairielearn);
   await writeBundle(zip, createZip(await buildPrairieLearnFiles(buildRelease(kitRoot(), labs), args)), options);
-  say(line`${shownLine(zip)}: labs ${shown(labs.join(", "))}, with no hidden seeds.`);
-  for (const each of [...describeGivenAway({ root: kitRoot(), labs }), PUBLIC_SEEDS]) say(each);
+  reportImageBundle(zip, labs, line`hidden seeds`);
   say(line`Unzip it, run docker build in image/, and publish the image, such as on Docker Hub or GHCR.`);
   say(line`Copy serverFilesCourse/ into your course, and keep it private: it has any hidden tests.`);
   say(line`The question is info.json and question.html. Enter your image's name in info.json.`);
@@ -167,8 +170,7 @@ async function bundleForClassroom50(zip: string, options: BundleFlags): Promise<
   const publicOptions = hidden > 0 ? { ...options, labs: plan.labs.flatMap(publicTestNames) } : options;
   const args = buildGraderArgs(publicOptions, PLATFORMS.classroom50);
   await writeBundle(zip, createZip(await buildClassroom50Files(buildRelease(kitRoot(), labs), args)), options);
-  say(line`${shownLine(zip)}: labs ${shown(labs.join(", "))}, with no hidden seeds or hidden tests.`);
-  for (const each of [...describeGivenAway({ root: kitRoot(), labs }), PUBLIC_SEEDS]) say(each);
+  reportImageBundle(zip, labs, line`hidden seeds or hidden tests`);
   if (hidden > 0) say(line`Left out: ${counted(hidden, "hidden test")}, so scores differ from those of raftlab grade.`);
   if (options.sandbox === "strict") say(line`The container must be allowed to run bubblewrap, or nobody gets a grade.`);
   say(line`Unzip it, and run docker build in that folder.`);
