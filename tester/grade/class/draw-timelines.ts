@@ -4,6 +4,7 @@
  */
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { buildExcerpt } from "../pages/excerpt";
 import { groupsBy } from "../../base/lists";
 import { counted } from "../../base/text/counted";
 import { KitError } from "../../base/fault";
@@ -12,14 +13,7 @@ import { sumBy } from "../../base/sum";
 import { writeWholeFile } from "../../base/whole-file";
 import { languageOf } from "../../submission/languages";
 import { showName } from "../../submission/file-name";
-import {
-  missingTimelines,
-  type PlannedTimeline,
-  codeFileFor,
-  excerptLine,
-  serializeExcerpt,
-  keyLine,
-} from "../pages/timelines";
+import { missingTimelines, type PlannedTimeline, codeFileFor, excerptLine, keyLine } from "../pages/timelines";
 import { compileIn } from "../../run/gate/compile-in-child";
 import { EXIT } from "../../run/outcome";
 import { GRADED_TRACE_MAX, REPLAY_TRACE_MAX } from "../../run/limits";
@@ -204,7 +198,7 @@ function renderResult(result: ScenarioResult, timeline: PlannedTimeline): string
   const parts = readPageParts("timeline-page");
   try {
     const explained = withRunReport(result);
-    const code = excerptLine(serializeExcerpt(explained));
+    const code = excerptLine(JSON.stringify(buildExcerpt(explained)));
     // Only the excerpt of the student's code is needed for this run, without a drawing.
     if (timeline.isCodeOnly) return code;
     // Timelines in a grades folder show the code that ran at each point, but not the whole files.

@@ -16,9 +16,8 @@ import { testsOf, type Grade, type LabGrade, type TestGrade } from "../result";
 import { judgingCodeIdOf, type GraderKit } from "../execute/grader-kit";
 import type { Grading } from "../../settings";
 import { DEFAULT_IMPL } from "../../report/run-commands";
-import type { ExplainedResult } from "../../explain/explain";
 import { parseExcerpt } from "../folder/upgrade/older-excerpt";
-import { buildExcerpt, type Excerpt } from "./excerpt";
+import type { Excerpt } from "./excerpt";
 import { bestExplained } from "./best-explained";
 import { parseToken } from "../../course/token";
 import { sheetOf } from "../sheet";
@@ -179,10 +178,6 @@ const TAIL_BYTES = 65_536;
 /** Returns the name of the file that holds only the code, given that of the timeline. */
 export function codeFileFor(timeline: string): string {
   return timeline.replace(/\.html$/, ".code");
-}
-
-export function serializeExcerpt(result: ExplainedResult): string {
-  return JSON.stringify(buildExcerpt(result));
 }
 
 /**
