@@ -14,7 +14,8 @@ import {
   table,
 } from "./form-files";
 
-interface ExplainedForm extends WrongForm {
+interface ExplainedForm extends Omit<WrongForm, "test"> {
+  lab: string;
   /** The bug, in one sentence. */
   sin: string;
   /** A quick-tier run that fails in the 2025 edition, and the law that it breaks. */
