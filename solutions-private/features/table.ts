@@ -7,11 +7,11 @@ import { formatTable } from "../../tester/dev/docs/generated";
 
 /** What each feature means. Its trial demands just that. */
 const FEATURES = {
-  watch: "`make watch` goes through the part's steps, and shows the first failure.",
-  rehearsal: "`raftlab rehearse` finds a bug on new seeds.",
+  watch: "Watch mode shows a failure under the step of the part that it belongs to.",
+  rehearsal: "A rehearsal's trials find a bug on new seeds.",
   grade: "`raftlab grade-one` takes points for a bug, and gives those of the other tests.",
   handout: "A handout of this part alone runs its tests.",
-  walks: "Generated runs follow a test that passes.",
+  "generated runs": "Extra runs with random faults follow a test that passes.",
   cause: "A failure names the rule that a server broke first.",
   frame: "A wrong result shows a place in the student's code, and not only an exception or a hang.",
   counterexample: "`raftlab shrink` turns a failure into a short list of steps.",
@@ -39,12 +39,12 @@ interface Gap {
 
 const GAPS: readonly Gap[] = [
   {
-    features: ["walks"],
+    features: ["generated runs"],
     labs: ["1a", "1b"],
     reason: "Lab 1 has one server and no replica, and its own tests lose and delay the clerks' messages.",
   },
   {
-    features: ["walks"],
+    features: ["generated runs"],
     labs: ["5b", "5c"],
     reason: "These parts are about controllers that crash or compete, and the generator can't make them do that.",
   },

@@ -154,7 +154,7 @@ export const TRIALS: Readonly<Record<Feature, (subject: Subject) => Promise<Trie
   rehearsal,
   grade,
   handout,
-  walks,
+  "generated runs": walks,
   cause,
   frame,
   counterexample,

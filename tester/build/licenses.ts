@@ -2,7 +2,6 @@
 import type { Plugin } from "esbuild";
 import { readdirSync } from "node:fs";
 import { resolve } from "node:path";
-import { unique } from "../base/lists";
 import { readUnixText } from "../base/read-text";
 
 export const LICENSES = "THIRD-PARTY-LICENSES.txt";
@@ -64,12 +63,7 @@ export class Licenses {
    */
   text(earlier = HEAD): string {
     const own = [...this.folders].map((folder) => this.sectionOf(folder));
-    return (
-      HEAD +
-      unique([...earlier.split(SECTION).slice(1), ...own])
-        .sort()
-        .join("")
-    );
+    return HEAD + [...new Set([...earlier.split(SECTION).slice(1), ...own])].sort().join("");
   }
 
   private sectionOf(folder: string): string {

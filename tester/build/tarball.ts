@@ -5,7 +5,7 @@
  */
 import { gzipSync } from "fflate";
 import { createTar } from "nanotar";
-import { byName } from "../submission/tree";
+import { byName } from "../base/sort-by";
 import { UsageError } from "../base/usage-error";
 
 /** The maximum length of a name in a tar header. nanotar silently truncates longer names. */

@@ -1,7 +1,8 @@
 /** Finds the Go Raft package in a submission. A repository may contain drafts and backups next to the real package. */
 import { existsSync } from "node:fs";
 import { basename, join, resolve, sep } from "node:path";
-import { byName, Refusal, type Path, type Tree, type TreeItem } from "../submission/tree";
+import { Refusal, type Path, type Tree, type TreeItem } from "../submission/tree";
+import { byName } from "../base/sort-by";
 import { FolderTree } from "../submission/folder-tree";
 import { GO } from "../submission/language-list";
 import { isDraft } from "../submission/file-name";

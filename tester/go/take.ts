@@ -6,7 +6,8 @@
  * also decide a submission's hash, which must not depend on the toolchain.
  */
 import { posix } from "node:path";
-import { byName, Refusal, Unreadable, type Path, type Tree, type TreeItem } from "../submission/tree";
+import { Refusal, Unreadable, type Path, type Tree, type TreeItem } from "../submission/tree";
+import { byName } from "../base/sort-by";
 import { bytesIn, FILE_BYTES_MAX, decodeSource, readTextOrEmpty } from "../submission/source-text";
 import { FILES_MAX, TOTAL_BYTES_MAX, type SubmittedFile, type FileSelection } from "../submission/file-selection";
 import { isPortable, showName } from "../submission/file-name";

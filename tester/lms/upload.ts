@@ -3,7 +3,6 @@
  * cell (her entry in the gradebook) is read just before it is written, and again afterward. Her page follows only once
  * her points have been read back, because a platform may take one and silently drop the other.
  */
-import { groupsBy } from "../base/lists";
 import { Failures, mapInParallel } from "./in-parallel";
 import type { Session } from "./open-service";
 import { pointsOnPage } from "./page-name";
@@ -31,35 +30,12 @@ export async function uploadMarks(
   upload: Upload,
   onProgress: OnProgress,
 ): Promise<Decision[]> {
-  const cells = plan.filter(({ kind }) => kind === "send").map(({ cell }) => cell);
-  const failures = new Failures();
-  const outcomes = new Map<string, Decision>();
   const lock = upload.log.lock();
-  // Members of a group take turns, because each one's write changes the others' cells.
-  await mapInParallel(
-    groupsBy(cells, (cell) => cell.group ?? cell),
-    async (members) => {
-      const group = plan
-        .map(({ cell }) => cell)
-        .filter(({ group }) => group !== undefined && group === members[0].group);
-      let checked: Promise<Decision[]> | undefined;
-      for (const cell of members) {
-        try {
-          const decision = (await (checked ??= checkGroup(session, group, upload))).find(
-            (each) => each.cell.user === cell.user,
-          );
-          outcomes.set(
-            cell.user,
-            decision && decision.kind !== "send" ? decision : await deliver(session, cell, upload),
-          );
-        } catch (error) {
-          outcomes.set(cell.user, { cell, kind: "held", why: `failed: ${failures.explain(error)}` });
-        }
-        onProgress(outcomes.size, cells.length);
-      }
-    },
-  ).finally(() => lock.release());
-  return cells.map(({ user }) => outcomes.get(user)!);
+  try {
+    return await sendAll(session, plan, upload, onProgress);
+  } finally {
+    lock.release();
+  }
 }
 
 /**
@@ -74,6 +50,34 @@ async function withStageRestored(service: Service, cell: Cell, log: SentLog): Pr
   const restored = isInReview ? await service.readCell(user) : cell;
   if (!restored.isInReview) log.addRestored(user);
   return restored;
+}
+
+async function sendAll(
+  session: Session,
+  plan: readonly Decision[],
+  upload: Upload,
+  onProgress: OnProgress,
+): Promise<Decision[]> {
+  const cells = plan.filter(({ kind }) => kind === "send").map(({ cell }) => cell);
+  const failures = new Failures();
+  const outcomes = new Map<string, Decision>();
+  // Members of a group take turns, because each one's write changes the others' cells.
+  await mapInParallel([...Map.groupBy(cells, (cell) => cell.group ?? cell).values()], async (members) => {
+    const group = plan.map(({ cell }) => cell).filter(({ group }) => group !== undefined && group === members[0].group);
+    let checked: Promise<Decision[]> | undefined;
+    for (const cell of members) {
+      try {
+        const decision = (await (checked ??= checkGroup(session, group, upload))).find(
+          (each) => each.cell.user === cell.user,
+        );
+        outcomes.set(cell.user, decision && decision.kind !== "send" ? decision : await deliver(session, cell, upload));
+      } catch (error) {
+        outcomes.set(cell.user, { cell, kind: "held", why: `failed: ${failures.explain(error)}` });
+      }
+      onProgress(outcomes.size, cells.length);
+    }
+  });
+  return cells.map(({ user }) => outcomes.get(user)!);
 }
 
 /** Plans again for a group that gets one grade. The first write gives all members their points, so all are logged. */

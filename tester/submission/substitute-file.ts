@@ -7,7 +7,7 @@
  */
 import { foldName } from "./file-name";
 import type { SubmittedFile } from "./file-selection";
-import { byName } from "./tree";
+import { byName } from "../base/sort-by";
 
 /** The marker shares the file's first line, so that line numbers don't change. Stored files have this text. */
 const MARK = "/* raftlab: lent by the course */ ";

@@ -21,7 +21,8 @@ import { describeJavaScriptFile, JAVASCRIPT_FILE, TYPESCRIPT_ADVICE } from "./pl
 import { bytesIn, FILE_BYTES_MAX, decodeSource, readTextOrEmpty } from "./source-text";
 import { surveyFiles } from "./survey";
 import { FILES_MAX, TOTAL_BYTES_MAX, type SubmittedFile, type FileSelection } from "./file-selection";
-import { byName, Refusal, Unreadable, type Path, type Tree } from "./tree";
+import { Refusal, Unreadable, type Path, type Tree } from "./tree";
+import { byName } from "../base/sort-by";
 
 export { FILES_MAX, TOTAL_BYTES_MAX, type SubmittedFile, type FileSelection } from "./file-selection";
 

@@ -1,4 +1,5 @@
 /** A submission as a tree of files and folders, backed by a folder on disk, an archive, or memory. */
+import { byName } from "../base/sort-by";
 
 /** An entry in a folder. A link has the kind "link", regardless of what it points to. */
 export interface TreeItem {
@@ -47,10 +48,6 @@ export const NAMES_MAX = 1_000;
 /** Lists a folder, sorted by character code so that the order doesn't depend on the file system. */
 export function listSorted(tree: Tree, folder: Path): TreeItem[] {
   return tree.list(folder, NAMES_MAX).sort(byName);
-}
-
-export function byName(a: { name: string }, b: { name: string }): number {
-  return a.name < b.name ? -1 : a.name > b.name ? 1 : 0;
 }
 
 /** Rejects a whole submission. The message is a full sentence. */

@@ -1,4 +1,4 @@
-/** A correct leader that resigns at random moments gets no safety verdict in any test, or in their extra runs. */
+/** A correct leader that resigns at random moments gets no safety verdict in any test, or in a sample of extra runs. */
 import { everyTestOf, findScenario } from "../../../tester/course/registry";
 import { walkEventsOf } from "../../../tester/course/scenario";
 import { QUICK_FOLLOW_UPS } from "../../../tester/run/child/child-messages";
@@ -7,9 +7,9 @@ import type { Trial } from "../mutate/trial";
 import { labsOfProgram } from "../../programs/references";
 import { resigning } from "../../programs/variants/resigning";
 
-/** Only the tests with walks get their extra runs here. Those of all tests would take minutes more. */
+/** Extra runs follow only the tests with walks, and those that get several seeds. All would take minutes more. */
 async function accusations(trial: Trial, lab: string, scenario: string, seeds: number): Promise<string[]> {
-  const followUpPlan = walkEventsOf(findScenario(lab, scenario)!) > 0 ? QUICK_FOLLOW_UPS : undefined;
+  const followUpPlan = seeds > 1 || walkEventsOf(findScenario(lab, scenario)!) > 0 ? QUICK_FOLLOW_UPS : undefined;
   const found: string[] = [];
   for (let seed = 1; seed <= seeds; seed++) {
     // The demand for calm would end many runs at the first resignation, before their later steps.

@@ -27,15 +27,19 @@ export function checkedClaims(failure: ExplainedResult): ReturnType<typeof claim
 export async function checkClaims(): Promise<number> {
   const children = new SpareChildren(UNCONFINED);
   const { signal } = new AbortController();
+  let confirmed = 0;
   let denied = 0;
   for (const mutant of raftMutants) {
     const failure = await inspectedFailure(mutant, new Trial(subjectOf(mutant), children, signal));
     const claims = failure === undefined ? [] : checkedClaims(failure);
     const wrong = claims.filter(({ holds }) => holds === false).map(({ text }) => `  False: ${text}`);
+    const right = claims.filter(({ holds }) => holds);
+    confirmed += right.length;
     denied += wrong.length;
-    say(`${mutant.name}: ${claims.filter(({ holds }) => holds).length} confirmed`, ...wrong);
+    say(`${mutant.name}: ${right.length} confirmed`, ...wrong);
   }
   children.close();
-  say(`Programs: ${raftMutants.length}. False claims: ${denied}.`);
-  return denied > 0 ? EXIT.fail : EXIT.pass;
+  say(`Programs: ${raftMutants.length}. Confirmed claims: ${confirmed}. False claims: ${denied}.`);
+  // Few confirmed claims mean that the sentences are no longer recognized.
+  return denied > 0 || confirmed < raftMutants.length / 2 ? EXIT.fail : EXIT.pass;
 }

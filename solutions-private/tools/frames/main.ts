@@ -17,6 +17,9 @@ export interface FramesOptions {
   patterns?: boolean | undefined;
 }
 
+/** The mistakes that the first seeds miss, so they have no screen. Every other one must fail. */
+const MISSED = ["classes/commit-not-capped-by-new-entries", "go-timers/commits-old-terms"];
+
 function table(heading: string, scored: readonly Scored[], keyOf: (each: Scored) => string): string[] {
   const row = (name: string, cells: readonly (string | number)[]): string =>
     name.padEnd(40) + cells.map((cell) => String(cell).padStart(9)).join("");
@@ -35,11 +38,13 @@ export async function measureFrames(
   const [runs, screens] = ["runs", "screens"].map((name) => join(kitRoot(), RESULTS, "frames", name));
   if (fresh) rmSync(runs, { recursive: true, force: true });
   const needed: string[] = [];
+  let isOneLost = false;
   const measure = async (mistake: Mistake): Promise<Scored | never[]> => {
     const failure = await keepFirstFailure(mistake, runs);
     const scored = typeof failure === "string" ? undefined : scoreFrames(mistake, failure);
     const name = `${mistake.program}/${mistake.name}`;
     say(`${(scored?.verdict ?? (failure as string)).padEnd(11)}${name}${scored?.stray ? `: ${scored.stray}` : ""}`);
+    isOneLost ||= scored === undefined && given.length === 0 && !MISSED.includes(name);
     if (patterns && scored?.verdict === "right") needed.push(...neededPatterns(mistake, failure as ScenarioResult));
     if (scored !== undefined) writeWholeFile(join(screens, `${name}.txt`), scored.screen);
     return scored ?? [];
@@ -55,5 +60,5 @@ export async function measureFrames(
     ...table("", scored, () => "all"),
     `\nThe screens are in ${RESULTS}/frames/screens.`,
   );
-  return scored.some(({ stray }) => stray !== undefined) ? EXIT.fail : EXIT.pass;
+  return isOneLost || scored.some(({ stray }) => stray !== undefined) ? EXIT.fail : EXIT.pass;
 }

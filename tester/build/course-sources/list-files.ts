@@ -1,6 +1,6 @@
 import { existsSync, lstatSync, readdirSync, readlinkSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { byName } from "../../submission/tree";
+import { byName } from "../../base/sort-by";
 import { UsageError } from "../../base/usage-error";
 
 /** @throws UsageError if the path is a link that leads nowhere. What it stood for would otherwise be left out. */

@@ -7,7 +7,7 @@
  */
 import { join } from "node:path";
 import ts from "typescript";
-import { byName } from "../../submission/tree";
+import { byName } from "../../base/sort-by";
 
 export interface ApiEntry {
   name: string;

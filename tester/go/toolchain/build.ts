@@ -13,7 +13,7 @@ import { KitGap, MachineError } from "../../base/fault";
 import { withDirectJumps } from "../wasm/direct-jumps";
 import type { GoProgram } from "../wasm/program";
 import { withRuntimeNotes } from "../wasm/runtime-notes";
-import { byName } from "../../submission/tree";
+import { byName } from "../../base/sort-by";
 import { checksumOf } from "../../submission/compiler/checksum";
 import { isSubstitute } from "../../submission/substitute-file";
 import { formatProblem, type Compiled, type Problem } from "../../submission/compiler/problem";

@@ -5,7 +5,8 @@
 import { join } from "node:path";
 import { without } from "../../base/lists";
 import { archiveEnding, isDocument, isSystemFile, withoutArchiveEnding } from "../../submission/file-name";
-import { byName, type TreeItem } from "../../submission/tree";
+import { type TreeItem } from "../../submission/tree";
+import { byName } from "../../base/sort-by";
 import { FolderTree } from "../../submission/folder-tree";
 import { surveyFiles } from "../../submission/survey";
 import { pathOnDisk } from "../../submission/disk-name";

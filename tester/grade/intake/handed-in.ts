@@ -6,7 +6,7 @@ import { unique, without } from "../../base/lists";
 import { listFew } from "../../base/text/few";
 import { indexBy } from "../../base/index-by";
 import { showName, withoutArchiveEnding } from "../../submission/file-name";
-import { byName } from "../../submission/tree";
+import { byName } from "../../base/sort-by";
 import type { Directory, KnownStudent } from "../students/match/directory";
 import { possibleTeamsAmong } from "../students/match/owners";
 import { timeOfFiles, isLooseDocument, type Attempt, findDiscarded, namesOfAttempt } from "./attempts";

@@ -4,7 +4,7 @@
  */
 import { join } from "node:path";
 import { KitError } from "../../base/fault";
-import { byName } from "../../submission/tree";
+import { byName } from "../../base/sort-by";
 import { readStagedFiles, stageFiles } from "../candidate/stage";
 import { folderName } from "../candidate/folder-name";
 import { whyOpen, type Grade, type GradesFile } from "../result";

@@ -6,7 +6,7 @@ import { sumBy } from "../../base/sum";
 export interface Usage {
   /** User and system time. */
   cpuMs: number;
-  /** Resident memory, or undefined if the system doesn't report it. */
+  /** Resident memory. */
   residentMb: number;
 }
 

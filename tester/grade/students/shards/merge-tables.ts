@@ -3,7 +3,7 @@
  * with that of the merged folder.
  */
 import { unique, without } from "../../../base/lists";
-import { byName } from "../../../submission/tree";
+import { byName } from "../../../base/sort-by";
 import type { GradesFile } from "../../result";
 import { rowsOfDeparted, pairRows, signatureOf } from "../join/join";
 import { mergePublishedPoints } from "../published";

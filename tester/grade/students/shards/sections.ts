@@ -3,7 +3,7 @@
  * they share no student, and rewrites them as shards: gradings that list the whole class, but grade only a part.
  */
 import { groupsBy } from "../../../base/lists";
-import { byName } from "../../../submission/tree";
+import { byName } from "../../../base/sort-by";
 import { indexBy } from "../../../base/index-by";
 import { shownLine } from "../../../base/text/shown";
 import { UsageError } from "../../../base/usage-error";
