@@ -52,11 +52,11 @@ test: packages #### run make check, and the main tasks end to end
 test-all: packages #### run make test and the slow tests, as CI does
 	@npm run --silent test -- $(ARGS) --selectProjects slow
 
-# The long suites, and those of which CI runs only a sample.
+# The long suites, and those of which CI runs only a sample. Many of them wait, so there is one more worker than cores.
 test-long: export NODE_COMPILE_CACHE = $(CURDIR)/.raftlab/compile-cache
 test-long: build #### run all tests that CI omits
 	@node .raftlab/prepare-site.js
-	@LONG_TESTS=1 $(JEST) $(ARGS) --findRelatedTests tester/dev/sample.fixture.ts \
+	@LONG_TESTS=1 $(JEST) --maxWorkers=$$(node -p 'os.availableParallelism() + 1') $(ARGS) --findRelatedTests tester/dev/sample.fixture.ts \
 	  $$(find tester solutions-private -name '*.long.test.ts')
 
 check-judge: build #### run the fast tests of the code that decides a grade

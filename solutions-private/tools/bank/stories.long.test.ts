@@ -252,8 +252,8 @@ test("a program gets the same audits if it prints", async () => {
   const auditsOf = async (program: Changed) => {
     const play = jest.spyOn(Auditor.prototype as unknown as { play: (audit: object) => unknown }, "play");
     const request = {
-      lab: "2a",
-      scenario: "re-election",
+      lab: "2c",
+      scenario: "servers-restart",
       seed: 1,
       edits: "",
       trace: "never",

@@ -151,7 +151,7 @@ async function goStore(name: string, ...edits: [find: string, replace: string][]
     );
     const seeds = { kind: "range", first: 1, last: 1 } as const;
     const options = { impl, scenarios: [findScenario("3a", name)!], seeds, base: 1, jobs: 1, keepGoing: false };
-    return viewOf(withRunReport((await runSuite({ ...options, inspects: "failed" })).scenarios[0]));
+    return viewOf(withRunReport((await runSuite({ ...options, inspects: "failed", traceMax: Infinity })).scenarios[0]));
   });
 }
 

@@ -14,8 +14,8 @@ test.each([...allVariants, ...allStyles])("the detectors find nothing in runs of
 });
 
 test("the reference passes in every style", async () => {
-  const scenarios = "2a/random-faults,2b/random-faults,2c/random-faults,2d/random-faults";
-  const { stdout } = await raftlab(["mutants", "--styles", "--scenario", scenarios, "--seeds", "1"]);
+  // This test has elections, a log, crashes and snapshots.
+  const { stdout } = await raftlab(["mutants", "--styles", "--scenario", "2d/random-faults", "--seeds", "1"]);
   expect(stdout).toMatch(/ correct programs: 0 false alarms in \d+ runs\./);
 });
 

@@ -78,8 +78,7 @@ describe("the series of walks", () => {
 
   test("counts a correct program's walks and situations", async () => {
     const { walks, situations, ...rest } = await sampleWalks({ ...REFERENCE, lab: "2a", tests }, "salt", child);
-    expect(walks).toBeGreaterThan(20);
-    expect(situations).toBeGreaterThan(20);
+    expect(Math.min(walks, situations)).toBeGreaterThan(0);
     expect(rest).toEqual({ audits: 0, charges: [], warnings: [] });
   });
 

@@ -111,10 +111,12 @@ function* listsWithCheck(run: FailedRun, pacing: Pacing): Generator<Step[]> {
  */
 function finalChecksFor({ events, violation }: FailedRun): readonly Check["demand"][] {
   const last = events.at(-1)!;
-  // Only the bounds on an idle cluster's traffic hold after any faults.
-  if (violation.traffic?.isIdle) return ["heartbeats", "rest", "retries"];
+  const { edits } = events[0] as EventOf<"run">;
+  // The bounds on an idle cluster's traffic hold after any faults, and so does any bound that a walk exceeds.
+  const isWalk = filterEdits(parseEdits(edits), "walk").length > 0;
+  if (violation.traffic && (violation.traffic.isIdle || isWalk)) return ["heartbeats", "rest", "retries"];
   if (violation.law === CHANGES_ARE_MADE) return ["change"];
-  if (last.kind === "unmet") return checksFor(last.demand, (events[0] as EventOf<"run">).edits);
+  if (last.kind === "unmet") return checksFor(last.demand, edits);
   // A run that exceeded a budget is usually stuck, or holds endless elections.
   if (last.kind === "overrun") return ["progress", "calm"];
   return events.some(isKind("kill")) ? ["silence"] : [];
