@@ -8,7 +8,7 @@ import { sumBy } from "../../../tester/base/sum";
 export const EVIDENCE_FILE = "solutions-private/evidence/trust.json";
 export const POINTS_FILE = "solutions-private/evidence/points.json";
 export const WALKS_FILE = "solutions-private/evidence/walks.json";
-const PROGRESS_BUGS_FILE = "solutions-private/evidence/reported-progress-bugs.json";
+const NEW_BUGS_FILE = "solutions-private/evidence/first-sight.json";
 
 /** The kinds of error that a campaign counts, named and ordered as on the trust page. */
 export const ERRORS = {
@@ -137,15 +137,15 @@ export function readWalks(): WalksEvidence {
 }
 
 const reportedBugSchema = z.object({
-  caught: z.boolean(),
-  /** The stated requirement that a run showed it to break, if any. */
-  breaks: z.string().nullable(),
+  kind: z.enum(["safety", "progress"]),
+  /** Its points in its own lab part, under each salt. */
+  points: z.array(z.number()),
 });
 
-/** A bug from a public report, and whether it lost points in its own lab part when it first ran. */
+/** A bug from a public report, and its first grades. */
 export type ReportedBug = z.infer<typeof reportedBugSchema>;
 
-/** Returns this release's sample of bugs about progress. */
+/** Returns this release's sample of bugs. */
 export function readReportedBugs(): ReportedBug[] {
-  return z.object({ cases: z.array(reportedBugSchema) }).parse(read(PROGRESS_BUGS_FILE)).cases;
+  return z.object({ cases: z.array(reportedBugSchema) }).parse(read(NEW_BUGS_FILE)).cases;
 }

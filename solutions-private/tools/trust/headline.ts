@@ -2,7 +2,7 @@
 import { counted } from "../../../tester/base/text/counted";
 import { thousands } from "../bank/markdown";
 import { countRuns, type ReportedBug, type WalksSample } from "./evidence";
-import { breaksRequirement, shareCaught } from "./unseen";
+import { countCatches } from "./unseen";
 
 export const README_FILE = "README.md";
 
@@ -10,9 +10,12 @@ export const README_FILE = "README.md";
 const MARKED_LINE = /\S.*(?=<!-- written by `make trust` -->)/;
 
 export function headline(bugs: readonly ReportedBug[], walks: WalksSample): string {
-  const caught = shareCaught(bugs.filter(breaksRequirement));
+  const [safety, progress] = (["safety", "progress"] as const).map((kind) => {
+    const { always, all } = countCatches(bugs, kind);
+    return `**${always} of ${all}**`;
+  });
   const charges = counted(walks.charges.length, "false charge");
-  return `The tests caught ${caught} new bugs that break a stated requirement of progress. Correct programs got **${charges}** in ${thousands(countRuns(walks))} extra runs.`;
+  return `The tests always caught ${safety} new bugs about safety, and ${progress} about progress. Correct programs got **${charges}** in ${thousands(countRuns(walks))} extra runs.`;
 }
 
 export function withHeadline(readme: string, text: string): string {

@@ -30,12 +30,14 @@ test("the first figures are on work that the tests hadn't seen", () => {
   const [first] = trustPage(readEvidence(), readPoints(), readWalks()).split("\n## ").slice(1);
   expect(first).toMatch(/^On work that the tests hadn't seen/);
   const bugs = [
-    { caught: true, breaks: "A leader stays." },
-    { caught: false, breaks: "A leader stays." },
-    { caught: false, breaks: null },
+    { kind: "safety" as const, points: [40, 98, 60] },
+    { kind: "progress" as const, points: [98, 100, 98] },
+    { kind: "progress" as const, points: [100, 100, 100] },
   ];
-  expect(describeUnseenWork(bugs)).toMatch(/requirement.*1 of 2.*\n.*All.*1 of 3/);
-  expect(headline(bugs, WALKED)).toMatch(/1 of 2.*0 false charges\*\* in 10,000 extra runs/);
+  expect(unpadded(describeUnseenWork(bugs))).toMatch(
+    /safety.*1 of 1\*\* \| 0 \| 0.*\n.*progress.*0 of 2\*\* \| 1 \| 1/,
+  );
+  expect(headline(bugs, WALKED)).toMatch(/1 of 1.*safety.*0 of 2.*0 false charges\*\* in 10,000 extra runs/);
 });
 
 test("the README has the page's first figures, and a campaign replaces them", () => {

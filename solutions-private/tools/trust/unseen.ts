@@ -2,28 +2,27 @@
 import { table } from "../bank/markdown";
 import type { ReportedBug } from "./evidence";
 
-export function shareCaught(bugs: readonly ReportedBug[]): string {
-  return `**${bugs.filter(({ caught }) => caught).length} of ${bugs.length}**`;
-}
+const FULL_POINTS = 100;
 
-export function breaksRequirement({ breaks }: ReportedBug): boolean {
-  return breaks !== null;
+/** Counts the bugs of one kind by whether they lost points under all salts, under some, or under none. */
+export function countCatches(bugs: readonly ReportedBug[], kind: ReportedBug["kind"]): Record<string, number> {
+  const losses = bugs.filter((bug) => bug.kind === kind).map(({ points }) => points.map((each) => each < FULL_POINTS));
+  const always = losses.filter((each) => !each.includes(false)).length;
+  const never = losses.filter((each) => !each.includes(true)).length;
+  return { all: losses.length, always, sometimes: losses.length - always - never, never };
 }
 
 export function describeUnseenWork(bugs: readonly ReportedBug[]): string {
-  const rows = [
-    ["Those that break a stated requirement", shareCaught(bugs.filter(breaksRequirement))],
-    ["All", shareCaught(bugs)],
-  ];
+  const rows = (["safety", "progress"] as const).map((kind) => {
+    const { all, always, sometimes, never } = countCatches(bugs, kind);
+    return [`About ${kind}`, `**${always} of ${all}**`, String(sometimes), String(never)];
+  });
   return `## On work that the tests hadn't seen
 
-A model that hadn't read the tests took these bugs from public reports, and planted them in model-written programs. Before any grade, a run decided which of them break a requirement.
-Each was then graded once, with a development version of this release. The judgments are model-labelled.
+A model that hadn't read the tests took these bugs from public reports, as it met them, and planted them in model-written programs. The kinds are model-labelled.
+Each was then graded in its own lab part under three salts, with a development version of this release. It is caught if it loses points.
 
-${table(["New bugs about progress", "Caught in their own lab part"], rows)}
+${table(["New bugs", "Always caught", "Sometimes", "Never"], rows)}
 
-A written test was the first to catch nearly all of them, so the sample says little about [the situations](../internals/search.md#situations).
-\`solutions-private/evidence/new-bugs.md\` lists the misses.
-
-This release has no new sample of bugs about safety, of public solutions, or of learners' unfinished commits. \`solutions-private/evidence/\` keeps those of earlier releases.`;
+\`solutions-private/evidence/new-bugs.md\` lists the misses. This release has no new sample of public solutions, or of learners' unfinished commits.`;
 }
