@@ -1,6 +1,6 @@
 import { mkdirSync, mkdtempSync, realpathSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { reusedChoices } from "./saved-options";
 import { type RememberedOptions, MEMORY_FILE, readMemoryFile, formatMemoryFile } from "./memory-file";
 import { choicesToTexts, parseChoices } from "../options";
@@ -56,13 +56,13 @@ describe("the record", () => {
 
   test("finds the roster after the whole course has moved", () => {
     renameSync(join(top, "course"), join(top, "moved"));
-    const choices = { roster: join(top, "moved", "roster.csv") };
-    expect(readMemoryFile(join(top, "moved", "grades"))).toMatchObject({ choices, salt: "aa" });
+    const { choices, salt } = readMemoryFile(join(top, "moved", "grades"))!;
+    expect([resolve(choices.roster!), salt]).toEqual([join(top, "moved", "roster.csv"), "aa"]);
   });
 
   test("finds the roster after only the folder has moved", () => {
     renameSync(join(top, "course", "grades"), join(top, "grades"));
-    expect(readMemoryFile(join(top, "grades"))!.choices).toMatchObject({ roster: join(top, "course", "roster.csv") });
+    expect(resolve(readMemoryFile(join(top, "grades"))!.choices.roster!)).toBe(join(top, "course", "roster.csv"));
   });
 
   test("opens with options that no longer exist", () => {
