@@ -31,7 +31,7 @@ test.each(["election-jitter-drawn-once", "steps-back-over-missing-entries"])("%s
 
 test.each([
   ["next-index-stuck-below-match", { kind: "check", demand: "heartbeats" }],
-  ["failed-call-repeated-at-once", { kind: "check" }],
+  ["failed-call-repeated-at-once", { kind: "check", demand: "retries" }],
   ["any-later-term-restarts-timer", { kind: "hasty" }],
   ["snapshot-trigger-lost-during-build", { kind: "check", demand: "burst" }],
 ])("%s fails a walk, whose counterexample has the step %j", async (name, step) => {

@@ -2,8 +2,8 @@
  * The child process that `raftlab mutants` starts (tester/cli/instructor/mutants.ts). It receives the options as a
  * message.
  */
-import { writeUserFile } from "../../../tester/base/user-path";
 import "../../../tester/load-course";
+import { writeUserFile } from "../../../tester/base/user-path";
 import { statSync } from "node:fs";
 import { join } from "node:path";
 import { GivenUp } from "../../../tester/base/fault";

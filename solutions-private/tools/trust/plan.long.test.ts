@@ -77,9 +77,8 @@ describe("the series of walks", () => {
   });
 
   test("counts a correct program's walks and situations", async () => {
-    const { walks, situations, ...rest } = await sampleWalks({ ...REFERENCE, lab: "2a", tests }, "salt", child);
-    expect(Math.min(walks, situations)).toBeGreaterThan(0);
-    expect(rest).toEqual({ audits: 0, charges: [], warnings: [] });
+    const sample = await sampleWalks({ ...REFERENCE, lab: "2a", tests }, "salt", child);
+    expect(sample).toEqual({ walks: 16, situations: 6, audits: 0, charges: [], warnings: [] });
   });
 
   test("names the walk that charges a program", async () => {

@@ -1,12 +1,11 @@
 /** The figures on bugs that no test was tuned on. `make trust` can't repeat them. */
+import { LAB_POINTS } from "../../../tester/score/round-points";
 import { table } from "../bank/markdown";
 import type { ReportedBug } from "./evidence";
 
-const FULL_POINTS = 100;
-
 /** Counts the bugs of one kind by whether they lost points under all salts, under some, or under none. */
 export function countCatches(bugs: readonly ReportedBug[], kind: ReportedBug["kind"]): Record<string, number> {
-  const losses = bugs.filter((bug) => bug.kind === kind).map(({ points }) => points.map((each) => each < FULL_POINTS));
+  const losses = bugs.filter((bug) => bug.kind === kind).map(({ points }) => points.map((each) => each < LAB_POINTS));
   const always = losses.filter((each) => !each.includes(false)).length;
   const never = losses.filter((each) => !each.includes(true)).length;
   return { all: losses.length, always, sometimes: losses.length - always - never, never };
