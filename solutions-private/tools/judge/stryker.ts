@@ -7,7 +7,7 @@ import { run, say } from "../commands";
 import { BUNDLE, bundlePlugin } from "./bundle";
 
 /** Stryker isn't in package.json, so that only this tool installs it. */
-const PACKAGE = "@stryker-mutator/core@9.6.1";
+const PACKAGE = "@stryker-mutator/core@10.3.0";
 const INSTALLED = `${BUILT}/stryker`;
 const STRYKER = `${INSTALLED}/node_modules/@stryker-mutator/core/bin/stryker.js`;
 
