@@ -55,11 +55,30 @@ function transformWithTsJest(source: string, path: string, options: JestOptions)
   return new TsJestTransformer({ tsconfig, diagnostics: { warnOnly: true } }).process(source, path, own);
 }
 
+/**
+ * Makes each named import load its module at its first use, since a suite uses little of what it imports indirectly.
+ * Tests and fixtures import at once, because a fixture may declare hooks. No line moves, so the source map still holds.
+ */
+function withLazyImports(code: string, path: string): string {
+  if (/\.(test|fixture)\.ts$/.test(path)) return code;
+  return code.replace(/^var (import_\w+) = (require\(".+"\));$/gm, (line, module: string, load: string) =>
+    code.includes(`${module}.`)
+      ? `var ${module} = new Proxy({}, { get: (_, key) => (${module} = ${load})[key] });`
+      : line,
+  );
+}
+
+/** Only the kit's own suites import lazily. Users' code runs as they wrote it. */
+const isLazy = ({ config }: JestOptions): boolean => config.id === "raftlab-kit";
+
 function transformSource(source: string, path: string, options: JestOptions): TransformedSource {
   if (HOISTED.test(source)) return transformWithTsJest(source, path, options);
   const { code, map } = transformSync(textAt(path, source), { ...OPTIONS, sourcefile: path });
-  // The coverage tools ignore a source map that is still text.
-  return { code, map: options.instrument ? (JSON.parse(map) as NonNullable<TransformedSource["map"]>) : map };
+  return {
+    code: isLazy(options) ? withLazyImports(code, path) : code,
+    // The coverage tools ignore a source map that is still text.
+    map: options.instrument ? (JSON.parse(map) as NonNullable<TransformedSource["map"]>) : map,
+  };
 }
 
 const OWN_HASH = sha256([readText(__filename)]);
