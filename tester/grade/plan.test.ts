@@ -1,3 +1,4 @@
+import { createHash } from "node:crypto";
 import { labNames } from "../course/registry";
 import { addSpareSeeds, Tally } from "../run/order/tally";
 import { outcomeWith } from "../run/result.fixture";
@@ -54,6 +55,13 @@ test("a lab's hash depends on its seeds, points and deductions, but not on other
   expect(hash({ ...SCENARIO, points: 9 }, "spring")).not.toBe(before);
   expect(hash(SCENARIO, "spring", false)).not.toBe(before);
   expect(planHash(planLabs([SCENARIO], { key: Buffer.from("spring") })[0])).toBe(before);
+});
+
+test("a plan marks a hidden test, and keeps the hash under which a journal has stored its results", () => {
+  const [plan] = planLabs([SCENARIO, { ...SCENARIO, name: "secret", isHidden: true }], { count: 2 });
+  const stored = "[true,null,null,null]\n2a/initial-election 8 1,2\n2a/secret 8 1,2 hidden\n";
+  expect(plan.tests.map(({ isHidden }) => isHidden)).toEqual([undefined, true]);
+  expect(planHash(plan)).toBe(createHash("sha256").update(stored).digest("hex"));
 });
 
 test("a lab requires half the points of its prerequisites, except those that aren't graded", () => {

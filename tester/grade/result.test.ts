@@ -15,9 +15,11 @@ import {
   isGraded,
   noGradeWords,
   describeZodError,
+  rowProblemsOf,
   unitSchema,
   untaken,
   whyOpen,
+  type Doubt,
   type LabGrade,
 } from "./result";
 import { hasAllPoints, sheetOf } from "./sheet";
@@ -44,6 +46,11 @@ test("a total that the instructor sets isn't reduced for lateness", () => {
 test("points are rounded to the nearest hundredth", () => {
   expect([roundPoints(1 / 3), roundPoints(2 / 3)]).toEqual([0.33, 0.67]);
   expect(sheetOf({ labs: [part("2a", 50)], worth: { "2a": 100 / 3 } })).toMatchObject({ earned: 16.67, points: 33.33 });
+});
+
+test("only the doubts about rows may name other students", () => {
+  const doubts = ["row", "time", "adjustment row"].map((about) => ({ about }) as Doubt);
+  expect(rowProblemsOf({ doubts })).toEqual([doubts[0], doubts[2]]);
 });
 
 test("one fault or one undecided test withholds the grade, but a failure doesn't", () => {

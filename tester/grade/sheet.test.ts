@@ -10,7 +10,7 @@ import { renderStudentPage } from "./pages/student-page";
 import { planForProgram, planLabs, type LabPlan } from "./plan";
 import { playLab, type PlayedEnding } from "./played.fixture";
 import { doneSchema, type LabGrade } from "./result";
-import { keepsPoints, sheetLines, sheetOf } from "./sheet";
+import { deductionsInWords, keepsPoints, sheetLines, sheetOf } from "./sheet";
 
 /** The last test has no points. */
 const POINTS = [4, 6, 20, 70, 0];
@@ -39,6 +39,10 @@ test.each<[string, Endings, number]>([
   ["a test without points counts for nothing", { 4: ["unsafe"] }, 100],
 ])("%s", (_, endings, earned) => {
   expect(gradeOf(endings).earned).toBe(earned);
+});
+
+test("in a text about several lab parts, a deduction names its own", () => {
+  expect(deductionsInWords(gradeOf({ 0: ["unsafe"] }))[0]).toMatch(/^Lab 2A: \w/);
 });
 
 test("a test whose audit fails keeps its points, and hasn't passed", () => {

@@ -12,8 +12,9 @@ test("reports a command that was never passed to start", () => {
   });
 });
 
-test("says that a no-op isn't allowed, if no start() returned the entry's index", () => {
-  expect(violationIn([state(0, 1, true), start(0, "1"), started(0, 2, 1), apply(1, 1, "null")])).toMatchObject({
+test("says that a no-op isn't allowed, if no leader's start() returned the entry's index", () => {
+  const calls = [start(0, "1"), started(0, 2, 1), start(1, "1"), started(1, 1, 1, false)];
+  expect(violationIn([state(0, 1, true), ...calls, apply(1, 1, "null")])).toMatchObject({
     law: "only-started-commands",
     expected: "a command that was passed to start (this lab allows no no-op)",
   });

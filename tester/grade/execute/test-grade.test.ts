@@ -34,6 +34,11 @@ test("a preview that stops at a failure counts the seeds that didn't run, as the
   expect(buildTestGrade(estimate, PLAN, undefined).earned).toBe(2);
 });
 
+test("only a test that ends at its goals says how many seeds it may take", () => {
+  const plan = { ...PLAN, tests: [OTHER, { ...TEST, schedule: { seeds: [1] } }] };
+  expect(playLab(plan, () => "pass").tests.map(({ seedsMax }) => seedsMax)).toEqual([undefined, 3]);
+});
+
 test("without deductions, no run is said to count against the lab part", () => {
   const cappedBy = (hasDeductions: boolean) => playLab({ ...PLAN, hasDeductions }, () => "unsafe").tests[1].cappedBy;
   expect([cappedBy(true)?.because, cappedBy(false)]).toEqual(["safety", undefined]);

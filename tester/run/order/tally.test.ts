@@ -92,6 +92,29 @@ test("after a failure, a test waits for an earlier seed but starts no later one"
   expect(tally.end).toHaveBeenCalled();
 });
 
+test.each([
+  ["ends at its number of seeds, although work is left", false, [12, 13]],
+  ["ends when the test forgoes it", true, [12]],
+])("a round of spare seeds %s", (_, forgoes, expected) => {
+  const tally = new Tally(TEST, { seeds: [11], spares: [...SEEDS, 14] }, { ...PLAIN, takesSpares: true });
+  const costly = reply(0, "pass");
+  costly.outcome.stats = { ...costly.outcome.stats, events: 1_000_000 };
+  tally.recordReply(tally.take()!.position, costly);
+  tally.raiseSeedCount(3);
+  if (forgoes) tally.forgoSpares();
+  const taken = [];
+  for (let next; (next = tally.take()); taken.push(next.seed))
+    tally.recordReply(next.position, reply(next.position, "pass"));
+  expect(taken).toEqual(expected);
+});
+
+test("a test whose extra runs were skipped says so", () => {
+  const tally = tallyWith();
+  tally.isUnaudited = true;
+  for (const position of SEEDS.keys()) tally.recordReply(position, reply(position, "pass"));
+  expect(tally.result().lacks).toBe("audits");
+});
+
 test("only the runs that count contribute their abstract states", () => {
   const tally = tallyWith({ notesAbstractStates: true });
   for (const id of [2, 1, 0])
