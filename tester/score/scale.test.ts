@@ -33,6 +33,11 @@ test.each([
   expect(score.deductions.filter(({ points }) => points <= 0)).toEqual([]);
 });
 
+test("a score is only an estimate while extra runs are missing", () => {
+  expect(scorePart([{ ...earning(100), lacks: "audits" }], true).atLeast).toBe(0);
+  expect(scorePart([earning(100)], true).atLeast).toBeUndefined();
+});
+
 test("a deduction gives its arithmetic, and names no hidden test and none of its families", () => {
   const open = { ...makeAudited(60, "crashes"), scenario: "churn", title: "churn" };
   const hidden = { ...unsafe(40), failedFamilies: ["crashes", "delays"] as Family[], scenario: "x", title: "x" };

@@ -18,11 +18,12 @@ function extrapolate(errors: number, trials: number, trialsPerGrade: number, nou
   return `**${expected} ${noun} (at most ${thousands(bound)})**`;
 }
 
-export function walksText({ programs, labs, walks, situations, audits, charges, warnings }: Walks): string {
+export function walksText(walked: Walks): string {
+  const { programs, labs, charges, warnings } = walked;
   const omitted = labNames().filter((lab) => !labs.includes(lab) && scenariosOf(lab).some(walkEventsOf));
   const except = omitted.length === 0 ? "" : `, except ${omitted.join(", ").toUpperCase()}`;
   const errors = `**${counted(charges.length, "false charge")}** and ${counted(warnings.length, "false warning")}`;
-  return `${programs} correct programs ran ${thousands(walks)} walks, ${thousands(situations)} situations and ${thousands(audits)} audits with new seeds, in every lab part that has walks${except}. They gave ${errors}. Only the tests that have walks ran, so most audits are measured only by the first table.`;
+  return `${programs} correct programs made ${thousands(countRuns(walked))} extra runs with new seeds, in every lab part that has random faults${except}. They gave ${errors}. Only the tests with random faults ran, so the first table alone measures the other tests' extra runs.`;
 }
 
 export function classText({ labs }: Pick<Evidence, "labs">, walked: Walks): string {

@@ -79,7 +79,7 @@ test("a class's figures follow from the rates and the runs of one grade", () => 
 
 test("the walks' figures name the lab parts whose walks didn't run", () => {
   expect(walksText(WALKED)).toMatch(
-    /6,000 walks, 3,000 situations.* except 2B, .*4C, 5A, 6A.*0 false charges\*\* and 1 false warning\./,
+    /10,000 extra runs.* except 2B, .*4C, 5A, 6A.*0 false charges\*\* and 1 false warning\./,
   );
   expect(walksText({ ...WALKED, labs: [...labNames()] })).not.toContain("except");
 });

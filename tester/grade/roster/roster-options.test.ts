@@ -86,7 +86,7 @@ test("the command says what it read, who has two submissions, and whose time is 
 
 test("a penalty needs a deadline, which is read in the given date order", () => {
   expect(lateRuleFrom({})).toEqual({ percentADay: 0 });
-  expect(() => lateRuleFrom({ latePenalty: 1 })).toThrow("the late penalty needs a deadline");
+  expect(() => lateRuleFrom({ latePenalty: 1 })).toThrow(/needs a deadline.* add --due\..* set --late-penalty to 0/);
   expect(() => lateRuleFrom({ due: "soon" })).toThrow("--due takes a time");
   const late = lateRuleFrom({ ...ASKED, due: "07/12/2026 23:59", dateOrder: "day-first" });
   expect(late).toMatchObject({ dueMs: lateRuleFrom(ASKED).dueMs, percentADay: 10 });
