@@ -31,15 +31,13 @@ export function bestExplained(tests: readonly TestGrade[]): TestGrade | undefine
 }
 
 /**
- * Returns the cause under which a failure is listed. One without a diagnosis, as of a long run, joins the submission's
- * other failures of its law, if those have only one cause.
+ * Returns the cause under which a failure is listed. One without a diagnosis, as of a long run, joins a mistake that
+ * breaks its law only if the submission has shown no other mistake. Several mistakes can break one law.
  */
 export function causeAmong(failure: Failure, tests: readonly TestGrade[]): string {
   const isDiagnosed = ({ clarity }: Failure): boolean => clarity !== "law";
   if (isDiagnosed(failure)) return failure.cause;
-  const alike = tests.flatMap((test) =>
-    !test.hidden && test.failure?.violation.law === failure.violation.law ? test.failure : [],
-  );
-  const causes = new Set(alike.filter(isDiagnosed).map(({ cause }) => cause));
-  return causes.size === 1 ? [...causes][0] : failure.cause;
+  const diagnosed = tests.flatMap((test) => (!test.hidden && test.failure) || []).filter(isDiagnosed);
+  const alike = diagnosed.find(({ violation }) => violation.law === failure.violation.law);
+  return alike && diagnosed.every(({ cause }) => cause === alike.cause) ? alike.cause : failure.cause;
 }

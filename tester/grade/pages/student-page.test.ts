@@ -164,6 +164,14 @@ test("a long run without a diagnosis joins the one mistake of its law, also in t
   expect(clusterFailures([grade]).map(({ cause }) => cause)).toEqual(["a rule"]);
 });
 
+test("a failure without a diagnosis joins no mistake if the program has several", () => {
+  const [plain, other] = [failedOn("2a/plain/1"), failedOn("2a/other/3", "another rule")];
+  plain.failure!.clarity = "law";
+  other.failure!.violation = { ...other.failure!.violation, law: "agreement" };
+  const grade = gradeWith([labWith([plain, failedOn("2a/rule/2", "a rule"), other])]);
+  expect(ownPage(grade).match(/<article/g)).toHaveLength(3);
+});
+
 test("the student's and the instructor's page number the failures alike", () => {
   const hidden = { ...failedOn("2a/secret/1", "a rule"), scenario: "secret", hidden: true as const, points: 5 };
   const grade = gradeWith([labWith([hidden, failedOn("2a/x/3000000000", "a rule")], { hasOwnSeeds: true })]);
