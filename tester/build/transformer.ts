@@ -73,7 +73,9 @@ const isLazy = ({ config }: JestOptions): boolean => config.id === "raftlab-kit"
 
 function transformSource(source: string, path: string, options: JestOptions): TransformedSource {
   if (HOISTED.test(source)) return transformWithTsJest(source, path, options);
-  const { code, map } = transformSync(textAt(path, source), { ...OPTIONS, sourcefile: path });
+  // Babel, which adds the counters for coverage, also reads the inline map.
+  const sourcemap = options.instrument ? "both" : OPTIONS.sourcemap;
+  const { code, map } = transformSync(textAt(path, source), { ...OPTIONS, sourcemap, sourcefile: path });
   return {
     code: isLazy(options) ? withLazyImports(code, path) : code,
     // The coverage tools ignore a source map that is still text.
