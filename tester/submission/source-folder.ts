@@ -46,7 +46,7 @@ function findStarterFolder(
     kind === "file" ? isEntryFile(name) : serviceFolders.includes(foldName(name));
   if (!listSorted(tree, starter).some(isEntry)) return undefined;
   const where = `${segments.join("/")}/`;
-  const note = `The submission is a copy of the handout. The grader uses only the files in ${where}, and runs its own tester.`;
+  const note = `The grader uses only the files in ${where}, and runs its own tester.`;
   const entryFilesOutside = items.filter((item) => isEntryFile(item.name));
   const warnings = entryFilesOutside.map(
     (stray) => `${stray.name} outside starter/ is ignored: the grader uses the one in ${where}.`,

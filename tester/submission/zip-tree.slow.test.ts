@@ -102,7 +102,7 @@ test("a zip and a folder of the same content are the same submission", async () 
       const submission = collectZip(asZip(tree));
       expect(submission).toEqual({ ...collectSubmission(folder), folder: undefined });
       seen.taken += submission.files.length > 0 ? 1 : 0;
-      seen.starters += submission.notes.some((note) => note.includes("a copy of the handout")) ? 1 : 0;
+      seen.starters += submission.notes.some((note) => note.includes("runs its own tester")) ? 1 : 0;
       rmSync(folder, { recursive: true });
     }),
     // A fixed seed, because the counts below depend on the generated cases.

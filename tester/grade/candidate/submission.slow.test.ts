@@ -96,7 +96,7 @@ describe("file selection", () => {
       files: [{ name: "raft.ts", text: "mine" }],
       ignored: ["tsconfig.json (not a .ts file)"],
       notes: [
-        "The submission is a copy of the handout. The grader uses only the files in starter/, and runs its own tester.",
+        "The grader uses only the files in starter/, and runs its own tester.",
         "raft.ts outside starter/ is ignored: the grader uses the one in starter/.",
       ],
     });

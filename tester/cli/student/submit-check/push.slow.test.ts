@@ -21,6 +21,8 @@ test("a commit is checked and pushed, also after an amendment, but never over a 
     text: expect.stringMatching(/Submitted commit \w+ \(two\).*uncommitted changes.*starter\/notes\.md/s),
   });
 
+  expect(type(ann, `mv starter/notes.md hints.json && ${SUBMIT}`)).toMatch(/hints\.json\.\s+The\s+tests\s+use\s+none/);
+
   type(bob, "git fetch -q && git checkout -q submit/2a && git checkout -q -");
   expect(attempt(bob, SUBMIT).text).toMatch(/Nothing was submitted.*git pull --no-rebase origin submit\/2a/s);
 
