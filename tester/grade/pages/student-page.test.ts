@@ -165,7 +165,8 @@ test("a long run without a diagnosis joins the one mistake of its law, also in t
 });
 
 test("a failure without a diagnosis joins no mistake if the program has several", () => {
-  const [plain, other] = [failedOn("2a/plain/1"), failedOn("2a/other/3", "another rule")];
+  const plain = failedOn("2a/plain/1");
+  const other = failedOn("2a/other/3", "another rule");
   plain.failure!.clarity = "law";
   other.failure!.violation = { ...other.failure!.violation, law: "agreement" };
   const grade = gradeWith([labWith([plain, failedOn("2a/rule/2", "a rule"), other])]);
