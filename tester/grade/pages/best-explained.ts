@@ -38,6 +38,9 @@ export function causeAmong(failure: Failure, tests: readonly TestGrade[]): strin
   const isDiagnosed = ({ clarity }: Failure): boolean => clarity !== "law";
   if (isDiagnosed(failure)) return failure.cause;
   const diagnosed = tests.flatMap((test) => (!test.hidden && test.failure) || []).filter(isDiagnosed);
-  const alike = diagnosed.find(({ violation }) => violation.law === failure.violation.law);
-  return alike && diagnosed.every(({ cause }) => cause === alike.cause) ? alike.cause : failure.cause;
+  const isAlike = ({ violation }: Failure): boolean => violation.law === failure.violation.law;
+  const causes = new Set(
+    diagnosed.filter((each) => isAlike(each) || each.clarity === "cause").map(({ cause }) => cause),
+  );
+  return causes.size === 1 && diagnosed.some(isAlike) ? [...causes][0] : failure.cause;
 }

@@ -164,13 +164,16 @@ test("a long run without a diagnosis joins the one mistake of its law, also in t
   expect(clusterFailures([grade]).map(({ cause }) => cause)).toEqual(["a rule"]);
 });
 
-test("a failure without a diagnosis joins no mistake if the program has several", () => {
+test.each([
+  ["no mistake if the program has a second one", "cause", 3],
+  ["a mistake although another law has a mere clue", "clue", 2],
+] as const)("a failure without a diagnosis joins %s", (_, clarity, articles) => {
   const plain = failedOn("2a/plain/1");
   const other = failedOn("2a/other/3", "another rule");
   plain.failure!.clarity = "law";
-  other.failure!.violation = { ...other.failure!.violation, law: "agreement" };
+  other.failure = { ...other.failure!, clarity, violation: { ...other.failure!.violation, law: "agreement" } };
   const grade = gradeWith([labWith([plain, failedOn("2a/rule/2", "a rule"), other])]);
-  expect(ownPage(grade).match(/<article/g)).toHaveLength(3);
+  expect(ownPage(grade).match(/<article/g)).toHaveLength(articles);
 });
 
 test("the student's and the instructor's page number the failures alike", () => {
