@@ -1,5 +1,5 @@
 /**
- * The jest transformer for all code outside starter/. It only strips types, so it is faster than ts-jest.
+ * The jest transformer for all code outside starter/. It checks no types, so it is faster than ts-jest.
  *
  * ts-jest compiles the unit tests in starter/ and the code that they import. It reports type errors only in the tests,
  * since a server's globals differ from Node's. Tests in my-tests/ only have their types stripped, because released
@@ -68,8 +68,8 @@ function withLazyImports(code: string, path: string): string {
   );
 }
 
-/** Only the kit's own suites import lazily. Users' code runs as they wrote it. */
-const isLazy = ({ config }: JestOptions): boolean => config.id === "raftlab-kit";
+/** Only the kit's fast suites import lazily. In a slow one, a child's late event could need a module after jest ends. */
+const isLazy = ({ config }: JestOptions): boolean => config.id === "raftlab-kit" && config.displayName?.name === "fast";
 
 function transformSource(source: string, path: string, options: JestOptions): TransformedSource {
   if (HOISTED.test(source)) return transformWithTsJest(source, path, options);
@@ -87,8 +87,10 @@ const OWN_HASH = sha256([readText(__filename)]);
 
 const transformer: SyncTransformer = {
   // jest caches the code after it has added the counters for coverage.
-  getCacheKey: (source, path, { instrument }) =>
-    sha256([version, OWN_HASH, OPTIONS.sourcemap, String(instrument), path, "\0", ...inputsAt(path, source)]),
+  getCacheKey: (source, path, options) => {
+    const settings = [OPTIONS.sourcemap, options.instrument, isLazy(options)].join();
+    return sha256([version, OWN_HASH, settings, path, "\0", ...inputsAt(path, source)]);
+  },
   process: transformSource,
 };
 export default transformer;
