@@ -68,7 +68,7 @@ function withLazyImports(code: string, path: string): string {
   );
 }
 
-/** Only the kit's fast suites import lazily. In a slow one, a child's late event could need a module after jest ends. */
+/** Only the kit's fast suites import lazily. In a slow one, a late event could need a module after jest ends. */
 const isLazy = ({ config }: JestOptions): boolean => config.id === "raftlab-kit" && config.displayName?.name === "fast";
 
 function transformSource(source: string, path: string, options: JestOptions): TransformedSource {
