@@ -21,7 +21,9 @@ test("a commit is checked and pushed, also after an amendment, but never over a 
     text: expect.stringMatching(/Submitted commit \w+ \(two\).*uncommitted changes.*starter\/notes\.md/s),
   });
 
-  expect(type(ann, `mv starter/notes.md hints.json && ${SUBMIT}`)).toMatch(/hints\.json\.\s+The\s+tests\s+use\s+none/);
+  expect(type(ann, `mv starter/notes.md hints.json && ${SUBMIT}`)).toMatch(
+    /hints\.json\.\s+None\s+of\s+them\s+is\s+in\s+starter\./,
+  );
 
   type(bob, "git fetch -q && git checkout -q submit/2a && git checkout -q -");
   expect(attempt(bob, SUBMIT).text).toMatch(/Nothing was submitted.*git pull --no-rebase origin submit\/2a/s);

@@ -67,7 +67,8 @@ function warnOfUncommitted(impl: string): boolean {
       .flatMap((entry) => entry.slice("?? ".length) || []);
   const graded = changedIn(impl);
   const names = shownLine(listFew(unique([...graded, ...changedIn(".")]), NAMED_MAX));
-  const advice = graded.length > 0 ? line`Commit them, and submit again.` : line`The tests use none of them.`;
+  const advice =
+    graded.length > 0 ? line`Commit them, and submit again.` : line`None of them is in ${shownLine(impl)}.`;
   if (names !== "") say(line`You have uncommitted changes, which were NOT submitted: ${names}. ${advice}`);
   return graded.length > 0;
 }
