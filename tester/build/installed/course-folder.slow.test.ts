@@ -9,6 +9,7 @@ import {
   rmSync,
   symlinkSync,
   utimesSync,
+  writeFileSync,
 } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -35,6 +36,7 @@ import {
 } from "./course-folder.fixture";
 import { readManifest } from "./find-course";
 import { listPackedFiles } from "./packed-files";
+import { vendorKit } from "./vendored-kit";
 import { sumBy } from "../../base/sum";
 import { sampleOf } from "../../dev/sample.fixture";
 
@@ -48,10 +50,17 @@ const hidden = exampleOf("a-test.md");
 const law = exampleOf("a-law.md");
 const hiddenName = basename(hidden.path, ".ts");
 
-/** Packs the kit, and returns the arguments for `npm install`. */
+/** Packs the kit as `init` does, and returns the arguments for `npm install`. The upgrade uses the slower `npm pack`. */
 function tarball(): string {
-  shell(kitRoot(), `npm pack --ignore-scripts --pack-destination "${top}"`);
-  return `--ignore-scripts ../${readdirSync(top).find((name) => name.endsWith(".tgz"))}`;
+  const [[path, bytes]] = vendorKit(kitRoot(), top).files;
+  writeFileSync(join(top, basename(path)), bytes);
+  return `--ignore-scripts ../${basename(path)}`;
+}
+
+function installedFiles(course: string): string[] {
+  const kit = join(course, "node_modules", "raftlab");
+  const names = readdirSync(kit).filter((name) => name !== "node_modules");
+  return names.flatMap((name) => listFiles(kit, name)).sort();
 }
 
 /** Creates a git repository with the kit's sources and its solutions, and returns its URL. */
@@ -103,9 +112,7 @@ describe.each(SOURCES)("with the package from %s", (source, specOf) => {
   });
 
   test("the package has exactly the listed files", () => {
-    const kit = join(course, "node_modules", "raftlab");
-    const names = readdirSync(kit).filter((name) => name !== "node_modules");
-    expect(names.flatMap((name) => listFiles(kit, name)).sort()).toEqual(listPackedFiles(kitRoot()));
+    expect(installedFiles(course)).toEqual(listPackedFiles(kitRoot()));
   });
 
   test("the 2A handout includes the course's law but not its hidden test", async () => {
@@ -234,6 +241,7 @@ describe("in a course", () => {
     for (const command of commands.split("\n"))
       shell(course, command.replace("VERSION", version!), { npm_config_ignore_scripts: "true" });
     expect(readManifest(course).dependencies).toEqual({ raftlab: `file:vendor/raftlab-${version}.tgz` });
+    expect(installedFiles(course)).toEqual(listPackedFiles(kitRoot()));
     expect(readText(out, "SHA256SUMS")).toBe(before);
   });
 
