@@ -34,7 +34,7 @@ import type { Caution } from "../listener";
 import type { Assignment } from "../platforms/platform";
 
 export const MEMORY_FILE = "grading.json";
-const FORMAT = "raftlab/grading/1";
+const FORMAT = "raftlab/grading/2";
 
 /** The placeholder fingerprint for grades that have hidden seeds but don't record their salt. */
 export const UNKNOWN_SALT = "unknown";
@@ -74,7 +74,7 @@ export interface RememberedOptions extends SourcedChoices {
 const mapOf = <T>(value: z.ZodType<T>) => z.array(z.tuple([z.string(), value])).transform((all) => new Map(all));
 
 const fileSchema = z.object({
-  format: z.literal(FORMAT),
+  format: z.enum(["raftlab/grading/1", FORMAT]),
   /** Paths are absolute. */
   choices: z.looseObject({}),
   sources: z.record(z.string(), z.enum(SOURCES)),

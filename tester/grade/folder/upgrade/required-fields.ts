@@ -38,7 +38,7 @@ const grade = converting({ labs: z.array(lab), preview: z.array(lab).optional() 
 const gradesFile = converting({ grades: z.array(grade), provenance: z.union([provenance, z.unknown()]).optional() });
 const journalLine = converting({ result: lab });
 
-/** Up to version 0.14, grading.json said in four ways where an option came from. */
+/** In format 1, up to version 0.14, grading.json said in four ways where an option came from. */
 const memoryFile = z
   .looseObject({
     choices: z.looseObject({ due: z.string().optional(), gradebookMatch: names.optional(), match: names.optional() }),
