@@ -8,6 +8,7 @@ import handout11 from "./files/0.11/handout.json";
 import handout12 from "./files/0.12/handout.json";
 import handout13 from "./files/0.13/handout.json";
 import handout14 from "./files/0.14/handout.json";
+import handout15 from "./files/0.15/handout.json";
 import { sampled } from "../dev/sample.fixture";
 import { isOlder } from "./older.fixture";
 
@@ -17,6 +18,7 @@ const HANDOUTS = [
   ["0.12", handout12, "make update"],
   ["0.13", handout13, "make update"],
   ["0.14", handout14, "make update"],
+  ["0.15", handout15, "make update"],
 ] as const;
 
 // CI upgrades only the newest of the older ones.

@@ -50,7 +50,11 @@ const VERSIONS = [
   { version: "0.12", totals: [1.8, 2], shardTotals: [2, 0], walk: 9 },
   { version: "0.13", totals: [1.8, 2], shardTotals: [2, 0], walk: 9 },
   { version: "0.14", totals: [1.8, 2], shardTotals: [2, 0], walk: 9 },
+  { version: "0.15", totals: [1.8, 2], shardTotals: [2, 0], walk: 15 },
 ];
+
+/** The versions whose grades hid a failing seed behind a counterexample. */
+const WITH_COUNTEREXAMPLES = ["0.8", "0.9", "0.10", "0.11", "0.12", "0.13", "0.14"];
 
 function totalsOf({ grades }: GradesFile): number[] {
   return grades.filter(({ submission }) => submission !== "cyd").map((grade) => sheetOf(grade).earned);
@@ -100,13 +104,14 @@ describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals, wal
 
   test("a graded folder keeps its options and its list of outputs", () => {
     const { memory, written } = readEarlierGrading(at("graded"), noListener);
-    const { fromSettings, followsLateRule: _, writtenDue, zoneSource, ...stored } = jsonOf("graded/grading.json");
+    const { fromSettings = [], followsLateRule: _, writtenDue, zoneSource, ...stored } = jsonOf("graded/grading.json");
+    const format = "raftlab/grading/2";
     const choices = {
       ...withoutRemovedOptions(stored.choices),
       ...(writtenDue !== undefined && { due: writtenDue }),
       roster: at("roster.csv"),
     };
-    expect(JSON.parse(formatMemoryFile(memory!, at("graded")))).toMatchObject({ ...stored, choices });
+    expect(JSON.parse(formatMemoryFile(memory!, at("graded")))).toMatchObject({ ...stored, format, choices });
     expect(Object.keys(memory!.sources)).toEqual([...(fromSettings as string[]), ...(zoneSource ? ["timeZone"] : [])]);
     expect(Object.fromEntries(written)).toEqual(jsonOf("graded/outputs.json").files);
   });
@@ -160,7 +165,7 @@ describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals, wal
       expect(Trace.parse(readSample("trace-walk.jsonl")).events).toMatchObject(linesOf("trace-walk.jsonl"));
     });
 
-  if (!["0.5", "0.6", "0.7"].includes(version)) {
+  if (WITH_COUNTEREXAMPLES.includes(version)) {
     test("a grade keeps its counterexample, which still breaks the same law", async () => {
       const stored = readGradesFile(at("rare-graded"));
       expect(stored).toMatchObject(jsonOf("rare-graded/grades.json"));
@@ -184,6 +189,16 @@ describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals, wal
         expect(text).toContain(counterexample!.token);
         expect(text).not.toContain(token.split("/")[2]);
       }
+    });
+  }
+
+  if (!["0.5", "0.6", "0.7"].includes(version)) {
+    test("a grade keeps the failure that only a secret seed shows, and its token breaks the same law", async () => {
+      const stored = readGradesFile(folderWith({ "grades.json": readSample("rare-graded/grades.json") }));
+      expect(stored).toMatchObject(jsonOf("rare-graded/grades.json"));
+      const { token, violation } = stored.grades[0].labs[0].tests[0].failure!;
+      const program = await programOf({ "raft.ts": jsonOf<Record<string, string>>("rare.json")["dee/raft.ts"] });
+      expect((await play(program, token)).outcome.violation?.law).toBe(violation.law);
     });
 
     test("an exported counterexample still breaks the same law", async () => {

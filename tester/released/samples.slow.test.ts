@@ -16,7 +16,7 @@ function rowsOf(file: string): object[] {
   return rows.map(({ reason: _, ...row }) => row);
 }
 
-const VERSIONS = ["0.5", "0.6", "0.7", "0.8", "0.9", "0.10", "0.11", "0.12", "0.13", "0.14"].filter(isOlder);
+const VERSIONS = ["0.5", "0.6", "0.7", "0.8", "0.9", "0.10", "0.11", "0.12", "0.13", "0.14", "0.15"].filter(isOlder);
 
 // CI grades the oldest, which needs every conversion, and the newest.
 sampled(test, VERSIONS.length - 1).each(VERSIONS)(

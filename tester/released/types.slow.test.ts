@@ -26,6 +26,8 @@ import course13 from "./files/0.13/course.json";
 import exported13 from "./files/0.13/my-tests.json";
 import course14 from "./files/0.14/course.json";
 import exported14 from "./files/0.14/my-tests.json";
+import course15 from "./files/0.15/course.json";
+import exported15 from "./files/0.15/my-tests.json";
 import { testIf } from "../dev/skip.fixture";
 import { upgradeCourse } from "./upgrade-steps.fixture";
 
@@ -42,6 +44,7 @@ const COURSES = {
   "0.12": { ...course12, ...exported12 },
   "0.13": { ...course13, ...exported13 },
   "0.14": { ...course14, ...exported14 },
+  "0.15": { ...course15, ...exported15 },
 };
 const ENTRIES = {
   raftlab: "tester/api.ts",

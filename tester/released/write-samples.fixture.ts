@@ -94,7 +94,7 @@ function writeStudentFiles(): void {
     raftlab(`replay ${token} --impl ${WORK}/class/bob --trace ${out}/trace-${name}.jsonl --json ${out}/${name}.json`);
 }
 
-/** Writes a grade that hands over a counterexample, and a counterexample that was exported as a test. */
+/** Writes a grade whose failure needs a secret seed, and a counterexample that was exported as a test. */
 function writeCounterexamples(): void {
   raftlab("grade rare --out rare-graded --labs 2a/lone-server --seeds 6 --timelines none --jobs 1");
   keep("rare-graded", "grades.json");
