@@ -178,7 +178,7 @@ function writeSamples(): void {
   raftlab(`init course --kit ^${version}`);
   writeFolder("course", /^salt\./);
   raftlab("handout handout --labs 2a");
-  writeFolder("handout", /\.tgz$|^docs\/|^labs\/.*\/(?!README)/);
+  writeFolder("handout", /\.tgz$|^\.git\/(?!info)|^docs\/|^labs\/.*\/(?!README)/);
   writeGrades();
   writeStudentFiles();
   writeCounterexamples();
