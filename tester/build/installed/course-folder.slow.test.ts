@@ -50,7 +50,7 @@ const hidden = exampleOf("a-test.md");
 const law = exampleOf("a-law.md");
 const hiddenName = basename(hidden.path, ".ts");
 
-/** Packs the kit as `init` does, and returns the arguments for `npm install`. The upgrade uses the slower `npm pack`. */
+/** Packs the kit as `init` does, and returns the arguments for `npm install`. Only the upgrade uses `npm pack`. */
 function tarball(): string {
   const [[path, bytes]] = vendorKit(kitRoot(), top).files;
   writeFileSync(join(top, basename(path)), bytes);
