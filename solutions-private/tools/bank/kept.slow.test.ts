@@ -48,7 +48,7 @@ test("a replay and its pages have the type check's warnings, and its kept run is
   const env = { RAFTLAB_SKIP_KEPT_RUNS: undefined };
   const { stdout } = await raftlab(["replay", "2a/lone-server/99", "--impl", impl, "--html", asked], { env });
   const pages = [asked, join(kitRoot(), /Timeline: +(\S+)/.exec(stdout)![1])].map((file) => readText(file));
-  for (const text of [stdout.split("In short")[1], ...pages]) expect(text).toContain("warning: startElection");
+  for (const text of [stdout.split("In short")[1], ...pages]) expect(text).toMatch(/warning:\s+startElection/);
   const tested = await raftlab(["test", "2a/lone-server", "--impl", impl], { env });
   expect(tested.stdout).toContain("it fails with your code now");
 });

@@ -72,7 +72,7 @@ test.each(["", "null", '{"subject":"s","salt":"x","passed":11}'])("the damaged f
 test("the first failure ends the command with a counterexample, which is kept", async () => {
   const impl = folders.add(toyRaft('[2, 10].sort(); throw new Error("on every seed");'));
   const { stdout, code } = await raftlab(["rehearse", "2a", "--impl", impl, "--jobs", "1"]);
-  expect(stdout).toMatch(/^Trial 1 of 10 FAILED: [^]*on every seed[^]*warning: sort[^]*counterexample.*\nReplay: /m);
+  expect(stdout).toMatch(/^Trial 1 of 10 FAILED: [^]*on every seed[^]*warning:\s+sort[^]*counterexample.*\nReplay: /m);
   expect(stdout).toMatch(/^Timeline: .*\.html$/m);
   expect(countRows([stdout.trimEnd() as Shown], 80)).toBeLessThan(24);
   expect(code).toBe(1);

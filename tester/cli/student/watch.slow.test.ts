@@ -38,7 +38,7 @@ test("each save reuses the same processes, and cancels runs of the old code", as
     expect(childrenOf(child.pid!)).toEqual(processes);
 
     // The type check may reject the code in the middle of a run, which kills the run's process.
-    expect(await saved(toyRaft("const x: number = 'a';\n    void x;"))).toContain("error TS2322");
+    expect(await saved(toyRaft("const x: number = 'a';\n    void x;"))).toMatch(/error\s+TS2322/);
     const ended = processes.filter((pid) => !childrenOf(child.pid!).includes(pid));
     expect(ended.length).toBeLessThanOrEqual(1);
 
